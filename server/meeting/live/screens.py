@@ -62,13 +62,13 @@ class ViewThrottle:
             return shown.edition
 
     async def _let_pass(self) -> None:
-        """Backpressure: queued ballots are acknowledged first, then shown in one update."""
+        """Delays the next view briefly while requests queue, so ballots are acknowledged first."""
         until = time.monotonic() + MAX_BACKPRESSURE_WAIT
         while self._crowded() and time.monotonic() < until:  # noqa: ASYNC110
             await asyncio.sleep(MIN_PAUSE)
 
     def _pause(self) -> float:
-        """The pause, from the cost of all recently shown sessions: they share one process."""
+        """Returns the delay between view updates, scaled by all sessions' recent build cost."""
         since = time.monotonic() - MAX_PAUSE
         recent = (s.edition.cost for s in self._shown.values() if s.edition and s.at >= since)
         return min(MAX_PAUSE, max(MIN_PAUSE, PAUSE_PER_COST * sum(recent)))

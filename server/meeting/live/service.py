@@ -106,7 +106,7 @@ class SessionService:
     # ---- reading
 
     async def state(self, session_id: str) -> State:
-        """The newest fold. Raises NotFound for a session without a log."""
+        """Returns the session's current state. Raises NotFound if it has no log."""
         return await self.log.state(session_id)
 
     async def roster_changes(self, session_id: str) -> tuple[str, ...]:
@@ -117,31 +117,33 @@ class SessionService:
 
     async def view(self, session_id: str, viewer: Viewer, now: datetime) -> m.SessionView:
         state = await self.log.state(session_id)
-        around = await self._around(session_id)
-        return view(state, around, viewer, now, self.head(state))
+        context = await self._view_context(session_id)
+        return view(state, context, viewer, now, self.head(state))
 
     async def _edition(self, session_id: str, number: int) -> ViewVersion:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        around = await self._around(session_id)
+        context = await self._view_context(session_id)
         started_at = time.perf_counter()
-        parts = SharedViewParts(state, around, self._clock(), self.head(state))
+        parts = SharedViewParts(state, context, self._clock(), self.head(state))
         lines = partial(self.log.cached_entries, session_id)
         return ViewVersion(number, parts, lines, time.perf_counter() - started_at)
 
-    async def _around(self, session_id: str) -> ViewContext:
-        around = await self.hub.view_context(session_id)
+    async def _view_context(self, session_id: str) -> ViewContext:
+        context = await self.hub.view_context(session_id)
         sending = self.media.unmuted_sources(session_id)
-        live_reports = [one for one in (around.recorder, self._said.get(session_id)) if one]
+        live_reports = [
+            report for report in (context.recorder, self._said.get(session_id)) if report
+        ]
         return replace(
-            around,
-            recorder=max(live_reports, key=lambda one: one.at, default=None),
+            context,
+            recorder=max(live_reports, key=lambda report: report.at, default=None),
             switched_on=sending,
             media_down=self.media.down,
             trouble=self._database.trouble,
         )
 
     def head(self, state: State) -> m.Head:
-        """The signed head; signed once, so that all members hold the same."""
+        """Returns the signed log head, cached so that all members get the same signature."""
         head = self._heads.get(state.session)
         if head is None or head.seq != state.seq:
             head = self._heads[state.session] = sign_head(self.keys, state)
@@ -151,7 +153,7 @@ class SessionService:
         return [header_of(entry) for entry in await self.log.entries(session_id, after_seq)]
 
     def subscribe(self, session_id: str) -> AbstractContextManager[SessionSubscription]:
-        """While this is entered, its `dirty` is set whenever the session's views may change."""
+        """Returns a subscription whose `dirty` event is set whenever the views may have changed."""
         return self.hub.subscribe(session_id)
 
     async def viewer(self, session_id: str, caller: Principal) -> Viewer:
@@ -163,7 +165,7 @@ class SessionService:
     async def execute_command(
         self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
     ) -> m.Ack:
-        """Executes one command on the current fold and acknowledges it once it is durable."""
+        """Executes one session command and acknowledges it once its events are durable."""
         known = self.log.cached(session_id) or await self.log.state(session_id)
         actor = self._person_in(known, caller)
         key = (actor, body.command_id)
@@ -178,10 +180,10 @@ class SessionService:
         def decided(fresh: State, time: datetime) -> Events:
             return decide_once(command, CommandContext(fresh, body, actor, time, facts))
 
-        def tell(conn: Connection, state: State) -> None:
+        def notify(conn: Connection, state: State) -> None:
             notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
-        beside = tell if command in ENDING_COMMANDS else None  # a hook prevents batching
+        beside = notify if command in ENDING_COMMANDS else None  # a hook prevents batching
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
         self.media.apply_entries(session_id, done.lines)
         if isinstance(body, cm.RemovePerson | cm.NoteStanding):
@@ -223,7 +225,7 @@ class SessionService:
     async def _room_code_good(
         self, session_id: str, code: str, caller: Principal, now: datetime
     ) -> bool:
-        """Whether it is the meeting room's code; guessing it is slowed."""
+        """Whether `code` is the meeting room's current check-in code. Rate limited."""
         tries = [slow.key(self.keys, slow.SIGN_IN, caller.sign_in_id or "", "room-code")]
         await self._database.write(slow.count_attempt, tries, now)
         good = is_room_code_valid(self.keys, session_id, code, now)
@@ -261,11 +263,13 @@ class SessionService:
             case = CommandContext(state, None, person, time, facts)
             require_factor(case, member)
             vouched = len(set(member.vouched_by)) >= 2
-            given = None if caller.factor_at is None else to_text(caller.factor_at)
+            factor_at = None if caller.factor_at is None else to_text(caller.factor_at)
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
             return [
-                e.DeviceCertified(person, key.key_id, spki, body.label, by, given, logged_sso(case))
+                e.DeviceCertified(
+                    person, key.key_id, spki, body.label, by, factor_at, logged_sso(case)
+                )
             ]
 
         done = await self.log.append(session_id, person, None, now, decided)
@@ -287,17 +291,17 @@ class SessionService:
     # ---- input from other parts of the application
 
     async def _end_leaderless(self, session_id: str) -> None:
-        """Ends it without a resolution, unless somebody entitled to the chair came meanwhile."""
+        """Ends a leaderless session, unless somebody entitled to chair it has arrived."""
         now = self._clock()
 
         def decided(state: State, time: datetime) -> Events:
             return leaderless_timeout_events(state, self.hub.serving_since, time)
 
-        def tell(conn: Connection, state: State) -> None:
+        def notify(conn: Connection, state: State) -> None:
             if state.stage in ENDED:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
-        done = await self.log.append(session_id, e.SYSTEM, None, now, decided, tell)
+        done = await self.log.append(session_id, e.SYSTEM, None, now, decided, notify)
         self.media.apply_entries(session_id, done.lines)
 
     async def revoke_keys(
@@ -328,9 +332,9 @@ class SessionService:
         beside: Callable[[Connection, State], None] | None = None,
         then: Callable[[State], Events] = lambda _: [],
     ) -> State:
-        """Begins the log, in one transaction with the events of `then` and what `beside` does.
+        """Starts the session's log, in one transaction with `then`'s events and `beside`'s writes.
 
-        Raises Conflict when it has begun, Unlawful when it may not begin.
+        Raises Conflict if the log exists, Unlawful if the session may not be convened.
         """
         require_convenable(convened, now)
         return (await self.log.begin(session_id, convened, actor, now, beside, then)).state
@@ -344,7 +348,7 @@ class SessionService:
         beside: Callable[[Connection, State], None],
         joins_as: str | None = None,
     ) -> State:
-        """A leader's act before the opening, in one transaction with what `beside` writes.
+        """Logs a leader's change before the opening, in one transaction with `beside`'s writes.
 
         `joins_as` is the pseudonym of a leader whom this act itself puts on the roster.
         Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
@@ -397,10 +401,10 @@ class SessionService:
     async def append_system_event(
         self, session_id: str, event_type: str, payload: dict[str, Any], now: datetime
     ) -> bool:
-        """Logs head-witnessed, recording-finished, report-sealed, report-received.
+        """Logs an event of the server or the upper committee, such as report-sealed.
 
-        False when the log has it already or does not need it so often. Raises Unlawful when it
-        contradicts the log, ValueError for a malformed payload.
+        Returns False if it is a duplicate or too frequent. Raises Unlawful if it contradicts the
+        log, ValueError for a malformed payload.
         """
         event = e.from_data(event_type, payload)
         by_upper = isinstance(event, e.HeadWitnessed | e.ReportReceived | e.ReportReviewed)
@@ -428,7 +432,7 @@ def _single_sign_on(caller: Principal) -> e.SingleSignOn | None:
 
 
 def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:
-    """What a law asks beside the log."""
+    """Loads from the database the facts outside the log that a command's check needs."""
     facts = ExternalFacts()
     if Lookup.RECORDING in asks:
         recorder_status = last_recorder_facts(conn, state.session)

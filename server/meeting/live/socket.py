@@ -78,7 +78,7 @@ class LiveConnection:
         parts = (
             self._send(),
             self._receive(person, device),
-            self._keep(),
+            self._heartbeat(),
             self._removal(),
             wait_for_revocation(self.call, self.socket, self._admitted),
         )
@@ -115,13 +115,13 @@ class LiveConnection:
             if person is not None:
                 await hub.record_heartbeat(self.session, person, device, self.heard, renew=at_once)
 
-    async def _keep(self) -> int:
+    async def _heartbeat(self) -> int:
         """Sends heartbeats until the device's own heartbeats time out."""
         while True:
             await asyncio.sleep(HEARTBEAT_INTERVAL)
             if time.monotonic() - self.heard.at > HEARTBEAT_TIMEOUT:
                 return CLOSE_TIMED_OUT
-            await self._say('{"kind":"beat"}')
+            await self._send_text('{"kind":"beat"}')
 
     def _admitted(self, principal: Principal) -> None:
         self.viewer = replace(self.viewer, factor_at=principal.factor_at)
@@ -164,7 +164,7 @@ class LiveConnection:
                 message = edition.update(self.shown, self.viewer, self.shown_as)
         self.shown, self.shown_as = edition, self.viewer
         if message is not None:
-            await self._say(message, edition)
+            await self._send_text(message, edition)
 
     def _snapshot(self, edition: ViewVersion) -> str:
         state = edition.state
@@ -177,7 +177,7 @@ class LiveConnection:
             first = 0
         return edition.snapshot(self.viewer, first, self.call.services.clock())
 
-    async def _say(self, text: str, edition: ViewVersion | None = None) -> None:
+    async def _send_text(self, text: str, edition: ViewVersion | None = None) -> None:
         async with self.sending:
             started_at = time.perf_counter()
             await self.socket.send_text(text)

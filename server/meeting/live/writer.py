@@ -37,7 +37,7 @@ TransactionHook = Callable[[Connection, State], None]
 
 @dataclass(slots=True)
 class CachedLog:
-    """One session's cached fold, log entries and write queue in this process."""
+    """One session's cached state, log entries and write queue in this process."""
 
     session: str
     state: State | None = None
@@ -85,7 +85,7 @@ class SessionLog:
         self.appending = 0  # calls of `append` that are waiting
 
     async def state(self, session_id: str) -> State:
-        """The newest fold. Raises NotFound for a session without a log."""
+        """Returns the session's current state. Raises NotFound if it has no log."""
         hot = self._find(session_id)
         if hot.writing is None and (state := await self._if_current(hot)):
             return state  # without the lock, so that concurrent readers share a query
@@ -93,13 +93,13 @@ class SessionLog:
             return await self._catch_up(hot)
 
     async def states(self, session_ids: list[str]) -> list[State]:
-        """The newest folds of many, for one query where nothing is new. Raises NotFound."""
+        """Returns several sessions' current states, in one query if none has changed."""
         if session_ids:
             await self.refresh_stale(session_ids)
-        return [self.cached(one) or await self.state(one) for one in session_ids]
+        return [self.cached(key) or await self.state(key) for key in session_ids]
 
     def cached(self, session_id: str) -> State | None:
-        """The fold as this process last knew it."""
+        """Returns the session's cached state, which may be stale, or None."""
         hot = self._hot.get(session_id)
         return hot.state if hot else None
 
@@ -123,7 +123,7 @@ class SessionLog:
         decide: Callable[[State, datetime], Events],
         beside: TransactionHook | None = None,
     ) -> AppendResult:
-        """Decides on the fresh fold and appends, again if another writer came first.
+        """Appends the events that `decide` returns for the current state, retrying on a race.
 
         `decide` may raise; then nothing was written. `beside` writes what belongs to the same
         transaction. When this returns, the entries are durable.
@@ -151,26 +151,26 @@ class SessionLog:
                         pending.end(error)
         hot.writing = None
 
-    async def _write(self, hot: CachedLog, wishes: list[_PendingCommand]) -> None:
+    async def _write(self, hot: CachedLog, batch: list[_PendingCommand]) -> None:
         for _ in range(MAX_APPEND_ATTEMPTS):
             state = await self._catch_up(hot)
             lines: list[Entry] = []
             outcomes: list[AppendResult | Exception] = []
-            for pending in wishes:
+            for pending in batch:
                 outcome = _outcome(state, pending)
                 outcomes.append(outcome)
                 if isinstance(outcome, AppendResult):
                     state = outcome.state
                     lines += outcome.lines
             if lines:
-                hook = wishes[0].beside
+                hook = batch[0].beside
                 write = self._database.write if hook else self._database.write_batched
                 try:
                     await write(_append, state, lines, hook)
                 except store.HeadMoved:
                     continue
                 self._grown(hot, lines, state)
-            for pending, outcome in zip(wishes, outcomes, strict=True):
+            for pending, outcome in zip(batch, outcomes, strict=True):
                 pending.end(outcome)
             return
         raise Unavailable("log_busy")
@@ -184,7 +184,7 @@ class SessionLog:
         beside: TransactionHook | None = None,
         then: Callable[[State], Events] = lambda _: [],
     ) -> AppendResult:
-        """Writes the first event, and those that `then` decides on it, in one transaction.
+        """Writes the log's first event and the follow-up events of `then` in one transaction.
 
         Raises Conflict when the log has begun, NotFound for no draft.
         """
@@ -221,7 +221,7 @@ class SessionLog:
 
     def _find(self, session_id: str) -> CachedLog:
         hot = self._hot.pop(session_id, None) or CachedLog(session_id)
-        self._hot[session_id] = hot  # to the young end
+        self._hot[session_id] = hot  # now the most recently used
         if len(self._hot) > MAX_CACHED_SESSIONS:
             oldest = next(iter(self._hot.values()))
             if oldest.writing is None and not oldest.lock.locked():
@@ -229,7 +229,7 @@ class SessionLog:
         return hot
 
     async def _if_current(self, hot: CachedLog) -> State | None:
-        """The cached fold, if it ends at the database's head."""
+        """Returns the cached state if it matches the database's log head, else None."""
         if hot.state is None:
             return None
         head = await self._database.read_batched(store.heads, hot.session)
@@ -258,7 +258,7 @@ class SessionLog:
 
 
 def _new_entries(conn: Connection, session_id: str, known: State | None) -> list[Entry]:
-    """All of them if the log no longer continues `known`: it was put back after a restore."""
+    """Returns the entries after `known`, or the whole log if it diverged after a restore."""
     head = store.head(conn, session_id)
     if head is None or (known and head == (known.seq, known.head)):
         return []
@@ -274,7 +274,7 @@ def _append(
     lines: list[Entry],
     beside: TransactionHook | None = None,
 ) -> None:
-    """Write the entries, and the copy of the folded state that lists read."""
+    """Writes the entries and updates the session's summary columns, which lists read."""
     appointed = {
         "starts_at": state.starts_at,
         "place": state.place,
@@ -293,21 +293,21 @@ def _append(
 
 def _next_batch(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
     """The next batch. A command with a transaction hook goes alone: the hook may fail."""
-    found = [waiting.popleft()]
-    while waiting and len(found) < MAX_BATCH and not (found[0].beside or waiting[0].beside):
-        found.append(waiting.popleft())
-    return found
+    batch = [waiting.popleft()]
+    while waiting and len(batch) < MAX_BATCH and not (batch[0].beside or waiting[0].beside):
+        batch.append(waiting.popleft())
+    return batch
 
 
-def _outcome(state: State, wish: _PendingCommand) -> AppendResult | Exception:
+def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception:
     """The result of the command on this state, provided that the write succeeds."""
     # Clocks of several instances differ; the log's time never goes back.
-    time = max(to_millisecond(wish.now), state.time)
+    time = max(to_millisecond(pending.now), state.time)
     try:
-        events = wish.decide(state, time)
+        events = pending.decide(state, time)
         if not events:
             return AppendResult(state, ())
-        lines, new = _apply_events(state, events, wish.actor, wish.command, time)
+        lines, new = _apply_events(state, events, pending.actor, pending.command, time)
         more, new = _apply_events(new, follow_up_events(new, time), SYSTEM, None, time)
         return AppendResult(new, (*lines, *more))
     except Exception as error:

@@ -66,7 +66,7 @@ def start_item(case: CommandContext) -> Events:
 def proposal(
     state: State, item: str, text: str, decision: str, attempt: int = 1, repeats: str | None = None
 ) -> e.MotionProposed:
-    """A motion under the next id of this session; its hash is what every ballot signs."""
+    """Builds a MotionProposed event with the next id and the text hash that ballots sign."""
     require_competent(state, decision)
     return e.MotionProposed(
         f"m{len(state.motions) + 1}",
@@ -92,10 +92,10 @@ def finish_item(case: CommandContext) -> Events:
 
 
 def _current(state: State, item: str) -> Item:
-    found = item_of(state, item)
+    agenda_item = item_of(state, item)
     if state.current != item:
-        raise Unlawful("item_not_current", number=found.line.number)
-    return found
+        raise Unlawful("item_not_current", number=agenda_item.line.number)
+    return agenda_item
 
 
 def postpone_item(case: CommandContext) -> Events:
@@ -114,7 +114,7 @@ def postpone_item(case: CommandContext) -> Events:
 
 
 def end_turn(state: State) -> Events:
-    """The floor given back, if somebody has it."""
+    """Returns the event that ends the current speaker's turn, if anybody has the floor."""
     return [] if state.floor is None else [e.FloorEnded(state.floor.person)]
 
 
@@ -134,7 +134,7 @@ def withdraw_floor(case: CommandContext) -> Events:
 
 
 def lower_hand(case: CommandContext) -> Events:
-    """Only of a disconnected member: the chair must not empty the queue before a vote."""
+    """Removes a member from the speakers' queue; only if disconnected, so none is silenced."""
     body: PersonCommand = case.body
     member = member_of(case.state, body.person)
     if body.person not in case.state.queue:
@@ -176,7 +176,7 @@ def leave_floor(case: CommandContext) -> Events:
 
 
 def mute(case: CommandContext) -> Events:
-    """Of who was cut off as well: their device may hold on to a picture that stands still."""
+    """Mutes a member or the hall device, even if disconnected: a frozen picture may remain."""
     body: MutePerson = case.body
     if body.person != ROOM:
         member_of(case.state, body.person)
@@ -189,7 +189,7 @@ def has_media(case: CommandContext) -> None:
 
 
 def mute_all(case: CommandContext) -> Events:
-    """Spares the chair and who has the floor, and the meeting room if one of them sits in it."""
+    """Mutes all except the chair, the speaker, and the hall device if either is in the room."""
     state = case.state
     spared = {state.chair, state.floor.person} if state.floor else {state.chair}
     if any(state.members[person].place is Place.IN_ROOM for person in spared):

@@ -11,7 +11,7 @@ from server.session.log.state import State
 
 
 def amend_summons(state: State, actor: str, event: e.SummonsAmended) -> Events:
-    """Nothing if the roster is the same. Raises Unlawful if it could not be convened so."""
+    """Validates an amended roster and returns its event; none if unchanged. Raises Unlawful."""
     require_before_opening(state)
     convened = state.convened
     same = (convened.chair, convened.deputy, set(convened.roster))
@@ -26,21 +26,21 @@ def amend_summons(state: State, actor: str, event: e.SummonsAmended) -> Events:
         raise Unlawful("roster_invalid")
     require_enough_members(after)
     require_fit_kind(after.convened, after.rules)
-    found, logged = current_eligibility(after), event.eligibility
-    if not found.eligible and not convened.one_room:
-        raise Unlawful("not_eligible", sentence=found.sentence_vi)
-    counted = (found.denominator, found.cannot_meet, found.arithmetic.needed, found.eligible)
+    actual, logged = current_eligibility(after), event.eligibility
+    if not actual.eligible and not convened.one_room:
+        raise Unlawful("not_eligible", sentence=actual.sentence_vi)
+    counted = (actual.denominator, actual.cannot_meet, actual.arithmetic.needed, actual.eligible)
     if counted != (logged.denominator, logged.cannot_meet, logged.needed, logged.eligible):
         raise Unlawful("roster_invalid")
     return [event]
 
 
 def _require_same_pseudonyms(state: State, event: e.SummonsAmended) -> None:
-    """Each member stands once on the roster, and a pseudonym never passes to another member."""
-    named = {line.id: line.member_id for line in event.roster}
-    known = {p: one.line.member_id for p, one in {**state.former, **state.members}.items()}
-    everybody = known | named
-    once = len(named) == len(event.roster) and len(set(everybody.values())) == len(everybody)
+    """Raises Unlawful if a member is listed twice or a pseudonym passes to another member."""
+    listed = {line.id: line.member_id for line in event.roster}
+    known = {p: member.line.member_id for p, member in {**state.former, **state.members}.items()}
+    everybody = known | listed
+    once = len(listed) == len(event.roster) and len(set(everybody.values())) == len(everybody)
     kept = known.items() <= everybody.items()
-    if not (once and kept and {event.chair, event.deputy or event.chair} <= named.keys()):
+    if not (once and kept and {event.chair, event.deputy or event.chair} <= listed.keys()):
         raise Unlawful("roster_invalid")

@@ -21,7 +21,7 @@ def not_in_room(case: CommandContext) -> bool:
 
 
 def _elsewhere(case: CommandContext, place: Place) -> bool:
-    """Not counted as here, or as being at the other place."""
+    """Whether the actor is not checked in at this place (in the room or remote)."""
     return not is_checked_in(case) or case.state.members[case.actor].place is not place
 
 
@@ -76,17 +76,17 @@ def _on_current(case: CommandContext, stage: MotionStage) -> bool:
 
 
 def vote_open(case: CommandContext) -> bool:
-    return _put(case) is not None
+    return _open_motion(case) is not None
 
 
-def _put(case: CommandContext) -> Motion | None:
+def _open_motion(case: CommandContext) -> Motion | None:
     """The motion that is open for votes."""
     motion = case.state.pending
     return motion if motion is not None and motion.stage is MotionStage.OPEN else None
 
 
 def may_cast(case: CommandContext) -> bool:
-    motion = _put(case)
+    motion = _open_motion(case)
     counted = motion is not None and motion.base is not None and case.actor in motion.base
     return is_checked_in(case) and counted and _by_name(case)
 
@@ -96,7 +96,7 @@ def hands_to_enter(case: CommandContext) -> bool:
 
 
 def _by_name(case: CommandContext) -> bool:
-    motion = _put(case)
+    motion = _open_motion(case)
     return motion is not None and motion.slip is None
 
 
@@ -113,7 +113,7 @@ def to_announce(case: CommandContext) -> bool:
 
 
 def may_ask_chair(case: CommandContext) -> bool:
-    """Somebody else who may preside is connected, and may have left the device alone."""
+    """Whether another possible chair is connected and has not been asked if they are there."""
     state = case.state
     others = set(entitled_to_chair(state)) - {case.actor}
     return state.question is None and any(state.members[p].connected for p in others)

@@ -108,7 +108,7 @@ class MotionCommand(Command):
 
 
 class VoteOpening(Command):
-    """A reason that is sent empty is refused where one is due; one left out is minuted as none."""
+    """Options for opening a vote. A required reason may be omitted, but not sent empty."""
 
     seconds: int = Field(default=120, ge=15, le=3600)
     why_ordinary: OneLine | None = Field(default=None, max_length=500)

@@ -1,4 +1,4 @@
-"""Session law for what reaches an encrypted ballot by routes of its own: key, ballots, shares.
+"""Session law for a ballot box's key, ballots and shares, which are not commands.
 
 Each function returns the events to append, none if the log has them, or raises Unlawful. Proofs are
 not checked here: the caller checks them before, and the verifier afterwards. The same holds for
@@ -49,11 +49,13 @@ def keyed_events(state: State, event: e.BoxKeyed) -> Events:
     _require_live(state, motion)
     if box.stage is not BoxStage.KEYING:
         raise Unlawful("box_keyed_already")
-    if sorted(one.trustee for one in event.signatures) != sorted(box.all_trustees):
+    if sorted(signed.trustee for signed in event.signatures) != sorted(box.all_trustees):
         raise Unlawful("box_signatures_missing")
-    for one in event.signatures:
-        require_key_signature(state, motion.id, event.election, event.trustees, one)
-    if len({one.device for one in event.signatures if one.trustee in box.board}) < len(box.board):
+    for signed in event.signatures:
+        require_key_signature(state, motion.id, event.election, event.trustees, signed)
+    if len({signed.device for signed in event.signatures if signed.trustee in box.board}) < len(
+        box.board
+    ):
         raise Unlawful("box_same_device")
     return [event]
 
@@ -95,7 +97,7 @@ def ballot_events(
     credential: str,
     now: datetime,
 ) -> Events:
-    """`credential` is the public key inside the encrypted ballot that the statement names."""
+    """Validates an encrypted ballot and returns its event. `credential` is its public key."""
     signed, motion, key = votes.read_ballot(state, person, statement, signature)
     if (box := motion.box) is None:
         raise Unlawful("vote_on_paper" if motion.slip else "box_not_secret")
@@ -114,14 +116,16 @@ def ballot_events(
 
 
 def share_events(state: State, event: e.BoxShare) -> Events:
-    """In this order: the cell, enough of the board, the committee, which thus learns the result
-    first. A share of the board that comes when there are enough is not needed."""
+    """Validates a decryption share and returns its event; none for a repeated or surplus share.
+
+    The order is the cell, enough of the board, then the committee, which learns the result first.
+    """
     motion, box = _box(state, event.motion, event.box)
     trustee = event.trustee
     address = address_of(state, motion, box)
     statement = address.share_statement(event.tally, event.share, trustee, event.device)
     _require_signed(state, box, statement, event.signature)
-    if any(given.tally != event.tally for given in box.shares.values()):
+    if any(share.tally != event.tally for share in box.shares.values()):
         raise Unlawful("box_sum_differs")
     enough = len(box.opened_by) >= box.threshold
     if trustee in box.shares or (trustee in box.board and enough):

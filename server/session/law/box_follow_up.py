@@ -1,7 +1,7 @@
-"""What the application adds to the log by itself, to spare the chair a press.
+"""Events that the server appends automatically for a secret ballot, to save the chair a click.
 
-It asks for the key of an encrypted ballot once list and board stand, and it opens a repeated vote
-when its key is there. The log's writer calls this after every append.
+It requests the key once the candidates and the counting board are settled, and opens a repeated
+vote when its key is ready. The log's writer calls this after every append.
 """
 
 from contextlib import suppress
@@ -21,7 +21,7 @@ ORDER_HOLDS = timedelta(minutes=2)  # later an opening would take everybody by s
 
 
 def follow_up_events(state: State, now: datetime) -> Events:
-    """Nothing where the law would refuse the chair: the chair's next step then says why."""
+    """Returns the automatic key request or vote opening that is due and lawful, if any."""
     if state.stage is not Stage.ITEMS or state.pending is not None:
         return []
     if not state.rules.flag("online.secret_ballot_allowed"):
@@ -39,7 +39,7 @@ def follow_up_events(state: State, now: datetime) -> Events:
 
 
 def order_holds(state: State, box: Box, now: datetime) -> bool:
-    """Whether the chair who now presides has just ordered the opening."""
+    """Whether the current chair recently ordered the vote to open once its key is ready."""
     fresh = now - box.requested_at <= ORDER_HOLDS
     return box.opens is not None and fresh and box.requested_by == state.chair
 

@@ -9,10 +9,7 @@ from server.session.log.state import State
 
 
 def box_events_due(state: State, line: LoggedEvent) -> Events | None:
-    """What the law would have written in place of this entry; None if it is of another kind.
-
-    Raises Unlawful.
-    """
+    """Recomputes the expected events of a ballot box entry; None for others. Raises Unlawful."""
     by_system = line.actor == e.SYSTEM
     match line.event:
         case e.BoxBallot(_, statement, signature, _, credential):

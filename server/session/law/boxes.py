@@ -42,7 +42,7 @@ def method_for(state: State, motion: Motion) -> SecretMethod:
 
 
 def paper_possible(state: State, motion: Motion) -> bool:
-    """Whether those in the meeting room could decide it alone."""
+    """Whether enough voters are in the meeting room to decide the motion on paper."""
     in_room = voters_now(state, replace(motion, box=None))
     needed = motion.rule.threshold.needed(_base(state, motion).size)
     return state.convened.has_room and len(in_room) >= needed
@@ -68,7 +68,7 @@ def without_device(state: State, motion: Motion) -> list[str]:
 
 
 def trustees_of_board(state: State, motion: Motion) -> tuple[str, ...]:
-    """Those of the elected board who can hold a part of the key now, wherever they are."""
+    """Returns the counting board members who are eligible and have a device for a key part."""
     free = with_device(state) - set(barred_from_counting(state, motion))
     return tuple(person for person in board_of(state) if person in free)
 
@@ -81,7 +81,7 @@ def request_box(case: CommandContext) -> Events:
 
 
 def require_requestable(state: State, motion: Motion) -> None:
-    """Less than its opening needs: the key is made while people speak, come and go."""
+    """Raises Unlawful unless a ballot box key may be requested; this needs no quorum yet."""
     if motion.stage is not MotionStage.PROPOSED:
         raise Unlawful("motion_not_proposed")
     if motion.repeated_by:
@@ -107,7 +107,7 @@ def require_allowed(state: State, motion: Motion) -> None:
 
 
 def request(state: State, motion: Motion, without: list[str] | None = None) -> e.BoxRequested:
-    """The request for the motion's next key. Raises Unlawful without a board."""
+    """Builds the event that requests a new ballot box key. Raises Unlawful without a board."""
     assert motion.slip is not None
     able = (person for person in trustees_of_board(state, motion) if person not in (without or ()))
     board = tuple(able)[:MAX_TRUSTEES]
@@ -126,7 +126,7 @@ def require_enough_devices(state: State, motion: Motion) -> None:
 
 
 def require_ready(state: State, motion: Motion) -> None:
-    """That the key is there, and that those who hold it are."""
+    """Raises Unlawful unless the box's key is ready and enough of its holders are present."""
     box = motion.box
     if box is None or box.elected_board != board_of(state):
         request(state, motion)
@@ -138,18 +138,18 @@ def require_ready(state: State, motion: Motion) -> None:
 
 
 def trustees_away(state: State, box: Box) -> list[str]:
-    """Those of its board who have yet to open it, and are absent, offline or signed out."""
+    """Returns the board members who owe a share and are absent, offline or signed out."""
     able = with_device(state).union(box.opened_by)
     return [person for person in box.board if person not in able]
 
 
 def trustees_without_part(box: Box, facts: ExternalFacts) -> list[str]:
-    """Those who have yet to open it, and whose device has said that it lacks their part."""
+    """Returns the board members who owe a share and whose device has lost its key part."""
     return [p for p in box.board if (box.id, p) in facts.without_part and p not in box.opened_by]
 
 
 def require_parts(case: CommandContext, motion: Motion) -> None:
-    """That lost parts leave enough of the board: all to make the key, the threshold to open."""
+    """Raises Unlawful if lost key parts leave too few trustees to make the key or decrypt."""
     state, box = case.state, motion.box
     if box is None or box.stage in (BoxStage.COUNTING, BoxStage.COUNTED):
         return
@@ -162,13 +162,13 @@ def require_parts(case: CommandContext, motion: Motion) -> None:
 
 
 def _missing_trustees(state: State, box: Box) -> str:
-    """The names of those who are away, if the others cannot open the box."""
+    """Returns the absent trustees' names if too few remain to decrypt, else ""."""
     gone = [state.name(person) for person in trustees_away(state, box)]
     return ", ".join(gone) if len(box.board) - len(gone) < box.threshold else ""
 
 
 def require_closable(state: State, motion: Motion, box: Box) -> None:
-    """Below the minimum the vote stays open, until more have voted or the chair voids it."""
+    """Raises Unlawful while the box holds fewer ballots than the minimum."""
     if len(box.ballots) < (needed := minimum(state, motion)):
         raise Unlawful("box_too_few", found=len(box.ballots), needed=needed)
 
@@ -189,11 +189,11 @@ def exposed_by_repeat(state: State, motion: Motion) -> list[str] | None:
     Empty if that count had the same voters or quite others; None if there was no such count.
     """
     counts = [
-        set(one.box.ballots if one.box else one.counting.voters)
-        for one in state.motions_on(motion.item)
-        if one.stage is MotionStage.VOID
-        and one.counting.shown
-        and (one.hash, one.slip) == (motion.hash, motion.slip)
+        set(earlier.box.ballots if earlier.box else earlier.counting.voters)
+        for earlier in state.motions_on(motion.item)
+        if earlier.stage is MotionStage.VOID
+        and earlier.counting.shown
+        and (earlier.hash, earlier.slip) == (motion.hash, motion.slip)
     ]
     if not counts:
         return None
@@ -223,7 +223,7 @@ def is_marking(case: CommandContext) -> bool:
 
 
 def show_slip(case: CommandContext) -> Events:
-    """A device may deliver it after the close; it then changes nothing."""
+    """Logs that a voter's screen is showing the secret ballot. Ignored after the vote closes."""
     body: MotionCommand = case.body
     motion = motion_of(case.state, body.motion)
     if motion.box is None or motion.base is None:
@@ -246,6 +246,8 @@ def hide_slip(case: CommandContext) -> Events:
 def may_request(case: CommandContext) -> bool:
     state = case.state
     return state.pending is None and any(
-        one.slip and one.stage is MotionStage.PROPOSED and method_for(state, one) != "paper"
-        for one in matters.waiting_motions(state)
+        motion.slip
+        and motion.stage is MotionStage.PROPOSED
+        and method_for(state, motion) != "paper"
+        for motion in matters.waiting_motions(state)
     )

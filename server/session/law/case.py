@@ -93,8 +93,11 @@ class Lookup(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Law:
-    """One command. `ready` holds the conditions that do not depend on the body: the chair's next
-    step and `may` ask it alone. `decide` runs after it."""
+    """The definition of one command: its role, stages, preconditions and resulting events.
+
+    `ready` checks the conditions that do not depend on the request, so views can call it alone.
+    `decide` runs after it.
+    """
 
     role: RequiredRole
     stages: frozenset[Stage]
@@ -165,7 +168,7 @@ def member_of(state: State, person: str) -> Member:
 
 
 def present_member(state: State, person: str) -> Member:
-    """That member, who must be checked in and not gone."""
+    """Returns the member. Raises Unlawful unless they are checked in."""
     member = member_of(state, person)
     if not member.checked_in:
         raise Unlawful("not_checked_in", name=member.line.name)
@@ -173,7 +176,7 @@ def present_member(state: State, person: str) -> Member:
 
 
 def require_here(state: State, person: str) -> None:
-    """Once the roll was called, who presides or writes the minutes is somebody counted as here."""
+    """Raises Unlawful if the roll has been called and the person is not checked in."""
     if state.stage in CALLED:
         present_member(state, person)
 
@@ -191,7 +194,7 @@ def motion_of(state: State, motion: str) -> Motion:
 
 
 def require_no_pending_vote(state: State) -> None:
-    """No vote may be open, nor closed without its announcement."""
+    """Raises Unlawful while a vote is open, or closed but not yet announced."""
     motion = state.pending
     if motion is None:
         return

@@ -40,7 +40,7 @@ def answer_due(state: State) -> datetime | None:
 
 
 def takeover_allowed_at(state: State) -> datetime | None:
-    """From when on the chair may be taken; None while its holder is here and was not asked."""
+    """Returns when a deputy may take over; None while the chair is connected and unasked."""
     absent_since = chair_away_since(state)
     takeover = timedelta(seconds=state.rules.number("chair.takeover_seconds"))
     times = (absent_since and absent_since + takeover, answer_due(state))
@@ -48,9 +48,10 @@ def takeover_allowed_at(state: State) -> datetime | None:
 
 
 def question_allowed_at(state: State) -> datetime | None:
-    """From when on the chair may be asked: some time after their last act, never before the hour.
+    """Returns the earliest time at which an inactive chair may be asked if they are there.
 
-    None in a log from before the rule was written down, and where no chair was ever needed.
+    That is a pause after their last action, and never before the start. None in a log older than
+    this rule, or if no chair was ever needed.
     """
     try:
         pause = timedelta(seconds=state.rules.number("chair.answer_seconds"))
@@ -79,7 +80,7 @@ def ask_chair(case: CommandContext) -> Events:
 
 
 def answer_chair_question(case: CommandContext) -> Events:
-    """Any other act of the chair answers as well."""
+    """Logs that the chair, when asked, is still there. Any other action answers too."""
     return [e.ChairAnswered(case.actor)] if case.state.question else []
 
 

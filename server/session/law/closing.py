@@ -112,5 +112,5 @@ def abandon(case: CommandContext) -> Events:
 
 
 def void_pending_vote(state: State, reason: str) -> Events:
-    """What becomes of a vote that was not announced when the session breaks off."""
+    """Voids the open or unannounced vote, if any, when the session breaks off."""
     return [] if state.pending is None else [e.VoteVoided(state.pending.id, reason)]
