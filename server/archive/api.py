@@ -1,4 +1,4 @@
-"""HTTP handlers for archiving, disposal and fixity checks, at cell and committee."""
+"""HTTP handlers for archiving, disposal, fixity checks and the dossier verifier page."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -83,18 +83,18 @@ class StoreChecked(Model):
 
 
 async def show_verifier(call: Call) -> Response:
-    """The page bears its own policy, which then holds for a saved copy too."""
+    """Serves the dossier verifier page, which embeds its CSP so that a saved copy keeps it."""
     page = await in_thread_pool(verifier_page, call.services.config.web_dist)
     return HTMLResponse(page, headers={"Content-Security-Policy": "frame-ancestors 'none'"})
 
 
 async def download_dossier(call: Call) -> Response:
-    """`?recording=1` puts the media in, which is opening the recording."""
+    """Downloads a dossier as a ZIP file. `?recording=1` adds the media and logs that access."""
     row = await _received_dossier(call)
     with_recording = await record_download(call)
-    held = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
+    source = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
     name = await session_file_stem(call, "dossier")
-    return ZipResponse(await write_dossier(held, with_recording), name)
+    return ZipResponse(await write_dossier(source, with_recording), name)
 
 
 async def download_filing_package(call: Call) -> Response:
@@ -105,8 +105,10 @@ async def download_filing_package(call: Call) -> Response:
 
 
 async def show_archive_status(call: Call) -> Archived:
-    """`?recording=1` asks beforehand whether a dossier with the recording would be given: a
-    download cannot ask for the second factor."""
+    """Returns a session's retention terms, disposals, filings and last fixity check.
+
+    `?recording=1` also checks access to the recording, since a download cannot ask for a step-up.
+    """
     row, read = await _received_dossier(call), call.services.database.read
     await wants_recording(call)
     stored = await read(store.get_session, call.path["session_id"])
@@ -118,7 +120,7 @@ async def show_archive_status(call: Call) -> Archived:
     return Archived(
         retention=retention_schedule(rules, stored.starts_at),
         disposals=await read(disposal.of_session, stored.session_id, call.actor),
-        filings=[Filing.from_row(one) for one in filings],
+        filings=[Filing.from_row(filing) for filing in filings],
         checked_at=stored.checked_at,
         faults=stored.faults or [],
         transfer_list=f"/api/{owner}/transfer-list",
@@ -126,7 +128,7 @@ async def show_archive_status(call: Call) -> Archived:
 
 
 async def record_filing(call: Call[FilingBody]) -> Archived:
-    """Entries are only added; the same one twice is one."""
+    """Records where a session's documents were filed. A duplicate entry is ignored."""
     before, reference = await show_archive_status(call), one_line(call.body.reference)
     if not reference:
         raise BadInput("filing_without_reference")
@@ -139,20 +141,20 @@ async def record_filing(call: Call[FilingBody]) -> Archived:
 
 
 async def dispose(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
-    """Holds a kind or lets it go; asks for, approves or calls off its destruction."""
+    """Places or lifts a hold on documents, or requests, approves or cancels their disposal."""
     await _received_dossier(call)
-    asked = call.path["session_id"], call.body, call.actor, False
-    return await call.services.database.write(disposal.apply_disposal_action, *asked)
+    arguments = call.path["session_id"], call.body, call.actor, False
+    return await call.services.database.write(disposal.apply_disposal_action, *arguments)
 
 
 async def decide_disposal_as_admin(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
-    """An administrator as the second person."""
-    asked = call.path["session_id"], call.body, call.actor, True
-    return await call.services.database.write(disposal.apply_disposal_action, *asked)
+    """Applies an administrator's decision on a disposal, as the second approver."""
+    arguments = call.path["session_id"], call.body, call.actor, True
+    return await call.services.database.write(disposal.apply_disposal_action, *arguments)
 
 
 async def download_transfer_list(call: Call) -> Response:
-    """Of the cell in the path, or of all that the officer may see."""
+    """Downloads a spreadsheet of the dossiers of a cell, or of all that the officer may see."""
 
     def rows(conn: Connection) -> list[list[Value]]:
         if "cell_id" in call.path:
@@ -161,13 +163,13 @@ async def download_transfer_list(call: Call) -> Response:
             me = call.principal.account_id or ""
             scope = assignments.access_scope(conn, me, call.actor.today)
             stored = store.received_sessions(conn, scope)
-        stored = sorted(stored, key=lambda one: title_order(one.cell_name))
-        book, gone = RuleBook(conn), store.transferred(conn)
+        stored = sorted(stored, key=lambda session: title_order(session.cell_name))
+        book, transfers = RuleBook(conn), store.transferred(conn)
         rules = (
             book.of_records((s.peer_id, s.cell_id), s.starts_at, call.actor.today) for s in stored
         )
         return [
-            [n, *_transfer_list_row(s, its_rules, gone.get(s.session_id))]
+            [n, *_transfer_list_row(s, its_rules, transfers.get(s.session_id))]
             for n, (s, its_rules) in enumerate(zip(stored, rules, strict=True), 1)
         ]
 
@@ -182,32 +184,32 @@ async def download_transfer_list(call: Call) -> Response:
 
 
 def _transfer_list_row(
-    kept: ArchivedSession, rules: RuleSet, gone: FilingRow | None
+    row: ArchivedSession, rules: RuleSet, filing: FilingRow | None
 ) -> list[Value]:
-    found = "archive.damaged" if kept.faults else "archive.sound"
+    status = "archive.damaged" if row.faults else "archive.sound"
     return [
-        *map(one_line, (kept.session_id, kept.cell_name, kept.title)),
-        kept.starts_at.astimezone(VIETNAM).date(),
-        *(one.words for one in retention_schedule(rules, kept.starts_at) if one.kind in KINDS),
-        say(found, day=date_vi(kept.checked_at)) if kept.checked_at else None,
-        f"{date_vi(gone.at)}, {gone.by}: {gone.reference}" if gone else None,
+        *map(one_line, (row.session_id, row.cell_name, row.title)),
+        row.starts_at.astimezone(VIETNAM).date(),
+        *(term.words for term in retention_schedule(rules, row.starts_at) if term.kind in KINDS),
+        say(status, day=date_vi(row.checked_at)) if row.checked_at else None,
+        f"{date_vi(filing.at)}, {filing.by}: {filing.reference}" if filing else None,
     ]
 
 
 async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
-        asked = key_values.get(conn, CHECK_REQUESTED_KEY)
+        request = key_values.get(conn, CHECK_REQUESTED_KEY)
         damaged = [Damaged.from_row(row) for row in store.damaged(conn)]
-        sums = store.archive_totals(conn, asked[1] if asked else None)
-        whole, named = (
+        sums = store.archive_totals(conn, request[1] if request else None)
+        check, listed = (
             store.last_full_fixity_check(conn),
-            {fault for one in damaged for fault in one.faults},
+            {fault for session in damaged for fault in session.faults},
         )
         return StoreChecked.from_row(
             sums,
             disposals=disposal.pending(conn, call.actor),
-            stored=whole.files if whole else 0,
-            faults=[one for one in whole.faults if one not in named] if whole else [],
+            stored=check.files if check else 0,
+            faults=[fault for fault in check.faults if fault not in listed] if check else [],
             every_days=rules_on(conn, call.actor.today).number(CHECK_PERIOD_RULE),
             damaged=damaged,
         )

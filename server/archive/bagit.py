@@ -15,7 +15,7 @@ class Bag:
     def __init__(self, archive: zipfile.ZipFile, folder: str) -> None:
         self._archive, self._folder = archive, folder
         self._payload, self._bytes = list[str](), 0
-        # First, so that a download that broke off is still known for a dossier.
+        # Written first, so that a truncated download is still recognised as a dossier.
         declared = b"BagIt-Version: 1.0\nTag-File-Character-Encoding: UTF-8\n"
         self._tags = [self._write(DECLARATION, declared)]
 
@@ -41,12 +41,12 @@ class Bag:
             "record": record,
             "spki": to_base64url(key.public.spki),
             "signature": key.sign(record),
-            "rotations": [asdict(one) for one in rotations],
+            "rotations": [asdict(rotation) for rotation in rotations],
         }
         self._write(SEAL, canonical_bytes(seal))
 
     def _write(self, name: str, data: bytes) -> str:
-        """Gives its line in a list of files."""
-        how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
-        self._archive.writestr(zipfile.ZipInfo(f"{self._folder}/{name}"), data, how)
+        """Writes a file into the ZIP archive and returns its checksum line for the manifest."""
+        compression = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
+        self._archive.writestr(zipfile.ZipInfo(f"{self._folder}/{name}"), data, compression)
         return f"{hashlib.sha256(data).hexdigest()}  {name}\n"

@@ -34,9 +34,9 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
 def _past_their_term(conn: Connection, now: datetime) -> list[str]:
     today = now.astimezone(VIETNAM).date()
     return [
-        one
-        for one, at in ballots.sessions(conn).items()
-        if months_after(at, rules_of_session(conn, one, today).number(TERM_RULE)) < today
+        id_
+        for id_, at in ballots.sessions(conn).items()
+        if months_after(at, rules_of_session(conn, id_, today).number(TERM_RULE)) < today
     ]
 
 

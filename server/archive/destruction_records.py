@@ -54,10 +54,10 @@ def _held(conn: Connection, scope: Scope) -> Held:
 
 
 def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) -> Any:
-    """What it takes to repeat our destruction; None if we have not destroyed that."""
+    """Returns the data needed to repeat our own destruction, or None if there was none."""
     if kind is None:
-        kept = retention.get_row(conn, session_id)
-        return json.loads(kept.certificate) if kept and kept.certificate else None
+        recording = retention.get_row(conn, session_id)
+        return json.loads(recording.certificate) if recording and recording.certificate else None
     row = disposals.get_disposal(conn, session_id, kind)
     return row.destroyed and {"asked": row.asked, "approved": row.approved, "done": row.destroyed}
 
@@ -65,7 +65,7 @@ def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) 
 def _load(
     conn: Connection, services: CoreServices, session_id: str, item: str
 ) -> DestructionRecord:
-    """Raises NotFound."""
+    """Returns the encrypted record of a destruction by either side. Raises NotFound."""
     if sealed := disposals.peers_record(conn, session_id, item):
         return DestructionRecord(sealed=sealed)
     side, kind = ITEMS.get(item, ("", None))
@@ -107,11 +107,11 @@ def _store(
 def _restore_consent(
     conn: Connection, services: CoreServices, session_id: str, certificate: Any
 ) -> None:
-    """Takes back a certificate that we countersigned, so that its files do not count as lost."""
+    """Restores a destruction certificate we countersigned, so its files do not count as lost."""
     if retention.lock_row(conn, session_id).cells_certificate or certificate_fault(certificate):
         return
-    named = certificate["statement"]["session"], certificate["statement"]["side"]
-    if named == (session_id, "cell") and certificate["consent"]["spki"] in services.keys.spkis:
+    subject = certificate["statement"]["session"], certificate["statement"]["side"]
+    if subject == (session_id, "cell") and certificate["consent"]["spki"] in services.keys.spkis:
         retention.change(conn, session_id, {"cells_certificate": json.dumps(certificate)})
         received_files.forget(conn, session_id, kept_too=False)
 

@@ -39,7 +39,7 @@ class DisposalState(RetentionState):
     """The retention state of a session's attachments or of its lesser documents."""
 
     kept: Retention
-    recording_held: bool  # which holds all of its session
+    recording_held: bool  # a hold on the recording covers the whole session
 
     @property
     def until(self) -> date | None:
@@ -59,7 +59,7 @@ class DisposalState(RetentionState):
 def load_disposal_state(
     conn: Connection, session_id: str, kind: DisposalKind, today: date
 ) -> tuple[DisposalState, RetainedSession]:
-    """The state, and the session that it is about. Raises Conflict."""
+    """Returns the disposal state and its session. Raises Conflict if that has not ended."""
     ended = sessions_store.get_session(conn, session_id)
     if ended is None:
         raise Conflict("archive_not_ended")
@@ -70,7 +70,7 @@ def load_disposal_state(
         ),
         store.get_disposal(conn, session_id, kind),
     )
-    now = DisposalState(
+    state = DisposalState(
         term=recording.term,
         since=ended.since,
         accepted=recording.accepted,
@@ -78,28 +78,28 @@ def load_disposal_state(
         asked=row.asked,
         approved=row.approved,
         destroyed=bool(row.destroyed),
-        kept=next(one for one in terms if one.kind == kind),
+        kept=next(term for term in terms if term.kind == kind),
         recording_held=bool(recording.hold),
     )
-    return now, subject
+    return state, subject
 
 
 def apply_disposal_action(
     conn: Connection, session_id: str, body: DisposalBody, actor: Actor, admin: bool
 ) -> Disposal:
-    """Raises Refused."""
-    load_disposal_state(conn, session_id, body.kind, actor.today)  # no row for what is no session
+    """Applies and audits a hold, request or approval of a disposal. Raises Refused."""
+    load_disposal_state(conn, session_id, body.kind, actor.today)  # validate before locking
     retention.lock_row(conn, session_id)
-    now, row = load_disposal_state(conn, session_id, body.kind, actor.today)
-    if now.destroyed:
+    state, row = load_disposal_state(conn, session_id, body.kind, actor.today)
+    if state.destroyed:
         raise Conflict("disposal_done")
     action = retention_status.build_action_record(conn, actor, body)
     role = retention_status.retention_role(conn, row, actor, admin)
     store.change(
-        conn, session_id, body.kind, changes_for_action(now, body.act, role, action, actor.today)
+        conn, session_id, body.kind, changes_for_action(state, body.act, role, action, actor.today)
     )
     retention_status.audit_and_notify(
-        conn, actor, row, f"disposal.{body.act}", subject_of(now, row), action
+        conn, actor, row, f"disposal.{body.act}", subject_of(state, row), action
     )
     return describe_disposal(conn, session_id, body.kind, actor, admin)
 
@@ -111,41 +111,41 @@ def subject_of(now: DisposalState, row: RetainedSession) -> str:
 def describe_disposal(
     conn: Connection, session_id: str, kind: DisposalKind, actor: Actor, admin: bool
 ) -> Disposal:
-    now, row = load_disposal_state(conn, session_id, kind, actor.today)
-    sentences = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
-    view = retention_status.build_retention_view(conn, now, row, actor, admin, sentences)
-    return Disposal(**dict(view) | {"ended_at": now.since}, kind=kind, label=now.kept.label)
+    state, row = load_disposal_state(conn, session_id, kind, actor.today)
+    sentences = _sentences(state, store.get_disposal(conn, session_id, kind), actor.today)
+    view = retention_status.build_retention_view(conn, state, row, actor, admin, sentences)
+    return Disposal(**dict(view) | {"ended_at": state.since}, kind=kind, label=state.kept.label)
 
 
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:
-    """Of what is kept for ever there is nothing to decide."""
-    found = (
+    """Lists a session's disposal states, omitting records that are kept permanently."""
+    views = (
         describe_disposal(conn, session_id, kind, actor, False) for kind in get_args(DisposalKind)
     )
-    return [one for one in found if one.kept_until or one.state != "kept"]
+    return [view for view in views if view.kept_until or view.state != "kept"]
 
 
 def pending(conn: Connection, actor: Actor) -> list[Disposal]:
-    """For an administrator, who may be the second person."""
+    """Lists the pending disposals for an administrator, who may be the second approver."""
     return [
         describe_disposal(conn, row.session_id, row.kind, actor, True)
         for row in store.pending(conn)
     ]
 
 
-def _sentences(now: DisposalState, row: DisposalRow, today: date) -> Iterator[str]:
+def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[str]:
     if done := row.destroyed:
         yield say("archive.disposal.done", day=date_vi(from_text(done["time"])), rule=done["rule"])
         if not row.wiped_at:
             yield say("archive.disposal.wiping")
         return
-    yield from retention_status.describe_actions(now)
-    if now.approved and row.waits:
+    yield from retention_status.describe_actions(state)
+    if state.approved and row.waits:
         yield row.waits
     elif (
-        not now.hold
-        and now.until
-        and now.until <= today
-        and (obstacle := now.destruction_blocker(today))
+        not state.hold
+        and state.until
+        and state.until <= today
+        and (obstacle := state.destruction_blocker(today))
     ):
         yield obstacle.message

@@ -1,4 +1,4 @@
-"""Worker job that destroys attachments or documents once two people have agreed to it.
+"""Worker jobs that destroy expired ballots, and documents whose disposal was approved.
 
 One transaction removes the rows and records which files to delete. Whatever a crash
 leaves behind is no longer served, and the next run deletes it.
@@ -40,57 +40,57 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
     for row in await database.read(store.pending):
         if not row.approved:
             continue
-        of, done = (row.session_id, row.kind), row.destroyed
+        key, done = (row.session_id, row.kind), row.destroyed
         try:
             if not done:
                 await require_no_committee_hold(services, client, row.session_id)
-                done = await database.write(_mark_destroyed, *of, services.clock())
+                done = await database.write(_mark_destroyed, *key, services.clock())
             await _wipe(services, row.session_id, done)
         except (Refused, PeerUnavailable) as error:
-            why = error.message if isinstance(error, Refused) else say("vault.waits.away")
-            await database.write(store.change, *of, {"waits": why})
+            reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
+            await database.write(store.change, *key, {"waits": reason})
             retry_at = services.clock() + RETRY_DELAY
         else:
-            await database.write(store.change, *of, {"wiped_at": services.clock()})
+            await database.write(store.change, *key, {"wiped_at": services.clock()})
     return retry_at
 
 
 async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
 ) -> None:
-    """Raises Conflict or PeerUnavailable."""
+    """Raises Conflict if the committee has a hold on the session, or PeerUnavailable."""
     today = services.clock().astimezone(VIETNAM).date()
     committee = await services.database.read(routing.committee_of_session, session_id, today)
     if committee is None or not is_cell(services):
         return
     try:
-        held = await client.get(
+        holdings = await client.get(
             PeerAddress(committee.id, committee.url), "/api/peer/holdings", Holdings
         )
     except PeerRefused as refusal:
         if refusal.status == 404:
             return  # a version that knows no holds
         raise PeerUnavailable(refusal.code) from None
-    if session_id in held.on_hold:
+    if session_id in holdings.on_hold:
         raise Conflict("disposal_held_above")
 
 
 def _mark_destroyed(
     conn: Connection, session_id: str, kind: DisposalKind, at: datetime
 ) -> dict[str, Any]:
-    """If the rules and the two people still say so. Raises Conflict."""
+    """Rechecks the rules and approvals, then records the destruction. Raises Conflict."""
     retention.lock_row(conn, session_id)
     today = at.astimezone(VIETNAM).date()
-    now, row = load_disposal_state(conn, session_id, kind, today)
-    if obstacle := now.destruction_blocker(today):
+    state, row = load_disposal_state(conn, session_id, kind, today)
+    if obstacle := state.destruction_blocker(today):
         raise obstacle
-    if not (now.asked and now.approved) or now.destroyed:
+    if not (state.asked and state.approved) or state.destroyed:
         raise Conflict("keeping_changed")
-    who = {"asked": now.asked["name"], "approved": now.approved["name"]}
-    rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
-    decision = {"time": to_text(at), "rule": rule, "until": str(now.kept.until)}
+    names = {"asked": state.asked["name"], "approved": state.approved["name"]}
+    rule = say("archive.disposal.rule", source=state.kept.source, words=state.kept.words, **names)
+    decision = {"time": to_text(at), "rule": rule, "until": str(state.kept.until)}
     done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
-    people.write_audit(conn, at, None, "disposal.destroy", subject_of(now, row))
+    people.write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
     return done
 
 
@@ -107,9 +107,9 @@ def mark_disposed(
 def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     blobs = list(attachments.received(conn, peer_id, session_id).values())
     folders = []
-    for one in () if peer_id else convening.documents(conn, session_id, None):
-        folders.append(attachment_folder(one.id))
-        convening.delete_document(conn, one.id)
+    for document in () if peer_id else convening.documents(conn, session_id, None):
+        folders.append(attachment_folder(document.id))
+        convening.delete_document(conn, document.id)
     if not peer_id:
         drafts.delete_comments(conn, session_id)
     return {"blobs": blobs, "folders": folders, "documents": {}}
@@ -124,9 +124,9 @@ def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str
     drop_from_index(conn, session_id, DISPOSABLE_DOCUMENTS)
     update_signature_summary(conn, peer_id, session_id)
     return {
-        "blobs": [one.blob_name(form) for one in records for form in ("pdf", "html", "docx")],
+        "blobs": [record.blob_name(form) for record in records for form in ("pdf", "html", "docx")],
         "documents": {
-            one.file_name("pdf"): [one.unsigned_size, one.unsigned_sha256] for one in records
+            doc.file_name("pdf"): [doc.unsigned_size, doc.unsigned_sha256] for doc in records
         },
     }
 
@@ -143,7 +143,7 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
         if name.startswith(f"issued/{session_id}-"):
             with suppress(BlobMissing):
                 data = await blobs.get(name)
-                if any(sha256_of(data[:size]) == one for size, one in done["documents"].values()):
+                if any(sha256_of(data[:size]) == sha for size, sha in done["documents"].values()):
                     to_delete.add(name)
     rows = await services.database.read(issuing.session_versions, session_id)
     # What a sender claimed about one document's bytes must not delete another document.

@@ -1,4 +1,4 @@
-"""Assembles a session's archival dossier from local data, listing any missing parts."""
+"""Writes a session's archival dossier as a signed BagIt ZIP file, listing any missing parts."""
 
 import asyncio
 import json
@@ -92,44 +92,43 @@ class DossierSource:
             yield parts.EVIDENCE + name, data
 
     def _keys(self, conn: Connection) -> bytes:
-        """With the other side's changes of key: documents are signed, and fingerprints read out,
-        long after the report."""
+        """Returns the dossier's key file, with the other side's key rotations since the report."""
         keys = json.loads(self.export[KEYS])
         if self.row:
-            had = keys["installation"]["rotations"]
+            rotations = keys["installation"]["rotations"]
             peer_rotations = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
-            had += [one for one in peer_rotations if one not in had]
+            rotations += [rotation for rotation in peer_rotations if rotation not in rotations]
         elif upper := routing.bound_committee(conn, self.session):
             keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper.id))]
         return canonical_bytes(keys)
 
     async def _reports(self) -> list[Part]:
-        """A report that is damaged goes as it lies, and the verifier says what it is."""
+        """Returns the report's readable copies and earlier versions, or none if it is damaged."""
         try:
             report = parts.unzipped(self.export.get(PACKAGE, b""))
-            found: list[Part] = [(a, report.read(b)) for a, b in parts.readable_copies(report)]
+            files: list[Part] = [(a, report.read(b)) for a, b in parts.readable_copies(report)]
         except DAMAGE:
             return []
         received = {}
         if self.row:
-            of = self.row.peer_id, self.session
-            rows = await self.services.database.read(peers.returned_reports, *of)
-            received = {one.sha256: one.blob for one in rows}
+            key = self.row.peer_id, self.session
+            rows = await self.services.database.read(peers.returned_reports, *key)
+            received = {row.sha256: row.blob for row in rows}
         for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1
             blob = received.get(correction["corrects"], package_blob(self.session, version))
-            found.append((parts.former_report(version), await self._stored(blob)))
-        return found
+            files.append((parts.former_report(version), await self._stored(blob)))
+        return files
 
     async def _attachment(self, paper: dict[str, Any]) -> Content:
         blob = file_blob(paper["id"])
         if self.row:
-            here = await self.services.database.read(
+            received = await self.services.database.read(
                 attachments.received, self.row.peer_id, self.session
             )
-            if paper["sha256"] not in here:
+            if paper["sha256"] not in received:
                 return {"reason": "at-the-cell"}
-            blob = here[paper["sha256"]]
+            blob = received[paper["sha256"]]
         if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
             return _destroyed(done)
         return await self._stored(blob)
@@ -141,12 +140,12 @@ class DossierSource:
             return LOST
 
     async def _receipts(self, row: ReceivedReport) -> list[dict[str, Any]]:
-        given, of = ReportReceipt.model_validate_json(row.receipt), (self.session, row.sha256)
-        receipt = statements.receipt(*of, given.number, given.committee, given.received_at)
-        signed: list[dict[str, Any]] = [{"record": receipt, "signature": given.signature}]
+        ack, key = ReportReceipt.model_validate_json(row.receipt), (self.session, row.sha256)
+        receipt = statements.receipt(*key, ack.number, ack.committee, ack.received_at)
+        signed: list[dict[str, Any]] = [{"record": receipt, "signature": ack.signature}]
         status = await report_status(self.services, row.peer_id, self.session)
         if status.signature and status.reviewed_at and status.sha256 == row.sha256:
-            review = statements.review(*of, status.state, status.note, status.reviewed_at)
+            review = statements.review(*key, status.state, status.note, status.reviewed_at)
             signed.append({"record": review, "signature": status.signature})
         return signed
 
@@ -158,7 +157,7 @@ def _destroyed(done: dict[str, Any]) -> dict[str, str]:
 async def load_dossier_source(
     services: Services, session_id: str, row: ReceivedReport | None, now: datetime
 ) -> DossierSource:
-    """Raises NotFound or Unavailable."""
+    """Exports a session's evidence to build its dossier. Raises NotFound or Unavailable."""
     if row is None:
         export = await of_cell.write_export(services, session_id, now, with_recording=False)
     else:
@@ -171,40 +170,40 @@ def _taken_from(export: BinaryIO) -> dict[str, bytes]:
         return {n: file.read(n) for n in file.namelist() if not n.startswith(FOLDER)}
 
 
-async def write_dossier(held: DossierSource, with_recording: bool) -> BinaryIO:
-    """To a scratch file, which the caller closes. Raises Unavailable."""
+async def write_dossier(source: DossierSource, with_recording: bool) -> BinaryIO:
+    """Writes the dossier to a temporary ZIP file that the caller closes. Raises Unavailable."""
     with (
         translate_os_errors(),
-        scratch_file(held.services.config.data_dir) as file,
+        scratch_file(source.services.config.data_dir) as file,
         zipfile.ZipFile(file, "w") as archive,
     ):
-        await _fill(Bag(archive, f"ho-so-{held.session}"), held, with_recording)
+        await _fill(Bag(archive, f"ho-so-{source.session}"), source, with_recording)
     return file
 
 
-async def _fill(bag: Bag, held: DossierSource, with_recording: bool) -> None:
-    metadata, keys, absent = await held.metadata(), held.services.keys, []
+async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
+    metadata, keys, absent = await source.metadata(), source.services.keys, []
     bag.add(parts.METADATA, canonical_bytes(metadata))
-    async for name, content in held.parts(with_recording):
+    async for name, content in source.parts(with_recording):
         if with_recording:
-            of_cell.require_room(held.services)
+            of_cell.require_room(source.services)
         if isinstance(content, dict):
             absent.append({"part": name, **content})
         else:
             await asyncio.to_thread(bag.add, name, content)
     info = {
         "Source-Organization": metadata["publisher"],
-        "External-Identifier": held.session,
+        "External-Identifier": source.session,
         "External-Description": f"{metadata['creator']}: {metadata['title']}",
-        "Bagging-Date": held.now.astimezone(VIETNAM).date().isoformat(),
+        "Bagging-Date": source.now.astimezone(VIETNAM).date().isoformat(),
     }
     record = {
         "purpose": "dossier",
         "format": FORMAT,
-        "session": held.session,
-        "keeper": "committee" if held.row else "cell",
+        "session": source.session,
+        "keeper": "committee" if source.row else "cell",
         "installation": keys.installation_id,
-        "made_at": to_text(held.now),
+        "made_at": to_text(source.now),
         "absent": absent,
     }
     bag.sign_and_finish(info, record, keys.seal, keys.rotations)

@@ -54,7 +54,10 @@ class SessionFixityCheck:
         self._log: list[VerifiedEntry] = []  # at a cell
 
     async def run(self) -> None:
-        """Raises Unavailable while a store does not answer."""
+        """Checks everything stored for the session.
+
+        Raises Unavailable if a store is unreachable.
+        """
         self._received = await self.read(peers.received, self.session)
         await self._step("log", self._chain)
         await self._step("report", self._reports)
@@ -78,103 +81,103 @@ class SessionFixityCheck:
             if isinstance(error, Unavailable) and error.code != "report_damaged":
                 raise
             log.warning("unreadable", session=self.session, reason=type(error).__name__)
-            self._found(False, say(f"archive.part.{what}"))
+            self._tally(False, say(f"archive.part.{what}"))
 
-    def _found(self, sound: bool, name: str) -> None:
+    def _tally(self, intact: bool, name: str) -> None:
         self.files += 1
-        if not sound:
+        if not intact:
             self.faults.append(say("archive.fault.damaged", name=name))
 
-    async def _hashed(self, reading: Awaitable[BlobStream], sha256: str, name: str) -> None:
+    async def _check_hash(self, reading: Awaitable[BlobStream], sha256: str, name: str) -> None:
         try:
             digest = await stream_sha256(await reading)
         except BlobMissing:
             self.faults.append(say("archive.fault.lost", name=name))
         else:
-            self._found(digest == sha256, name)
+            self._tally(digest == sha256, name)
 
     async def _chain(self) -> None:
-        """A committee's copy of the log is in the report."""
+        """Checks the hash chain of a cell's session log. A committee has the log in the report."""
         if self._received:
             return
         head = await self.read(events.head, self.session)
         entries = await self.read(events.entries_after, self.session, 0)
         lines = (await in_long_task_pool(log_as_jsonl, entries)).split(b"\n")[:-1]
         self._log = await in_long_task_pool(read_log, lines, Findings())
-        whole = head in {(entry.seq, entry.hash) for entry in self._log}
-        self._found(whole and all(one.body for one in entries), say("archive.part.log"))
+        has_head = head in {(entry.seq, entry.hash) for entry in self._log}
+        self._tally(has_head and all(entry.body for entry in entries), say("archive.part.log"))
 
     async def _reports(self) -> None:
         report_hashes = sealed_reports(self._log).items()
         wanted = {package_blob(self.session, version): sha256 for version, sha256 in report_hashes}
         if row := self._received:
             former = await self.read(peers.returned_reports, row.peer_id, self.session)
-            wanted = {row.blob: row.sha256} | {one.blob: one.sha256 for one in former}
+            wanted = {row.blob: row.sha256} | {old.blob: old.sha256 for old in former}
         for blob, sha256 in wanted.items():
             try:
                 package = await in_long_task_pool(
                     unpack_report, await self.services.blobs.get(blob)
                 )
-                self._found(package.sha256 == sha256, blob)
+                self._tally(package.sha256 == sha256, blob)
             except (BlobMissing, PackageUnusable):
-                self._found(False, blob)
+                self._tally(False, blob)
 
     async def _documents(self) -> None:
         wanted = await self.read(store.report_files, self.session)
         if not await self.read(disposals.destroyed, self.session, "papers"):
-            here = await self.read(attachments.received, self._sender, self.session)
-            wanted |= {blob: sha256 for sha256, blob in here.items()}
-            logged = {one["id"]: one["sha256"] for one in attachments_of(self._log).values()}
+            received = await self.read(attachments.received, self._sender, self.session)
+            wanted |= {blob: sha256 for sha256, blob in received.items()}
+            logged = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
             if await self.read(restores.is_recovered, self.session):  # some may have been lost
-                kept = await self.read(sessions.documents, self.session)
-                logged = {one.id: logged[one.id] for one in kept if one.id in logged}
-            wanted |= {file_blob(one): sha256 for one, sha256 in logged.items()}
+                stored = await self.read(sessions.documents, self.session)
+                logged = {doc.id: logged[doc.id] for doc in stored if doc.id in logged}
+            wanted |= {file_blob(id_): sha256 for id_, sha256 in logged.items()}
         for version in await self.read(issuing.versions, self._sender, self.session):
             record = Record.from_signed_json(version.sealed)
             wanted[record.blob_name()] = record.sha256
         for blob, sha256 in wanted.items():
-            await self._hashed(self.services.blobs.read(blob), sha256, blob)
+            await self._check_hash(self.services.blobs.read(blob), sha256, blob)
 
     async def accesses(self) -> None:
         record = await self.read(load_access_log, self.session)
-        self._found(record.intact, say("archive.part.access_line"))
+        self._tally(record.intact, say("archive.part.access_line"))
 
     async def shown_values(self) -> None:
-        """Decision, figures and passages. What differs is repaired, and named in the dossier."""
+        """Checks and repairs the stored review, figures and search passages of a report."""
         if self._received and not await check_own_records(self.services, self._received):
-            self._found(False, say("archive.part.signed_decision"))
+            self._tally(False, say("archive.part.signed_decision"))
 
     async def statements(self) -> None:
-        """Those of the recorder that the log names."""
+        """Checks that every recorder checkpoint named in the log is stored intact."""
         if await self.read(restores.is_recording_lost, self.session):
             return
-        if named := {one["hash"] for one in payloads_of(self._log, e.Checkpointed.TYPE)}:
+        if logged := {event["hash"] for event in payloads_of(self._log, e.Checkpointed.TYPE)}:
             rows = await self.read(sessions.checkpoints, self.session)
-            there = {sha256_of(row.body.encode()) for row in rows}
-            self._found(named <= there, say("archive.part.checkpoint"))
+            stored = {sha256_of(row.body.encode()) for row in rows}
+            self._tally(logged <= stored, say("archive.part.checkpoint"))
 
     async def headers(self) -> None:
         if rows := await self.read(store.witnessed, self._sender, self.session):
             headers = [json.loads(row.header) for row in rows]
             await in_long_task_pool(check_hash_chain, self.session, headers)
-            same = [one["hash"] for one in headers] == [row.hash for row in rows]
-            self._found(same, say("archive.part.followed_header"))
+            same = [header["hash"] for header in headers] == [row.hash for row in rows]
+            self._tally(same, say("archive.part.followed_header"))
 
     async def records(self) -> None:
         """Verify issued documents' signatures, skipping those whose key is no longer known."""
-        theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
-        keys = {key.key_id: key for key in (*theirs, *self.services.keys.public_keys)}
+        others = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
+        keys = {key.key_id: key for key in (*others, *self.services.keys.public_keys)}
         for row in await self.read(issuing.versions, self._sender, self.session):
             signed_record = Sealed.model_validate_json(row.sealed)
             if key := keys.get(signed_record.key_id):
-                self._found(
+                self._tally(
                     key.verify(signed_record.record, signed_record.signature),
                     say("archive.part.issued_document"),
                 )
 
     async def certificates(self) -> None:
         for certificate in await self.read(retention.certificates, self.session):
-            self._found(not certificate_fault(certificate), say("archive.part.kept_recording"))
+            self._tally(not certificate_fault(certificate), say("archive.part.kept_recording"))
 
     async def transcript(self) -> None:
         """Decrypt the transcript, which fails if it was altered."""
@@ -183,49 +186,49 @@ class SessionFixityCheck:
             self.files += 1
 
     async def _recording(self) -> None:
-        """Each file is decrypted too: an encrypted recording whose key is damaged is lost."""
+        """Checks the recording's manifest and files, decrypting each to detect a damaged key."""
         if self._received:
             return await self._copies(self._received)
         if not (
-            ends := [one for one in payloads_of(self._log, "recording-finished") if one["segments"]]
+            ends := [end for end in payloads_of(self._log, "recording-finished") if end["segments"]]
         ):
             return None
         reader = await open_recording(self.services, self.session)
         folder = recording_directory(self.services, self.session)
         listed = await in_long_task_pool(load_manifest_index, folder)  # also what a restore lost
-        live = sum(not supplement.is_late(one) for one in listed.records.values())
-        self._found(live == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
+        live = sum(not supplement.is_late(segment) for segment in listed.records.values())
+        self._tally(live == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
         if late := await read_supplement_list(self.services, self.session):
-            found = await in_long_task_pool(read_supplement, late)
-            self._found(not found.broken_line, f"{self.session}/{supplement.NAME}")
+            parsed = await in_long_task_pool(read_supplement, late)
+            self._tally(not parsed.broken_line, f"{self.session}/{supplement.NAME}")
         for record in reader.records.values():
             try:
-                sound = await _opens(record, await reader.as_recorded(record), reader)
+                intact = await _opens(record, await reader.as_recorded(record), reader)
             except NotFound:
-                sound = False
-            self._found(sound, f"{self.session}/{record['file']}")
+                intact = False
+            self._tally(intact, f"{self.session}/{record['file']}")
         return None
 
     async def _copies(self, row: ReceivedReport) -> None:
-        """One that is damaged is forgotten, and so asked of the cell again."""
-        handed = await self.read(received_files.list_files, row.peer_id, self.session)
-        if not (handed_over := {one.name for one in handed if one.kept_at} - {"manifest.jsonl"}):
+        """Checks the committee's copy of the recording. Damaged files are requested again."""
+        files = await self.read(received_files.list_files, row.peer_id, self.session)
+        if not (stored := {file.name for file in files if file.kept_at} - {"manifest.jsonl"}):
             return
         reader = await open_recording(self.services, self.session)
         for record in reader.records.values():
-            if segment_basename(record) in handed_over:
+            if segment_basename(record) in stored:
                 data = await committee_copies.read_replica(
                     self.services, row, segment_basename(record), record["sha256"]
                 )
-                sound = data is not None and await _opens(record, data, reader)
-                self._found(sound, f"recording/{self.session}/{record['sha256']}")
+                intact = data is not None and await _opens(record, data, reader)
+                self._tally(intact, f"recording/{self.session}/{record['sha256']}")
 
     async def _films(self) -> None:
         for kind, row in (await self.read(films.films_by_kind, self.session)).items():
             if row.state == "done":
                 reading = derived.read(self.services, self.session, film_file_name(kind))
                 name = f"{derived.folder(self.session)}/{film_file_name(kind)}"
-                await self._hashed(reading, json.loads(row.parentage)["record"]["sha256"], name)
+                await self._check_hash(reading, json.loads(row.parentage)["record"]["sha256"], name)
 
 
 # Tables beside the log whose rows are signed or chained, each with its check. A test holds

@@ -33,8 +33,8 @@ async def check_store_fixity(
     while rows := await database.read(store.due_for_fixity_check, before, after, BATCH_SIZE):
         if not await goes_on():
             return None
-        found = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
-        await database.write(store.record_fixity_checks, found, services.clock())
+        checked = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
+        await database.write(store.record_fixity_checks, checked, services.clock())
         after = rows[-1].name
     faults = await database.read(store.faults)
     for peer in await database.read(peers.peers):
@@ -58,10 +58,10 @@ async def _adopt(services: CoreServices, names: list[str]) -> None:
 
 async def _fault(services: CoreServices, name: str, sha256: str) -> str:
     try:
-        found = await stream_sha256(await services.blobs.read(name))
+        actual = await stream_sha256(await services.blobs.read(name))
     except BlobMissing:
         return "lost"
-    return "" if found == sha256 else "damaged"
+    return "" if actual == sha256 else "damaged"
 
 
 async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:

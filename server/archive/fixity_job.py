@@ -1,4 +1,4 @@
-"""Schedules periodic fixity checks, so damage is found while a backup has the file."""
+"""Periodic fixity checks of sessions and the file store, to find damage while a backup exists."""
 
 from datetime import datetime, timedelta
 
@@ -26,7 +26,7 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
     database = services.database
     while due := await database.read(_due_sessions, services.clock()):
         from server.archive.fixity import (
-            SessionFixityCheck,  # which a worker need not wait for as it starts
+            SessionFixityCheck,  # imported late, so that the worker starts quickly
         )
 
         for session_id in due:
@@ -59,11 +59,11 @@ def _truncate_faults(faults: list[str]) -> list[str]:
 
 def _due_sessions(conn: Connection, now: datetime) -> list[str]:
     """Return the sessions to check: at once on request, else only while none is running."""
-    asked = key_values.get(conn, CHECK_REQUESTED_KEY)
+    request = key_values.get(conn, CHECK_REQUESTED_KEY)
     if (
-        asked
-        and asked[1] <= now
-        and (due := store.due_for_fixity_check(conn, asked[1], asked[1], asked[1]))
+        request
+        and request[1] <= now
+        and (due := store.due_for_fixity_check(conn, request[1], request[1], request[1]))
     ):
         return due
     if reports.running(conn):
@@ -72,8 +72,10 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
 
 
 def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
-    """Since when a file must have been read, if it is time to check: daily, for those that are new,
-    damaged or due."""
+    """Returns None unless a store check is due, else the cutoff for files to recheck.
+
+    It is due on request, and daily while no session runs.
+    """
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]

@@ -27,18 +27,18 @@ class Retention(Model):
 
 
 def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
-    """Years count from the end of the session's year, as archives count them."""
-    found = []
+    """Returns how long each kind of record is kept, counting from the session year's end."""
+    terms = []
     for kind in KINDS:
         rule, until, words = rules.rule(f"archive.{kind}_permanent"), None, say("archive.permanent")
         if not rule.value:
             rule = rules.rule(f"archive.{kind}_years")
             year = min(ended.astimezone(VIETNAM).year + rules.number(rule.key), date.max.year)
             until, words = date(year, 12, 31), say("archive.years", n=rule.value, year=year)
-        found.append(_retention(kind, words, until, rule.source, rule.to_be_confirmed))
+        terms.append(_retention(kind, words, until, rule.source, rule.to_be_confirmed))
     term = RetentionPeriod.from_rules(rules)
     words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
-    return [*found, _retention("recording", words, None, term.source, term.uncertain)]
+    return [*terms, _retention("recording", words, None, term.source, term.uncertain)]
 
 
 def _retention(
@@ -58,7 +58,7 @@ def session_times(metadata: Mapping[str, Any]) -> tuple[datetime, datetime]:
 def metadata_of(
     log: Sequence[VerifiedEntry], keeper: str, then: RuleSet, now: RuleSet
 ) -> dict[str, Any]:
-    """The term by the rules of the session's day; retention by today's."""
+    """Builds archival metadata: the Party term by the rules `then`, retention by those `now`."""
     from_log = metadata_from_log(log)
     ended = session_times(from_log)[1]
     return {
@@ -69,7 +69,7 @@ def metadata_of(
         "temporal": _term(then, ended),
         "accessRights": say("archive.internal"),
         "hasPart": {part: attachment["name"] for part, attachment in attachments_of(log).items()},
-        "retention": [one.model_dump(mode="json") for one in retention_schedule(now, ended)],
+        "retention": [term.model_dump(mode="json") for term in retention_schedule(now, ended)],
     }
 
 

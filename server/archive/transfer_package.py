@@ -30,7 +30,7 @@ SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
 
 
 async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
-    """The newest version of each document, with a sheet and a checklist. Raises Refused."""
+    """Zips each document's latest version with a data sheet and a checklist. Raises Refused."""
     folder = await load_session_documents(services, session_id)
     if folder.course.facts is None or folder.awaits_sealed_report:
         raise NotFound("report_not_ready")
@@ -68,13 +68,13 @@ def _session_rows(metadata: Mapping[str, Any], facts: SessionFacts) -> Rows:
             head=say("archive.field.value"), **{name: metadata[name] for name in field_names}
         ),
         *_labelled(began=began, ended=ended, members=facts.members, attended=facts.attended),
-        *([say("archive.field.kept", **one), one["words"]] for one in metadata["retention"]),
+        *([say("archive.field.kept", **term), term["words"]] for term in metadata["retention"]),
     ]
 
 
 def _document_rows(name: str, record: Record, pdf: bytes) -> Rows:
     kind = record.name.partition("-")[0]
-    signed = ", ".join(one.name for one in record.signers[: record.signed])
+    signed = ", ".join(signer.name for signer in record.signers[: record.signed])
     return _labelled(
         document=record.title,
         number=format_document_number(kind, [(kind, record.number)]) if record.number else None,

@@ -20,14 +20,14 @@ ENDINGS = (".py", ".toml", ".ttf", ".txt")
 
 @lru_cache(maxsize=1)
 def verifier_page(dist: Path) -> bytes:
-    """The same bytes from every installation of one wheel. Raises NotFound."""
+    """Builds the self-contained verifier page, byte-identical for one wheel. Raises NotFound."""
     try:
         built = gzip.decompress((dist / "verifier.html.gz").read_bytes())
     except FileNotFoundError:
         raise NotFound("verifier_not_built") from None
     program = io.BytesIO()
     with zipfile.ZipFile(program, "w") as archive:
-        of_server = (f"server/{one}" for one in FOLDERS.split())
+        of_server = (f"server/{package}" for package in FOLDERS.split())
         for folder in ("voting", "voting/belenios", "server", *of_server):
             for file in sorted((ROOT / folder).iterdir()):
                 if file.suffix in ENDINGS:

@@ -39,7 +39,7 @@ async def _exchange_one(link: Link, session_id: str, _head: str) -> None:
 
 
 async def _exchange_all(link: Link) -> Inventory:
-    """An older committee names its heads only in the exchange, which leaves no difference."""
+    """Exchanges all access log heads with an older committee, which has no listing of them."""
     sessions = list(await link.services.database.read(subjects.reported_sessions, link.peer.id))
     for start in range(0, len(sessions), MAX_HEADS):
         await _exchange(link, sessions[start : start + MAX_HEADS])

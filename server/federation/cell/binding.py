@@ -7,7 +7,7 @@ from server.store.federation.rows import PeerRow
 
 
 async def committee_for(services: CoreServices, session_id: str) -> PeerRow | None:
-    """None while no committee is paired, or it is unclear which one is the cell's."""
+    """Returns the session's committee, binding it on first use. None if unpaired or ambiguous."""
     database, today = services.database, vietnam_day(services.clock())
     if bound := await database.read(routing.bound_committee, session_id):
         return bound

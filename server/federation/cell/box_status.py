@@ -1,6 +1,6 @@
 """Compares with the committee which secret votes it allows, and which ballots it has.
 
-A ruling that only the cell has entered so raises an alarm before any session depends on it.
+A ruling that only the cell has entered thus raises an alarm before any session depends on it.
 """
 
 from datetime import date, timedelta
@@ -32,40 +32,40 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 
     async def compare(to: Peer) -> None:
         database, now = services.database, services.clock()
-        ours = await database.read(_allowed, to.id, vietnam_day(now))
-        theirs = m.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
+        local = await database.read(_allowed, to.id, vietnam_day(now))
+        remote = m.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
-            if ours:
-                theirs = await client.get(address(to), RULES_PATH, m.TrusteeStatus)
+            if local:
+                remote = await client.get(address(to), RULES_PATH, m.TrusteeStatus)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
-        if _is_lacking(ours, theirs):  # it may have withdrawn a binding ruling a moment ago
+        if _is_lacking(local, remote):  # it may have withdrawn a binding ruling a moment ago
             await sync_tree(services, client, to)
-            ours = await database.read(_allowed, to.id, vietnam_day(now))
-        (lacking.add if _is_lacking(ours, theirs) else lacking.discard)(to.id)
+            local = await database.read(_allowed, to.id, vietnam_day(now))
+        (lacking.add if _is_lacking(local, remote) else lacking.discard)(to.id)
         await database.write(key_values.set_flag, RULING_MISSING, bool(lacking), now)
 
     return poll("secret_ballots", compare, INTERVAL)
 
 
 def _allowed(conn: Connection, peer_id: str, today: date) -> dict[str, set[str]]:
-    """The kinds of decision for each of that committee's cells that may vote on any."""
+    """Returns, by cell, the kinds of decision for which secret ballots are allowed."""
     book, placements = RuleBook(conn), placements_on(conn, today)
     kinds = cache(lambda body_id: set(m.allowed_kinds(book.of_body(body_id, today))))
     cells = routing.cells_of_committee(conn, peer_id, today)
-    return {one: its for one in cells if (its := kinds(placements.body_of(("", one))))}
+    return {id_: allowed for id_ in cells if (allowed := kinds(placements.body_of(("", id_))))}
 
 
-def _is_lacking(ours: dict[str, set[str]], theirs: m.TrusteeStatus) -> bool:
+def _is_lacking(local: dict[str, set[str]], remote: m.TrusteeStatus) -> bool:
     return any(
-        kinds.difference(theirs.allowed_by_cell.get(cell_id, theirs.allowed))
-        for cell_id, kinds in ours.items()
+        kinds.difference(remote.allowed_by_cell.get(cell_id, remote.allowed))
+        for cell_id, kinds in local.items()
     )
 
 
 async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
-    """Not after the committee's term for them, when it has destroyed its own."""
+    """Resends a session's ballots, unless the committee's retention period for them is over."""
     read = link.services.database.read
     voted_at = await read(ballots.last_counted_at, session_id)
     if voted_at and voted_at > (await link.get(RULES_PATH, m.TrusteeStatus)).wanted_since:
@@ -76,11 +76,11 @@ async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
 async def _list_older(link: Link) -> Inventory:
     if not (voted := await link.services.database.read(ballots.sessions)):
         return {}
-    theirs = await link.get(PATH, m.TrusteeStatus)
+    status = await link.get(PATH, m.TrusteeStatus)
     return {
         session_id: [f"{count:09}"]
-        for session_id, count in theirs.ballots.items()
-        if session_id in voted and voted[session_id] > theirs.wanted_since
+        for session_id, count in status.ballots.items()
+        if session_id in voted and voted[session_id] > status.wanted_since
     }
 
 

@@ -27,7 +27,7 @@ M = TypeVar("M", bound=Model)
 
 
 class BoxRefused(Exception):
-    """The committee will not do this for this box. `sentence` is for the chair."""
+    """The committee refused a request about a ballot box. `sentence` is shown to the chair."""
 
     def __init__(self, code: str, sentence: str) -> None:
         super().__init__(code)
@@ -35,9 +35,10 @@ class BoxRefused(Exception):
 
 
 class CommitteeTrustee:
-    """Builds each request from the session's log. Every method may be repeated.
+    """Client for the committee's server as trustee of one ballot box.
 
-    They raise PeerUnavailable, after which to try again, or BoxRefused.
+    Requests are built from the session's log and are idempotent. They raise PeerUnavailable, which
+    can be retried, or BoxRefused.
     """
 
     def __init__(
@@ -46,19 +47,19 @@ class CommitteeTrustee:
         self.services, self.client, self.session, self.box = services, client, session_id, box
 
     async def key(self) -> str:
-        """The committee's public key for the box that the log requests."""
+        """Requests the committee's public key for this ballot box."""
         try:
-            theirs = await exchange_formats(self.services, self.client, await self._committee())
+            formats = await exchange_formats(self.services, self.client, await self._committee())
         except PeerRefused as refusal:
             raise _refused(refusal) from None
-        if theirs.lacks(SECRET_BALLOT):
-            raise _own_refusal("committee_older", release=theirs.release)
+        if formats.lacks(SECRET_BALLOT):
+            raise _own_refusal("committee_older", release=formats.release)
         return (await self._with_entries("key", m.KEY_ENTRIES, self._entries, m.BoxKey)).key
 
     async def sign(
         self, election: str, trustees: str, signatures: Sequence[m.TrusteeSignature]
     ) -> m.TrusteeSignature:
-        """The committee's signature of the election, given those of the cell and the board."""
+        """Requests the committee's signature on an election signed by the cell and the board."""
 
         def body(entries: list[KeyPayload]) -> m.BoxElection:
             return m.BoxElection(
@@ -90,7 +91,7 @@ class CommitteeTrustee:
             raise _refused(refusal) from None
 
     async def count(self) -> m.BoxCount:
-        """The last share and the result. The other trustees' shares must be in the log."""
+        """Requests the last decryption share and the result, once the other shares are logged."""
         await self.send_ballots()
         return await self._with_entries("count", m.COUNT_ENTRIES, self._entries, m.BoxCount)
 
@@ -103,7 +104,7 @@ class CommitteeTrustee:
                 raise _refused(refusal) from None
 
     async def require_same_log(self) -> None:
-        """Refuses if the committee witnessed other entries than ours, as after a restore."""
+        """Raises BoxRefused if the committee countersigned a different log, as after a restore."""
         log = await self._log()
         try:
             try:
@@ -131,14 +132,16 @@ class CommitteeTrustee:
                 if entry.type in types
             ]
             try:
-                return await self._witnessed(route, body(entries), answer, log)
+                return await self._post_synced(route, body(entries), answer, log)
             except PeerRefused as refusal:
                 await self.require_same_log()  # else the refusal would name only a consequence
                 if refusal.code not in ("box_entry_missing", "headers_missing"):
                     raise _refused(refusal) from None
         raise PeerUnavailable("the log keeps growing")
 
-    async def _witnessed(self, route: str, body: Model, answer: type[M], log: Sequence[Entry]) -> M:
+    async def _post_synced(
+        self, route: str, body: Model, answer: type[M], log: Sequence[Entry]
+    ) -> M:
         """Posts the request, and if need be first the headers that the committee lacks."""
         try:
             return await self._post(route, body, answer)
@@ -147,14 +150,14 @@ class CommitteeTrustee:
         return await self._post(route, body, answer)
 
     async def _send_missing_headers(self, log: Sequence[Entry], refusal: PeerRefused) -> None:
-        """Raises the refusal again, unless it asks for headers."""
+        """Sends the log headers that the refusal asks for. Re-raises any other refusal."""
         seq = refusal.params.get("seq")
         if refusal.code != "headers_missing" or not isinstance(seq, int):
             raise refusal
         await self._send_headers(log, max(seq, 0))
 
     async def _send_headers(self, log: Sequence[Entry], after: int) -> None:
-        """Ahead of the periodic witnessing, which alone logs a countersignature."""
+        """Sends the log headers after entry `after` now, without logging a countersignature."""
         if await self.services.database.read(restores.not_to_witness, [self.session]):
             raise _own_refusal("restored")
         state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))
@@ -168,7 +171,7 @@ class CommitteeTrustee:
 
     async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> m.BallotsHeld:
         body = m.SentBallots(session_id=self.session, ballots=texts)
-        return await self._witnessed("ballots", body, m.BallotsHeld, log)
+        return await self._post_synced("ballots", body, m.BallotsHeld, log)
 
     async def _log(self) -> list[Entry]:
         return await self.services.database.read(event_store.entries_after, self.session, 0)
@@ -189,7 +192,7 @@ def _own_refusal(code: str, **params: str) -> BoxRefused:
 
 
 def _refused(refusal: PeerRefused) -> BoxRefused:
-    """The sentence is our own for that code, so that a peer cannot put text on our screens."""
+    """Converts a peer's refusal to BoxRefused with our own text, so it cannot inject any."""
     if refusal.code == "history_differs":
         return _own_refusal(refusal.code)
     try:

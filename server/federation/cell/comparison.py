@@ -29,7 +29,7 @@ T = TypeVar("T")
 
 
 class Comparison:
-    """One for each worker. The order of `replicas` decides which wait for a prerequisite."""
+    """Compares replicas with the committees above. Prerequisites block replicas listed later."""
 
     def __init__(self, replicas: Sequence[Replica], link_to: Callable[[Peer], Link]) -> None:
         self.replicas, self.link_to = replicas, link_to
@@ -37,7 +37,7 @@ class Comparison:
         self._last_run: dict[tuple[str, str], datetime] = {}  # by peer and periodic step
 
     def kinds(self) -> list[Kind[Any]]:
-        """The poll for the committee's changes, and the same at once while any change waits."""
+        """Returns two outbox kinds: a periodic comparison, and an immediate one after changes."""
         changes = Kind("changes", self._changes, self._compare, receivers=peers.committees_above)
         always = [Message("", None)]
         poll = replace(changes, name="comparison", pending=lambda *_: always, every=POLL_INTERVAL)
@@ -66,12 +66,12 @@ class Comparison:
         return store.restart(conn, link.peer.id, link.services.clock())
 
     async def _compare_page(self, link: Link, progress: Progress) -> bool:
-        """Returns False, and compares nothing, if either side has been restored."""
+        """Compares changed subjects and any due archive page. False if a side was restored."""
         database, peer_id = link.services.database, link.peer.id
         changed, page = await database.read(store.changed, peer_id, PAGE), list[str]()
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
-            every = [shared.below(peer_id) for shared in {one.subjects for one in self.replicas}]
-            page = await database.read(subjects.page_after, every, progress.cursor, PAGE)
+            queries = [shared.below(peer_id) for shared in {r.subjects for r in self.replicas}]
+            page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
             progress = progress.after(page, PAGE)
         request = ComparisonRequest(
             sequence=progress.sequence,
@@ -83,11 +83,11 @@ class Comparison:
         if not answer.sequence:
             return False
         if compared := [*answer.changed, *request.subjects, *answer.page]:
-            theirs = {
+            remote = {
                 name: {subject: held.get(subject, ()) for subject in compared}
                 for name, held in answer.held.items()
             }
-            await self._queue(link, theirs, changed)
+            await self._queue(link, remote, changed)
         if archive_is_due or answer.sequence != progress.sequence:
             progress = replace(progress, sequence=answer.sequence)
             await database.write(store.put_progress, peer_id, progress, link.services.clock())
@@ -97,46 +97,46 @@ class Comparison:
         return True
 
     async def _compare_with_older(self, link: Link) -> None:
-        """A listing that fails is raised only after the others have been compared."""
+        """Compares with an older committee through its listings. Failures are raised last."""
         database, peer_id = link.services.database, link.peer.id
         changed = await database.read(store.changed, peer_id, PAGE)
-        theirs: dict[str, Inventory] = {}
+        remote: dict[str, Inventory] = {}
         failure: PeerRefused | None = None
         for replica in await database.read(self._replicas_for, link.peer):
             older, own = replica.older, replica.subjects.below(peer_id)
             try:
                 if older.poll and self._is_due(link, replica.name, older.every):
-                    theirs[replica.name] = await older.poll(link)
+                    remote[replica.name] = await older.poll(link)
                 elif older.after_change and (
-                    ours := await database.read(subjects.among, own, changed)
+                    local := await database.read(subjects.among, own, changed)
                 ):
-                    theirs[replica.name] = await older.after_change(link, ours)
+                    remote[replica.name] = await older.after_change(link, local)
             except PeerRefused as refusal:
                 if refusal.is_unknown_route:
-                    theirs[replica.name] = {}
+                    remote[replica.name] = {}
                 else:
                     failure = refusal
-        for name, held in theirs.items():
-            if held:  # singly: what a prerequisite held back would wait for its next listing
-                await self._queue(link, {name: held}, {})
+        for name, listing in remote.items():
+            if listing:  # singly: what a prerequisite held back would wait for its next listing
+                await self._queue(link, {name: listing}, {})
         if changed:
             await database.write(store.forget_changes, peer_id, changed)
-        self._last_run |= {(peer_id, name): link.services.clock() for name in theirs}
+        self._last_run |= {(peer_id, name): link.services.clock() for name in remote}
         if failure:
             raise failure
 
     async def _queue(
-        self, link: Link, theirs: Mapping[str, Inventory], changed: Mapping[str, int]
+        self, link: Link, remote: Mapping[str, Inventory], changed: Mapping[str, int]
     ) -> None:
-        """Queues the differences from `theirs`, which is by replica, and clears our changes."""
+        """Queues the differences from the peer's inventories, and clears our change marks."""
         peer_id = link.peer.id
 
         def write(conn: Connection) -> None:
-            named = {subject for held in theirs.values() for subject in held}
-            of_peer = cache(lambda shared: subjects.among(conn, shared.below(peer_id), named))
+            listed = {subject for listing in remote.values() for subject in listing}
+            of_peer = cache(lambda shared: subjects.among(conn, shared.below(peer_id), listed))
             blocked = set[str]()
             for replica in self._replicas_for(conn, link.peer):
-                if not (above := theirs.get(replica.name)):
+                if not (above := remote.get(replica.name)):
                     continue
                 own = of_peer(replica.subjects)
                 # A committee may name any subject, but learns nothing of another's.
@@ -145,21 +145,21 @@ class Comparison:
                     continue
                 scope = Scope(link.services, peer_id, own.intersection(compared))
                 below = inventory(replica.below(conn, scope), compared)
-                found = [
+                differences = [
                     difference
                     for subject in compared
                     if subject not in blocked
                     for difference in replica.differences(subject, below[subject], above[subject])
                 ]
-                queue(conn, link, replica, compared, found)
+                queue(conn, link, replica, compared, differences)
                 if replica.prerequisite:
-                    blocked.update(difference.subject for difference in found)
+                    blocked.update(difference.subject for difference in differences)
             store.forget_changes(conn, peer_id, changed)
 
         await link.services.database.write(write)
 
     def _replicas_for(self, conn: Connection, peer: Peer) -> list[Replica]:
-        receives = cache(lambda receivers: any(one.id == peer.id for one in receivers(conn)))
+        receives = cache(lambda receivers: any(to.id == peer.id for to in receivers(conn)))
         return [replica for replica in self.replicas if receives(replica.receivers)]
 
     def _is_due(self, link: Link, step: str, interval: timedelta) -> bool:

@@ -25,15 +25,15 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
         raise BadInput("dispatch_empty")
 
     def write(conn: Connection) -> Threads:
-        found = store.find(conn, id=about, cell_id=cell_id, kind="finding")
+        rows = store.find(conn, id=about, cell_id=cell_id, kind="finding")
         cell = people.cell_by_id(conn, cell_id)
-        if not found or cell is None:
+        if not rows or cell is None:
             raise NotFound
         require_reply_quota(conn, about, "answer")
         by = audit_log.name_of(conn, call.principal.account_id or "")
         fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
-        made = dispatch_envelopes.sign_reply(call.services.keys, call.now, found[0], **fields)
-        store.put(conn, dispatch_envelopes.parse_dispatch(made).receiver, made, call.now)
+        reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
+        store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)
         return _threads(conn, cell_id)
 
     return await call.services.database.write(write)

@@ -1,4 +1,4 @@
-"""The replica of dispatches and their replies, of which both sides hold all."""
+"""Replicates dispatches and replies, and lets a cell's leaders read and answer them."""
 
 import hashlib
 from collections.abc import Callable, Collection, Sequence
@@ -77,24 +77,24 @@ def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str
         return [Message(hashlib.sha256(repr(state).encode()).hexdigest(), cells)]
 
     async def send(to: Peer, cells: dict[str, str]) -> None:
-        here = DispatchesHere(cells=cells, digest="")
-        await client.post_model(address(to), f"{PATH}?list=0", here, DispatchesThere)
+        request = DispatchesHere(cells=cells, digest="")
+        await client.post_model(address(to), f"{PATH}?list=0", request, DispatchesThere)
 
     return Kind("cell_names", pending, send, every=NAMES_INTERVAL)
 
 
 async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """An older committee takes back none of its own dispatches, so those are left out."""
+    """Lists the dispatches that differ at an older committee, which cannot restore its own."""
     services, peer = link.services, link.peer
     read, today = services.database.read, vietnam_day(services.clock())
     cells = await read(routing.cell_names, peer.id, today) if peer.witness else {}
-    here = DispatchesHere(cells=cells, digest=await dispatch_digest(services, peer.id))
-    there = await link.post(PATH, here, DispatchesThere)
-    if there.same:
+    request = DispatchesHere(cells=cells, digest=await dispatch_digest(services, peer.id))
+    remote = await link.post(PATH, request, DispatchesThere)
+    if remote.same:
         return {}
-    ours, replies = await read(store.kinds, peer.id), set(there.replies)
-    unsent = [name for name, kind in ours.items() if kind in REPLIES and name not in replies]
-    new = [(name, PRESENT) for name in (*there.sent, *there.replies) if name not in ours]
+    local, replies = await read(store.kinds, peer.id), set(remote.replies)
+    unsent = [name for name, kind in local.items() if kind in REPLIES and name not in replies]
+    new = [(name, PRESENT) for name in (*remote.sent, *remote.replies) if name not in local]
     return inventory(new, unsent)
 
 
@@ -164,35 +164,37 @@ def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envel
         accounts.notify(conn, [{"id": new_id(), "account_id": who, **notice} for who in leaders])
 
 
-def _may_address(conn: Connection, one: Dispatch, today: date) -> bool:
-    """A committee addresses its own cells, and a former cell only about a session that it has."""
-    about_session = one.session_id and one.kind in (*get_args(OnDossier), "visit")
-    session = convening.session_by_id(conn, one.session_id) if about_session else None
-    if session and session.cell_id != one.cell_id:
+def _may_address(conn: Connection, dispatch: Dispatch, today: date) -> bool:
+    """Returns whether the sender is the committee of the dispatch's session or cell."""
+    about_session = dispatch.session_id and dispatch.kind in (*get_args(OnDossier), "visit")
+    session = convening.session_by_id(conn, dispatch.session_id) if about_session else None
+    if session and session.cell_id != dispatch.cell_id:
         return False
     if session and session.committee_id:
-        return session.committee_id == one.sender
-    return routing.is_cell_of(conn, one.sender, one.cell_id, today)
+        return session.committee_id == dispatch.sender
+    return routing.is_cell_of(conn, dispatch.sender, dispatch.cell_id, today)
 
 
 def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: datetime) -> bool:
     """Stores a verified dispatch, signs its receipt and applies it. False if it was here before."""
-    one = dispatch_envelopes.parse_dispatch(envelope)
-    if (cell := people.cell_by_id(conn, one.cell_id)) is None:
+    message = dispatch_envelopes.parse_dispatch(envelope)
+    if (cell := people.cell_by_id(conn, message.cell_id)) is None:
         raise InvalidDispatch("cell")
     # Stored under the time of signing, because dispatches may arrive in any order.
-    if not store.put(conn, one.sender, envelope, min(one.at, now)):
+    if not store.put(conn, message.sender, envelope, min(message.at, now)):
         return False
     receipt = dispatch_envelopes.sign_reply(
         keys, now, envelope, kind="receipt", issuer=cell.name, by=""
     )
-    store.put(conn, one.sender, receipt, now)
-    if one.kind == "permit" and one.until:
-        day = one.at.astimezone(VIETNAM).date()
-        permit = AuthorisationRow(one.id, one.cell_id, one.issuer, one.number, day, one.until, now)
+    store.put(conn, message.sender, receipt, now)
+    if message.kind == "permit" and message.until:
+        day = message.at.astimezone(VIETNAM).date()
+        permit = AuthorisationRow(
+            message.id, message.cell_id, message.issuer, message.number, day, message.until, now
+        )
         people.create_authorisation(conn, permit)
-    if one.is_for_members():
-        apply_to_members(conn, one, now)
+    if message.is_for_members():
+        apply_to_members(conn, message, now)
     return True
 
 

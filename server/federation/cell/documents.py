@@ -1,4 +1,4 @@
-"""The replica of signed documents, which follow their session's report."""
+"""Replicates signed documents and attachments, which follow a report and never delay it."""
 
 from server.base.model import Done
 from server.base.texts import say
@@ -47,15 +47,15 @@ async def _send(link: Link, session_id: str, sha256: str) -> None:
 
 
 async def _list_older(link: Link) -> Inventory:
-    ours = await link.services.database.read(store.delivered, store.OURS, link.peer.id)
-    theirs = await link.get(HOLDINGS_PATH, Holdings)
-    hashes, disposed = set(theirs.documents), set(theirs.disposed)
+    delivered = await link.services.database.read(store.delivered, store.OURS, link.peer.id)
+    remote = await link.get(HOLDINGS_PATH, Holdings)
+    hashes, disposed = set(remote.documents), set(remote.disposed)
     unwanted = (
         (row.session_id, row.sha256)
-        for row in ours
+        for row in delivered
         if row.sha256 in hashes or (row.name in DISPOSABLE_DOCUMENTS and row.session_id in disposed)
     )
-    return inventory(unwanted, (row.session_id for row in ours))
+    return inventory(unwanted, (row.session_id for row in delivered))
 
 
 def _explain(error: PeerError) -> str:

@@ -32,7 +32,7 @@ log = structlog.get_logger()
 
 
 def formats_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
-    """The poll that warns both administrators before any report has to wait."""
+    """Returns the outbox poll that exchanges supported formats, to warn of a mismatch early."""
     kind = poll("formats", partial(exchange_formats, services, client), EXCHANGE_INTERVAL)
     return replace(kind, receivers=peers.committees_above)
 
@@ -44,13 +44,13 @@ async def require_supported_formats(
 
     It asks each time, because the committee may have been upgraded or rolled back since.
     """
-    theirs = await exchange_formats(services, client, to)
-    if not theirs.lacks(own_formats()):
+    supported = await exchange_formats(services, client, to)
+    if not supported.lacks(own_formats()):
         return
     needed = await in_thread_pool(lambda: formats_of_log(unpack_report(report).files[LOG]))
-    if lacking := theirs.lacks(needed):
-        log.info("committee_lacks_formats", release=theirs.release, lacking=lacking)
-        raise RetryLater(say("outbox.error.formats", release=theirs.release))
+    if lacking := supported.lacks(needed):
+        log.info("committee_lacks_formats", release=supported.release, lacking=lacking)
+        raise RetryLater(say("outbox.error.formats", release=supported.release))
 
 
 async def require_document_formats(
@@ -59,19 +59,19 @@ async def require_document_formats(
     """Raises RetryLater if the committee would misjudge the document's signer or its text."""
     if not (record.passed or record.set_apart):
         return
-    theirs = await exchange_formats(services, client, to)
-    if record.passed and theirs.lacks(PASSED_SIGNATURES):
-        raise RetryLater(say("signers.committee_older", release=theirs.release))
-    if record.set_apart and theirs.lacks(SET_APART):
-        raise RetryLater(say("issuing.sending.set_apart", release=theirs.release))
+    supported = await exchange_formats(services, client, to)
+    if record.passed and supported.lacks(PASSED_SIGNATURES):
+        raise RetryLater(say("signers.committee_older", release=supported.release))
+    if record.set_apart and supported.lacks(SET_APART):
+        raise RetryLater(say("issuing.sending.set_apart", release=supported.release))
 
 
 async def exchange_formats(services: CoreServices, client: PeerClient, to: Peer) -> Formats:
     try:
-        theirs = await client.post_model(address(to), PATH, own_formats(), Formats)
+        remote = await client.post_model(address(to), PATH, own_formats(), Formats)
     except PeerRefused as refusal:
         if not refusal.is_unknown_route:
             raise
-        theirs = RELEASE_0_2_0 if await has_chunked_upload(client, address(to)) else RELEASE_0_1_0
-    await services.database.write(remember_formats, to.id, theirs, services.clock())
-    return theirs
+        remote = RELEASE_0_2_0 if await has_chunked_upload(client, address(to)) else RELEASE_0_1_0
+    await services.database.write(remember_formats, to.id, remote, services.clock())
+    return remote

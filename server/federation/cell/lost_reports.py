@@ -1,7 +1,7 @@
-"""Replicas of the reports and schedules that a restored committee has lost.
+"""Delivers signed reports and schedules, and resends those that a restored committee has lost.
 
-A report goes with the receipt and the review that the committee once signed, so that the time of
-receipt and the officer's decision are restored too.
+A resent report includes the receipt and the review that the committee once signed, so that the time
+of receipt and the officer's decision are restored too.
 """
 
 import structlog
@@ -41,7 +41,7 @@ def known_review(report: SentReport) -> ReportStatus | None:
 
 
 async def return_signed_statements(link: Link, report: SentReport) -> None:
-    """Gives the committee its own receipt and decision back."""
+    """Sends a restored committee the receipt and the review that it once signed."""
     receipt = ReportReceipt.model_validate_json(report.receipt or "")
     await link.post(HOLDINGS_PATH, OwnWords(receipt=receipt, review=known_review(report)), Done)
 
@@ -77,9 +77,9 @@ async def _has_report(link: Link, session_id: str, sha256: str) -> bool:
 async def _list_older(link: Link) -> Inventory:
     read = link.services.database.read
     sessions = await read(subjects.reported_sessions, link.peer.id)
-    ours = await read(holdings.sent_reports, link.peer.id, sessions)
-    theirs = (await link.get(HOLDINGS_PATH, Holdings)).reports
-    return inventory((held for held in ours if held[1] in theirs), sessions)
+    sent = await read(holdings.sent_reports, link.peer.id, sessions)
+    received = (await link.get(HOLDINGS_PATH, Holdings)).reports
+    return inventory((report for report in sent if report[1] in received), sessions)
 
 
 async def _send_schedule(link: Link, session_id: str, _seq: str) -> None:

@@ -18,25 +18,25 @@ from server.store.notebook import notices as store
 PATH = "/api/peer/notice-readers"
 
 
-def apply_to_members(conn: Connection, one: Dispatch, now: datetime) -> None:
-    """Acts on a newly stored dispatch that `is_for_members`."""
-    if one.kind == "notice":
-        said = one.issuer, one.by, one.title, one.text, one.at
-        row = store.CellNoticeRow(one.id, one.cell_id, one.sender, *said)
-        members = [member.id for member in people.current_members(conn, one.cell_id)]
+def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> None:
+    """Publishes, withdraws or repeats a notice to members, as a new dispatch instructs."""
+    if dispatch.kind == "notice":
+        content = dispatch.issuer, dispatch.by, dispatch.title, dispatch.text, dispatch.at
+        row = store.CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
+        members = [member.id for member in people.current_members(conn, dispatch.cell_id)]
         member_notices.publish(conn, row, members, now)
         return
-    notice = store.get(conn, one.about)
-    if notice is None or notice.peer_id != one.sender or notice.withdrawn_at:
+    notice = store.get(conn, dispatch.about)
+    if notice is None or notice.peer_id != dispatch.sender or notice.withdrawn_at:
         return
-    if one.kind == "notice_withdrawal":
+    if dispatch.kind == "notice_withdrawal":
         member_notices.withdraw(conn, notice, now)
     else:
-        member_notices.remind(conn, notice, one.at, now)
+        member_notices.remind(conn, notice, dispatch.at, now)
 
 
 def _version(times: Iterable[datetime | None]) -> str:
-    """The last reading and the number of readers, so that a later report sorts after."""
+    """Returns a sortable version string from the latest read time and the reader count."""
     read = [to_text(time) for time in times if time]
     return f"{max(read, default='0')}/{len(read):05}"
 

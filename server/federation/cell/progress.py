@@ -1,6 +1,6 @@
-"""Builds the live status message sent to the upper committee while a session runs.
+"""Binds a session to its committee, and builds the live status sent there while it runs.
 
-It carries the log's head, the stage, counts and results, but no names.
+The status carries the log's head, the stage, counts and results, but no names.
 """
 
 import json
@@ -19,12 +19,12 @@ MAX_MESSAGE_BYTES = (
 
 
 def header_of(entry: Entry) -> dict[str, Any]:
-    """The header with its hash, without the payload."""
+    """Returns a log entry's header and hash, without its payload."""
     return {**entry.header(), "hash": entry.hash}
 
 
 def event_payloads(entries: Iterable[Entry]) -> list[KeyPayload]:
-    """The payloads that go beside their headers: device keys, and the end of the recording."""
+    """Returns the payloads sent along with log headers: device keys and the recording's end."""
     return [
         KeyPayload(seq=entry.seq, salt=entry.salt, body=entry.body)
         for entry in entries
@@ -33,8 +33,10 @@ def event_payloads(entries: Iterable[Entry]) -> list[KeyPayload]:
 
 
 def _batch(headers: Sequence[dict[str, Any]], keys: Sequence[KeyPayload]) -> list[dict[str, Any]]:
-    """As many of these as one message may hold: a member could have very many keys certified, and
-    a message that is too large would never be taken."""
+    """Returns the leading headers that fit, with their payloads, into one message.
+
+    A member could certify very many keys, and an oversized message would always be refused.
+    """
     payloads = {key.seq: len(key.model_dump_json().encode()) for key in keys}
     batch: list[dict[str, Any]] = []
     size = 0

@@ -21,31 +21,33 @@ from voting.rules import rules_at
 def receive_rulings(
     conn: Connection, actor: Actor, to: Peer, sent: Sequence[BindingRuling]
 ) -> bool:
-    """Returns whether anything has changed.
+    """Replaces the stored binding rulings of a committee. Returns whether any changed.
 
-    One that is no longer listed ends too: the committee was restored, or our cells have left its
-    body. Kept, it would bind for ever, because nobody could withdraw it.
+    A ruling that is no longer listed ends too: the committee was restored, or our cells have left
+    its body. If kept, it would bind for ever, because nobody could withdraw it.
     """
     before = {row.id: row for row in received.rulings(conn, to.id)}
-    now = {
-        one.id: ReceivedRulingRow(to.id, remote_id=one.body, **one.model_dump(exclude={"body"}))
-        for one in sent
+    after = {
+        new.id: ReceivedRulingRow(to.id, remote_id=new.body, **new.model_dump(exclude={"body"}))
+        for new in sent
     }
-    if now == before:
+    if after == before:
         return False
-    received.replace_rulings(conn, to.id, now.values())
-    stood = {one for one, row in before.items() if row.withdrawn is None}
+    received.replace_rulings(conn, to.id, after.values())
+    active = {id_ for id_, row in before.items() if row.withdrawn is None}
     unlisted = say("tree_sync.unlisted")
-    ended = [replace(before[one], withdrawn=unlisted) for one in sorted(stood - now.keys())]
-    for row in (*now.values(), *ended):
-        if (row.withdrawn is None) != (row.id in stood):
+    ended = [replace(before[id_], withdrawn=unlisted) for id_ in sorted(active - after.keys())]
+    for row in (*after.values(), *ended):
+        if (row.withdrawn is None) != (row.id in active):
             _announce(conn, actor, row)
     return True
 
 
 def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
-    """A ruling that this release cannot apply is only audited."""
-    rule = next((one for one in rules_at(row.effective_from).entries if one.key == row.key), None)
+    """Audits a received or withdrawn ruling, and notifies leaders if this release knows it."""
+    rule = next(
+        (rule for rule in rules_at(row.effective_from).entries if rule.key == row.key), None
+    )
     known = rule and rulings.is_rule_value(row.value) and rule.accepts(rulings.value_of(row))
     words = {
         "body": row.body_name,
@@ -63,7 +65,7 @@ def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
         actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
     if known and (row.until is None or actor.today < row.until):
         tree, links = tree_on(conn, actor.today), received.links(conn, row.peer_id).values()
-        bound = tree.subtree(one.body_id for one in links if row.remote_id in one.bound_by)
+        bound = tree.subtree(link.body_id for link in links if row.remote_id in link.bound_by)
         code = "ruling_received" if row.withdrawn is None else "ruling_lifted"
         to = leaders_and_administrators(conn, bound, actor.today)
         notify_accounts(conn, code, to, words, actor.now)

@@ -41,7 +41,7 @@ Record = TypeVar("Record", CellRoster, CellOffices)
 
 
 def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]]:
-    """Rosters first: the register takes the offices only of a cell that it knows."""
+    """Returns the outbox kinds for rosters, then offices, which need a registered cell."""
     return [
         *_Rosters(services, client).kinds("roster_list", "roster"),
         *_Offices(services, client).kinds("office_list", "offices"),
@@ -49,7 +49,7 @@ def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]
 
 
 class _RecordSender(ABC, Generic[Record]):
-    """Keeps one record of each cell the same at its committee as here."""
+    """Synchronises one kind of per-cell record with the committee's register."""
 
     needs: Formats
 
@@ -68,7 +68,7 @@ class _RecordSender(ABC, Generic[Record]):
 
     @abstractmethod
     async def digests(self, to: Peer) -> dict[str, str]:
-        """Asks the committee what it holds, by cell."""
+        """Fetches the digest of the committee's record for each cell."""
 
     @abstractmethod
     async def post(self, to: Peer, record: Record) -> None: ...
@@ -83,18 +83,18 @@ class _RecordSender(ABC, Generic[Record]):
             self._held[to.id] = await self.digests(to)
 
     def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if (held := self._held.get(to.id)) is None or restore_waits.rosters_wait(conn, to.id):
+        if (remote := self._held.get(to.id)) is None or restore_waits.rosters_wait(conn, to.id):
             return []
-        found = []
+        messages = []
         for cell_id, stamp in self.stamps(conn, to.id, vietnam_day(self.services.clock())).items():
             built = self._built.get(cell_id)
             if built is None or built[0] != stamp:
                 record = self.build(conn, cell_id)
                 built = self._built[cell_id] = stamp, record.digest, record.is_empty
             _, digest, is_empty = built
-            if held[cell_id] != digest if cell_id in held else not is_empty:
-                found.append(Message(cell_id, cell_id))
-        return found
+            if remote[cell_id] != digest if cell_id in remote else not is_empty:
+                messages.append(Message(cell_id, cell_id))
+        return messages
 
     async def _send(self, to: Peer, cell_id: str) -> None:
         database, today = self.services.database, vietnam_day(self.services.clock())
@@ -118,22 +118,22 @@ class _Rosters(_RecordSender[CellRoster]):
         return build_roster(conn, cell_id)
 
     async def digests(self, to: Peer) -> dict[str, str]:
-        held = await self.client.get(address(to), ROSTERS_PATH, RostersHeld)
+        remote = await self.client.get(address(to), ROSTERS_PATH, RostersHeld)
         # A committee that has lost rosters in a restore may have lost their placements too.
         await sync_tree(self.services, self.client, to)
-        return {cell_id: one.digest for cell_id, one in held.cells.items()}
+        return {cell_id: entry.digest for cell_id, entry in remote.cells.items()}
 
     async def post(self, to: Peer, record: CellRoster) -> None:
         database, key = self.services.database, f"register/{record.cell_id}"
         last = await database.read(last_entries, to.id, record.cell_id)
         body = RosterBody(roster=record, after=last.get(to.id, 0))
-        held = await self.client.post_model(address(to), ROSTERS_PATH, body, RosterHeld)
-        last[to.id] = held.entries
+        stored = await self.client.post_model(address(to), ROSTERS_PATH, body, RosterHeld)
+        last[to.id] = stored.entries
         await database.write(key_values.put, key, last, self.services.clock())
 
 
 def last_entries(conn: Connection, peer_id: str, cell_id: str) -> dict[str, int]:
-    """By committee: the number of the last entry in its register that we know of."""
+    """Returns, by committee, the number of the last known register entry for the cell."""
     stored = key_values.get(conn, f"register/{cell_id}")
     last = stored[0] if stored else {}
     return {peer_id: last} if isinstance(last, int) else last  # from the time of a single committee
@@ -159,23 +159,23 @@ class _Offices(_RecordSender[CellOffices]):
         return roster_stamps.of_offices(conn, peer_id, day)
 
     def build(self, conn: Connection, cell_id: str) -> CellOffices:
-        members = {one.account_id: one for one in people.current_members(conn, cell_id)}
+        members = {row.account_id: row for row in people.current_members(conn, cell_id)}
         # A document belongs to the role that was granted with it, and not to a later one.
         documents: dict[tuple[object, ...], str] = {
-            (one.member_id, one.kind, one.entered_at): cited(one)
-            for one in roster.changes(conn, cell_id)
-            if one.date
+            (change.member_id, change.kind, change.entered_at): cited(change)
+            for change in roster.changes(conn, cell_id)
+            if change.date
         }
         holders = [
             OfficeHolder.from_row(
-                holder := members[held.account_id],
-                role=held.role,
-                document=documents.get((holder.id, held.role, held.granted_at), ""),
+                holder := members[role.account_id],
+                role=role.role,
+                document=documents.get((holder.id, role.role, role.granted_at), ""),
             )
-            for held in people.roles_of(conn, filter(None, members))
-            if held.cell_id == cell_id
+            for role in people.roles_of(conn, filter(None, members))
+            if role.cell_id == cell_id
         ]
-        holders.sort(key=lambda one: (one.role != "secretary", one.id))
+        holders.sort(key=lambda leader: (leader.role != "secretary", leader.id))
         return CellOffices(cell_id=cell_id, holders=holders)
 
     async def digests(self, to: Peer) -> dict[str, str]:

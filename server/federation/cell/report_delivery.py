@@ -74,7 +74,7 @@ def is_receipt_for(receipt: ReportReceipt, session_id: str | None, sha256: str, 
 
 
 def explain_report_error(error: PeerError) -> str:
-    """Why a report waits, as the chair reads it."""
+    """Returns the text that tells the chair why the report has not been delivered."""
     match error:
         case PeerUnavailable(code="disk_full"):
             return say("submission.error.full")

@@ -83,7 +83,7 @@ async def store_report_files(
 
 
 class ReportPreparer:
-    """Does everything for a report except sending it, which the outbox does."""
+    """Renders, signs and queues session reports. The outbox sends them."""
 
     def __init__(self, services: CoreServices, app: AppClient) -> None:
         self.services, self.app = services, app
@@ -105,7 +105,7 @@ class ReportPreparer:
             raise failure
 
     async def advance(self, session_id: str) -> None:
-        """Brings an ended session's report as far as it can go without the committee."""
+        """Runs the pending steps for a report: render, sign, queue and log the receipt."""
         database = self.services.database
         version = await database.read(report_store.version, session_id)
         blob = package_blob(session_id, version)
@@ -137,7 +137,7 @@ class ReportPreparer:
         await self.app.append_event(session_id, DocumentsNumbered(years[0], numbers))
 
     async def _render(self, session_id: str, version: int) -> None:
-        """Files first, then their rows: rows without files never exist."""
+        """Renders and signs a report, storing its files before the rows that refer to them."""
         services = self.services
         entries = await services.database.read(event_store.entries_after, session_id, 0)
         history = await asyncio.to_thread(_replay_log, session_id, entries)
@@ -155,8 +155,8 @@ class ReportPreparer:
             build_signed_report, session_id, entries + later, key, written, history
         )
         rows = await store_report_files(services, session_id, version, package)
-        whole = pack_report(package, key.public.spki, services.keys.rotations)
-        await services.blobs.put(package_blob(session_id, version), whole)
+        packed = pack_report(package, key.public.spki, services.keys.rotations)
+        await services.blobs.put(package_blob(session_id, version), packed)
         await services.database.write(report_store.put_files, session_id, rows)
         log.info("report_rendered", session=session_id)
 
@@ -170,7 +170,7 @@ class ReportPreparer:
         payloads = await self.services.database.read(
             retention.logged_payloads, session_id, kind.TYPE
         )
-        return any(one["sha256"] == sha256 for one in payloads)
+        return any(payload["sha256"] == sha256 for payload in payloads)
 
     async def _log_report_signed(self, session_id: str, blob: str) -> None:
         package = await self._package(blob)

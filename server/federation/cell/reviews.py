@@ -65,7 +65,7 @@ def _known(conn: Connection, scope: Scope) -> Held:
 
 
 def _known_decisions(conn: Connection, scope: Scope) -> Held:
-    return [held for held in _known(conn, scope) if "/received/" not in held[1]]
+    return [review for review in _known(conn, scope) if "/received/" not in review[1]]
 
 
 def _given(conn: Connection, scope: Scope) -> Held:
@@ -94,7 +94,7 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
 
 
 async def _return_decision(link: Link, session_id: str, _item: str) -> None:
-    """The committee keeps a later or final decision of its own."""
+    """Sends a restored committee its lost review. It keeps a later or final one instead."""
     for row in await link.services.database.read(_newest_reports, link.peer.id, [session_id]):
         try:
             await return_signed_statements(link, row)
@@ -108,7 +108,7 @@ def _all_reports(conn: Connection, peer_id: str) -> list[SentReport]:
 
 
 async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """A committee before 0.3.0 has no list, so each open report counts as changed."""
+    """Lists unaccepted reports' states at an older committee. Before 0.3.0 all are unknown."""
     rows = await link.services.database.read(_all_reports, link.peer.id)
     hashes = {
         row.session_id: row.sha256
@@ -118,8 +118,8 @@ async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inv
     listed, sessions = {session_id: ["unknown"] for session_id in hashes}, list(hashes)
     with suppress(PeerRefused):
         for first in range(0, len(sessions), MAX_SESSIONS):
-            asked = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
-            for report in (await link.post(LIST, asked, ReviewsListed)).reports:
+            request = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
+            for report in (await link.post(LIST, request, ReviewsListed)).reports:
                 if sha256 := hashes.get(report.session_id):
                     listed[report.session_id] = [_item(sha256, report.state, report.reviewed_at)]
     return listed
@@ -137,7 +137,10 @@ async def _list_lost_at_older(link: Link) -> Inventory:
 
 
 def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:
-    """An acceptance is final, and a restored committee may answer with an earlier state."""
+    """Returns whether a fetched review replaces the stored one.
+
+    An acceptance is final, and a restored committee may answer with an earlier state.
+    """
     if before.state == "accepted" or status.reviewed_at is None:
         return False
     later = before.reviewed_at is None or status.reviewed_at > before.reviewed_at

@@ -35,10 +35,10 @@ PREFIX = "tree/"  # of a key in the key-value store, for the last answer's versi
 
 
 def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
-    """The message's key is the claim's digest, so a change of ours is sent at once."""
+    """Returns the outbox kind that syncs the tree periodically, and at once when ours changes."""
 
     def pending(conn: Connection, to: Peer) -> Sequence[Message[OwnClaim]]:
-        if (theirs := announced_formats(conn, to.id)) and theirs.lacks(TREE):
+        if (formats := announced_formats(conn, to.id)) and formats.lacks(TREE):
             return []
         own = build_claim(conn, to, vietnam_day(services.clock()))
         return [Message(own.claim.digest(), own)]
@@ -50,7 +50,7 @@ def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
 
 
 async def claim_first(services: CoreServices, client: PeerClient, to: Peer, cell_id: str) -> None:
-    """Call it before sending anything of a cell, so that only its own officers can read that."""
+    """Tells the committee a cell's body before any of its data, so only its officers read it."""
     if await services.database.read(_is_unclaimed, to, cell_id, vietnam_day(services.clock())):
         await sync_tree(services, client, to)
 
@@ -68,50 +68,53 @@ def _is_unclaimed(conn: Connection, to: Peer, cell_id: str, today: date) -> bool
 async def sync_tree(
     services: CoreServices, client: PeerClient, to: Peer, own: OwnClaim | None = None
 ) -> None:
-    """Does nothing if the committee's release has no tree. Raises PeerUnavailable, PeerRefused."""
+    """Sends our tree to the committee and applies its answer, if its release supports that.
+
+    Raises PeerUnavailable or PeerRefused.
+    """
     read = services.database.read
-    theirs = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
-    if theirs.lacks(TREE):
+    formats = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
+    if formats.lacks(TREE):
         return
     if own is None:
         own = await read(build_claim, to, vietnam_day(services.clock()))
     claim = own.claim
-    held = await read(key_values.get, PREFIX + to.id)
-    asked = m.TreeQuestion(
-        nonce=services.new_id(), digest=claim.digest(), version=held[0] if held else ""
+    stored = await read(key_values.get, PREFIX + to.id)
+    query = m.TreeQuestion(
+        nonce=services.new_id(), digest=claim.digest(), version=stored[0] if stored else ""
     )
     try:
-        if held and (await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)).same:
+        if stored and (await client.post_model(address(to), m.PATH, query, m.TreeAnswer)).same:
             return
-        asked = asked.model_copy(update={"claim": claim})
-        answer = await client.post_model(address(to), m.PATH, asked, m.TreeAnswer)
+        query = query.model_copy(update={"claim": claim})
+        answer = await client.post_model(address(to), m.PATH, query, m.TreeAnswer)
     except PeerRefused as refusal:
         if refusal.is_unknown_route and (await exchange_formats(services, client, to)).lacks(TREE):
             return  # it was rolled back
         raise
-    said = await in_thread_pool(_verified, answer, to, services.keys.installation_id, asked.nonce)
+    tree = await in_thread_pool(_verified, answer, to, services.keys.installation_id, query.nonce)
     actor = Actor(None, services.clock(), services.new_id)
-    await services.database.write(_apply, actor, to, asked.digest, said)
+    await services.database.write(_apply, actor, to, query.digest, tree)
 
 
 def _verified(answer: m.TreeAnswer, to: Peer, receiver: str, nonce: str) -> m.TreeAbove:
     if not PublicKey.from_text(to.spki).verify(m.statement(answer.body), answer.signature):
         raise PeerUnavailable("the tree is not signed by the committee")
     try:
-        said = m.TreeAbove.model_validate_json(answer.body, extra="ignore")
+        tree = m.TreeAbove.model_validate_json(answer.body, extra="ignore")
     except ValidationError as error:
         raise PeerUnavailable("unreadable tree") from error
-    if (said.receiver, said.nonce) != (receiver, nonce):
+    if (tree.receiver, tree.nonce) != (receiver, nonce):
         raise PeerUnavailable("the tree answers another question")
-    return said
+    return tree
 
 
-def _apply(conn: Connection, actor: Actor, to: Peer, digest: str, said: m.TreeAbove) -> None:
+def _apply(conn: Connection, actor: Actor, to: Peer, digest: str, answer: m.TreeAbove) -> None:
     bodies.lock_tree(conn)
     own = build_claim(conn, to, actor.today)
     if own.claim.digest() != digest:
         return  # our tree has changed meanwhile, and the new claim is due
-    moved = TreeMirror(conn, actor, to, own, said).apply()
-    if receive_rulings(conn, actor, to, said.rulings) or moved:
+    moved = TreeMirror(conn, actor, to, own, answer).apply()
+    if receive_rulings(conn, actor, to, answer.rulings) or moved:
         verdicts.mark_undecided_stale(conn)
-    key_values.put(conn, PREFIX + to.id, said.version, actor.now)
+    key_values.put(conn, PREFIX + to.id, answer.version, actor.now)

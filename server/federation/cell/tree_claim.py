@@ -23,20 +23,20 @@ class OwnClaim:
 
 
 def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
-    """A committee claims all that it has; a cells' installation only what reports to `to`."""
+    """Describes our bodies and cells for `to`: all at a committee, else those reporting to it."""
     routing, links = routing_on(conn, today), received.links(conn, to.id)
     tree = routing.tree
-    ours = [one for one in _from_top(tree) if not to.witness or routing.committee_of(one) == to.id]
+    ours = [id_ for id_ in _from_top(tree) if not to.witness or routing.committee_of(id_) == to.id]
     del ours[MAX_BODIES:]
     claimed = set(ours)
     bodies = [
         ClaimedBody.from_row(
-            tree.bodies[one],
-            name=shorten(tree.bodies[one].name, 300),
-            parent=tree.parents[one] if tree.parents.get(one) in claimed else "",
-            known_as=links[one].remote_id if one in links else "",
+            tree.bodies[body_id],
+            name=shorten(tree.bodies[body_id].name, 300),
+            parent=tree.parents[body_id] if tree.parents.get(body_id) in claimed else "",
+            known_as=links[body_id].remote_id if body_id in links else "",
         )
-        for one in ours
+        for body_id in ours
     ]
     cells, homes = dict[str, Cell](), dict[str, str]()
     for cell, placed in sorted(placed_cells(conn, today).items()):
@@ -48,12 +48,12 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
 
 
 def _from_top(tree: Tree) -> list[str]:
-    found = [tree.root]
-    for one in found:
-        found += sorted(tree.children(one))
-    return found
+    ordered = [tree.root]
+    for body_id in ordered:
+        ordered += sorted(tree.children(body_id))
+    return ordered
 
 
 def _id_in_claim(cell: Cell) -> str:
-    """Two installations below a committee may use the same id for different cells."""
+    """Returns a cell's id in a claim, hashed with its peer's id so that ids cannot collide."""
     return hashlib.sha256("/".join(cell).encode()).hexdigest()[:40] if cell[0] else cell[1]

@@ -1,4 +1,4 @@
-"""Changes our tree to what a committee above has signed."""
+"""Describes our tree to a committee above, and updates it from the committee's signed answer."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -25,31 +25,31 @@ from server.store.federation.routing import routing_on
 
 
 class TreeMirror:
-    """A cells' installation follows its committee in all that the answer names.
+    """Updates the local tree of bodies from the tree that a committee above has signed.
 
-    A lower committee keeps its own tree, so it takes over only what has changed since the last
-    answer. `remote` ids are the committee's; all others are ours.
+    A cells' installation adopts everything in the answer. A lower committee keeps its own tree and
+    adopts only what changed since the last answer. `remote` ids are the committee's.
     """
 
     def __init__(
-        self, conn: Connection, actor: Actor, to: Peer, own: OwnClaim, said: TreeAbove
+        self, conn: Connection, actor: Actor, to: Peer, own: OwnClaim, answer: TreeAbove
     ) -> None:
-        self.conn, self.actor, self.to, self.own, self.said = conn, actor, to, own, said
+        self.conn, self.actor, self.to, self.own, self.said = conn, actor, to, own, answer
         self.tree = store.tree_on(conn, actor.today)
-        self.remote = {one.id: one for one in said.bodies}
-        self.parents = {one.id: one.parent for one in said.bodies}
+        self.remote = {body.id: body for body in answer.bodies}
+        self.parents = {body.id: body.parent for body in answer.bodies}
         self.before = received.links(conn, to.id)
-        self.tops = [one.id for one in own.claim.bodies if not one.parent]
-        claimed = [one.id for one in own.claim.bodies]
-        self.joined = {one: said.joined[one] for one in claimed if one in said.joined}
-        self.ours = {said.paired: said.stand_in} if said.stand_in in self.tops else {}
-        self.ours |= {remote_id: one for one, remote_id in self.joined.items()}
+        self.tops = [body.id for body in own.claim.bodies if not body.parent]
+        claimed = [body.id for body in own.claim.bodies]
+        self.joined = {id_: answer.joined[id_] for id_ in claimed if id_ in answer.joined}
+        self.ours = {answer.paired: answer.stand_in} if answer.stand_in in self.tops else {}
+        self.ours |= {remote_id: body_id for body_id, remote_id in self.joined.items()}
         self.changes: list[str] = []
 
     def apply(self) -> bool:
-        """Returns whether our tree has changed."""
+        """Applies the committee's renames, moves and mergers. Returns whether our tree changed."""
         below_root = [
-            (one, self.remote[it]) for one, it in self.joined.items() if one != self.tree.root
+            (id_, self.remote[key]) for id_, key in self.joined.items() if id_ != self.tree.root
         ]
         for body_id, remote in below_root:
             if not remote.successor:
@@ -93,13 +93,13 @@ class TreeMirror:
             return
         period = TreeHistory(self.conn).parent_period(body.id, self.actor.today)
         day = self._day(day, period.since if period else day)
-        names = (self.tree.bodies[one].name for one in (self.tree.parents[body.id], parent_id))
+        names = (self.tree.bodies[id_].name for id_ in (self.tree.parents[body.id], parent_id))
         subject = say("tree.moved", name=body.name, source=next(names), target=next(names))
         store.set_parent(self.conn, body.id, parent_id, day)
         self._record("moved", day, body.id, subject, other_id=parent_id)
 
     def _merge(self, body: Body, remote: BodyAbove) -> None:
-        """Roles do not follow: no other server hands out rights here."""
+        """Merges a body into its successor. Roles do not move: a peer may not grant rights."""
         successor = self._counterpart(remote.successor)
         if self.tree.within(successor, body.id):
             return
@@ -158,7 +158,7 @@ class TreeMirror:
         cell_store.set_committee(conn, cells, target)
 
     def _counterpart(self, remote_id: str) -> str:
-        """Our body for the committee's, created if there is none."""
+        """Returns the id of the local body that mirrors a remote one, creating it if needed."""
         if remote_id not in self.ours:
             remote = self.remote[remote_id]
             mirrored = self._is_mirrored(remote.parent)
@@ -174,59 +174,62 @@ class TreeMirror:
     def _routed(self, remote: BodyAbove, parent_id: str) -> tuple[Level, str]:
         """A new body's level and `peer_id`, such that its cells report to this committee and no
         other cell's committee changes."""
-        level = next((one for one in LEVELS if one == remote.level), LEVELS[-1])
+        level = next((name for name in LEVELS if name == remote.level), LEVELS[-1])
         if not self.to.witness:
             return level, ""
         routing = routing_on(self.conn, self.actor.today)
         if routing.committee_of(parent_id) != self.to.id:
             return level, self.to.id
         if level == "base" or any(
-            self.tree.bodies[one].peer_id for one in self.tree.chain(parent_id)
+            self.tree.bodies[upper].peer_id for upper in self.tree.chain(parent_id)
         ):
             return level, ""
         # The root reports to this committee only by default, which a commune does not inherit.
-        if any(routing.committee_of(one) is None for one in self.tree.parents):
+        if any(routing.committee_of(body_id) is None for body_id in self.tree.parents):
             return "base", ""
         store.change_body(self.conn, self.tree.root, {"peer_id": self.to.id})
         return level, ""
 
     def _is_mirrored(self, remote_id: str) -> bool:
-        """The paired body and those above it get no body here only for being a parent."""
+        """Returns whether a remote parent has or needs a local counterpart.
+
+        The paired body and its ancestors are not created here merely for being parents.
+        """
         above = self.said.chain(self.said.paired, self.parents)
         return remote_id in self.ours or remote_id not in ("", *above)
 
     def _remote_of(self, body_id: str) -> str:
-        """The committee's body for the nearest of ours that has one."""
-        for one in self.tree.chain(body_id):
-            if one in self.joined:
-                return self.joined[one]
-            if one in self.tops:
-                return self.said.paired if one == self.said.stand_in else ""
+        """Returns the remote id of this body or of its nearest linked ancestor, or ""."""
+        for upper in self.tree.chain(body_id):
+            if upper in self.joined:
+                return self.joined[upper]
+            if upper in self.tops:
+                return self.said.paired if upper == self.said.stand_in else ""
         return ""
 
     def _remember(self) -> None:
-        """A body at the top that the committee does not know is bound like the paired one."""
+        """Stores the links and placements. Unknown top bodies are bound like the paired one."""
         bound_by = self.remote[self.said.paired].bound_by
-        links = {one: BodyLinkRow(one, self.to.id, "", {}, bound_by) for one in self.tops}
-        for body_id, remote in ((one, self.remote[it]) for one, it in self.joined.items()):
+        links = {top: BodyLinkRow(top, self.to.id, "", {}, bound_by) for top in self.tops}
+        for body_id, remote in ((id_, self.remote[key]) for id_, key in self.joined.items()):
             described = remote.model_dump(include={"name", "code", "parent"})
             links[body_id] = BodyLinkRow(body_id, self.to.id, remote.id, described, remote.bound_by)
         received.replace_links(self.conn, self.to.id, links.values())
-        placed = {one: at.body for one, at in self.said.cells.items()}
-        answered = {one: placed.get(one, "") for one in self.own.cells}
+        placed = {name: at.body for name, at in self.said.cells.items()}
+        answered = {name: placed.get(name, "") for name in self.own.cells}
         received.replace_placements(self.conn, self.to.id, answered)
 
     def _cells_in(self, body_id: str) -> list[Cell]:
         placed = cell_store.placed_cells(self.conn, self.actor.today)
-        return [cell for cell, one in placed.items() if one.body_id == body_id]
+        return [cell for cell, row in placed.items() if row.body_id == body_id]
 
     def _is_free(self, code: str) -> bool:
         return bool(code) and all(
-            one.code != code or one.until for one in self.tree.bodies.values()
+            body.code != code or body.until for body in self.tree.bodies.values()
         )
 
     def _day(self, *days: date) -> date:
-        """The latest of them, so that our own history stays, but no day to come."""
+        """Returns the latest of the days, to preserve our history, but no later than today."""
         return min(max(days), self.actor.today)
 
     def _decision(self, day: date) -> Decision:

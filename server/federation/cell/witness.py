@@ -104,20 +104,20 @@ class WitnessProgress:
         )
 
 
-def _to_witness(
+def _to_countersign(
     conn: Connection, committee_id: str | None, now: datetime
 ) -> tuple[dict[str, PeerRow], list[str]]:
-    """Sessions with their committees, and those of them that have ended."""
+    """Returns the sessions to countersign with their committees, and the ended ones among them."""
     running = report_store.running(conn, committee_id)
     ended = report_store.unwitnessed(conn, now - ENDED_LATELY, committee_id)
     ids = {*running, *ended} - restores.not_to_witness(conn, [*running, *ended])
-    found = routing.committees_of_sessions(conn, ids, vietnam_day(now))
+    committees = routing.committees_of_sessions(conn, ids, vietnam_day(now))
     sessions = {
-        one: found[one]
-        for one in (*running, *ended)
-        if one in found and committee_id in (None, found[one].id)
+        session_id: committees[session_id]
+        for session_id in (*running, *ended)
+        if session_id in committees and committee_id in (None, committees[session_id].id)
     }
-    return sessions, [one for one in ended if one in sessions]
+    return sessions, [session_id for session_id in ended if session_id in sessions]
 
 
 class LogHeadSender:
@@ -134,9 +134,9 @@ class LogHeadSender:
         Returns when the next is due.
         """
         database, now = self.services.database, self.services.clock()
-        sessions, ended = await database.read(_to_witness, committee_id, now)
-        for session_id, one in list(self.followers.items()):
-            if committee_id in (None, one.committee) and session_id not in sessions:
+        sessions, ended = await database.read(_to_countersign, committee_id, now)
+        for session_id, progress in list(self.followers.items()):
+            if committee_id in (None, progress.committee) and session_id not in sessions:
                 del self.followers[session_id]
         for session_id in ended:
             await self.expedite_recording_end(session_id)
@@ -148,10 +148,10 @@ class LogHeadSender:
                 await self._send_and_reschedule(session_id)
 
         await asyncio.gather(*map(send, filter(self._is_due, sessions)))
-        await self._set_flag("committee_away", any(one.away for one in self.followers.values()))
-        await self._set_flag("history_differs", any(one.differs for one in self.followers.values()))
+        await self._set_flag("committee_away", any(log.away for log in self.followers.values()))
+        await self._set_flag("history_differs", any(log.differs for log in self.followers.values()))
         followers = filter(None, map(self.followers.get, sessions))
-        return min((one.due_at or now for one in followers if not one.finished), default=None)
+        return min((log.due_at or now for log in followers if not log.finished), default=None)
 
     def _is_due(self, session_id: str) -> bool:
         follower = self.followers.get(session_id)

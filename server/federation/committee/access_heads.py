@@ -16,10 +16,10 @@ from server.store.oversight import own_records as store
 
 
 def load_access_log(conn: Connection, session_id: str) -> ReadingRecord:
-    """It is intact if its chain holds and no entry is known to be missing from its end."""
+    """Loads a session's access log, marked intact if its chain holds and is not truncated."""
     record = build_access_log(audit_log.list_entries(conn, session_id))
-    whole = access_heads.reaches_access_head(conn, session_id)
-    intact = record.intact and whole and "access" not in store.faults(conn, session_id)
+    complete = access_heads.reaches_access_head(conn, session_id)
+    intact = record.intact and complete and "access" not in store.faults(conn, session_id)
     return record.model_copy(update={"intact": intact})
 
 
@@ -33,11 +33,11 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
     def compare(conn: Connection) -> tuple[dict[str, AccessHead], dict[str, store.Part]]:
         heads, lost = dict[str, AccessHead](), dict[str, store.Part]()
         for row in store.reports_of(conn, call.principal.peer_id or "", held.keys()):
-            session_id, theirs = row.session_id, held[row.session_id]
+            session_id, remote = row.session_id, held[row.session_id]
             last = audit_log.last_entry(conn, session_id)
-            if last and theirs and theirs.head == last.hash:
+            if last and remote and remote.head == last.hash:
                 continue
-            if theirs and (part := _loss(conn, keys, session_id, theirs)):
+            if remote and (part := _loss(conn, keys, session_id, remote)):
                 lost[session_id] = part
             if last and lost.get(session_id) != "access":
                 heads[session_id] = _sign(keys, session_id, last.seq, last.hash, call.now)
@@ -53,13 +53,13 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
     return NewAccessHeads(heads=heads)
 
 
-def _loss(conn: Connection, keys: Keyring, session_id: str, held: AccessHead) -> store.Part | None:
-    """Only our own signature shows that an entry existed: a cell cannot invent a loss."""
-    if access_heads.has_access_entry(conn, session_id, held.seq, held.head):
+def _loss(conn: Connection, keys: Keyring, session_id: str, head: AccessHead) -> store.Part | None:
+    """Returns the fault if an access log entry that we once signed is missing, else None."""
+    if access_heads.has_access_entry(conn, session_id, head.seq, head.head):
         return None
-    if not any(key.verify(held.statement(session_id), held.signature) for key in keys.public_keys):
+    if not any(key.verify(head.statement(session_id), head.signature) for key in keys.public_keys):
         return None
-    restored = any(one.covers(from_text(held.at)) for one in restores.own(conn))
+    restored = any(restore.covers(from_text(head.at)) for restore in restores.own(conn))
     return "access_restored" if restored else "access"
 
 

@@ -18,7 +18,7 @@ def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
 
 
 def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
-    """Of these bodies, with the withdrawn ones."""
+    """Returns these bodies' binding rulings, own and received, including withdrawn ones."""
     passed_on = [
         BindingRuling.from_row(row, body=row.remote_id)
         for above in peers.committees_above(conn)
@@ -29,13 +29,13 @@ def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> li
 
 
 def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
-    """A ruling that is not binding stays here, but it ends the binding one before it."""
-    reasons, found = rulings.withdrawal_reasons(conn), []
+    """Returns our own binding rulings. Any later ruling on the rule ends the previous one."""
+    reasons, binding = rulings.withdrawal_reasons(conn), []
     following: dict[tuple[str, str], date] = {}
     in_order = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)
     for row in reversed(in_order):
         if row.binding:
-            found.append(
+            binding.append(
                 BindingRuling.from_row(
                     row,
                     body=row.body_id,
@@ -47,4 +47,4 @@ def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingR
             )
         if row.id not in reasons:
             following[row.body_id, row.key] = row.effective_from
-    return found
+    return binding

@@ -1,4 +1,4 @@
-"""HTTP handlers of the upper committee's server as trustee of a cell's secret vote."""
+"""The committee's server as trustee of a cell's secret vote: handlers and key erasure."""
 
 import json
 import os
@@ -42,8 +42,8 @@ T = TypeVar("T")
 
 
 async def make_key(call: Call[m.BoxEntries]) -> m.BoxKey:
-    """Our key part for a box that the witnessed log requests, if our own rules allow the vote."""
-    database, log = call.services.database, await _witnessed(call, m.KEY_ENTRIES)
+    """Creates our key part for a box in the countersigned log, if our rules allow the vote."""
+    database, log = call.services.database, await _verified_log(call, m.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     rules = await database.read(_rules, call, call.now)
     await _judged(checks.require_allowed, log, request, rules)
@@ -68,7 +68,7 @@ async def make_key(call: Call[m.BoxEntries]) -> m.BoxKey:
 def _store_key(
     conn: Connection, keys: Keyring, new: CommitteeBox, secret: str
 ) -> tuple[CommitteeBox, bool]:
-    """The box with the first key made for it, and whether an earlier box's part was erased."""
+    """Stores a box's key unless it has one. Returns the box and if an old part was erased."""
     peers.followed_row(conn, new.peer_id, new.session_id)  # locks the session
     if old := store.get(conn, new.id):
         _part(conn, keys, old)
@@ -76,10 +76,10 @@ def _store_key(
     others = store.of_session(conn, new.peer_id, new.session_id)
     if len(others) >= MAX_BOXES:
         raise Conflict("box_too_many")
-    earlier = [one for one in others if one.motion == new.motion]
-    if any(one.stage == "counted" for one in earlier):
+    earlier = [box for box in others if box.motion == new.motion]
+    if any(box.stage == "counted" for box in earlier):
         raise Conflict("box_counted")
-    erased = [give_up(conn, one.id) for one in earlier]
+    erased = [give_up(conn, box.id) for box in earlier]
     store.add(conn, new)
     secrets.put(conn, keys, new.session_id, new.id, PART, secret, new.created_at)
     return new, any(erased)
@@ -89,7 +89,7 @@ async def sign_election(call: Call[m.BoxElection]) -> m.TrusteeSignature:
     """Signs one election for a key part, after the other trustees have signed it."""
     database, keys, body = call.services.database, call.services.keys, call.body
     secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
-    log = await _witnessed(call, m.KEY_ENTRIES)
+    log = await _verified_log(call, m.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     await _judged(checks.check_election, log, request, body, secret, await _cell_keys(call))
 
@@ -112,17 +112,17 @@ async def receive_ballots(call: Call[m.SentBallots]) -> m.BallotsHeld:
     row = await database.read(_own_box, call)
     if row.stage != "counted":
         await database.read(_signed_part, call.services.keys, row)
-    held = await database.read(ballots.hashes, row.id)
+    stored = await database.read(ballots.hashes, row.id)
     sent = {belenios.digest(text): text for text in call.body.ballots}
-    new = {digest: text for digest, text in sent.items() if digest not in held}
+    new = {digest: text for digest, text in sent.items() if digest not in stored}
     if row.stage == "counted" or not new:
-        return m.BallotsHeld(hashes=sorted(held))
-    if len(held) + len(new) > UNWITNESSED_BALLOTS:
+        return m.BallotsHeld(hashes=sorted(stored))
+    if len(stored) + len(new) > UNWITNESSED_BALLOTS:
         headers = await _headers(call)
         logged = sum(header["type"] == "box-ballot" for header in headers)
-        if len(held) + len(new) > UNWITNESSED_BALLOTS + logged:
+        if len(stored) + len(new) > UNWITNESSED_BALLOTS + logged:
             raise Conflict("headers_missing", seq=len(headers))
-    for digest, text in new.items():  # one by one, so that witnessing gets its turn in the pool
+    for digest, text in new.items():  # singly, so that countersigning gets its turn in the pool
         await in_thread_pool(_check_ballot, row, digest, text)
 
     def write(conn: Connection) -> set[str]:
@@ -147,21 +147,21 @@ def _signed_box(row: CommitteeBox) -> belenios.Box:
 
 
 async def count(call: Call[m.BoxEntries]) -> m.BoxCount:
-    """Decrypts the one sum that the witnessed log gives. A repeat gets the stored answer."""
+    """Decrypts a box's tally as the countersigned log defines it. Repeats get the same answer."""
     database, keys = call.services.database, call.services.keys
     row = await database.read(_own_box, call)
-    log = await _witnessed(call, m.COUNT_ENTRIES)
+    log = await _verified_log(call, m.COUNT_ENTRIES)
     if row.stage == "counted":
-        if sum(one.box == row.id for _, one in log.each(BoxClosed)) != 1:
+        if sum(closed.box == row.id for _, closed in log.each(BoxClosed)) != 1:
             raise Conflict("box_counted")  # the log has gone on to ask for another sum
     else:
         answer, counted = await _count(call, row, log)
 
         def write(conn: Connection) -> CommitteeBox:
-            now = _own_box(conn, call, lock=True)
-            if now.stage == "counted":
-                return now
-            _part(conn, keys, now)
+            locked = _own_box(conn, call, lock=True)
+            if locked.stage == "counted":
+                return locked
+            _part(conn, keys, locked)
             stored = {"answer": answer.model_dump_json(), "counted_at": call.now}
             store.change(conn, row.id, stage="counted", **stored)
             ballots.keep_counted(conn, row.id, counted)
@@ -176,7 +176,7 @@ async def count(call: Call[m.BoxEntries]) -> m.BoxCount:
 async def _count(
     call: Call[m.BoxEntries], row: CommitteeBox, log: WitnessedLog
 ) -> tuple[m.BoxCount, list[str]]:
-    """The answer, and the hashes of the ballots in its sum."""
+    """Computes our decryption share and the result. Also returns the counted ballots' hashes."""
     database, seal = call.services.database, call.services.keys.seal
     secret = await database.read(_signed_part, call.services.keys, row)
     texts = await database.read(ballots.of_box, row.id)
@@ -193,9 +193,9 @@ async def _count(
             result = belenios.result(box, tally, shares, len(counted))
         except BoxInvalid:  # a share can have valid proofs and still give no number
             raise BadInput("box_sum_differs") from None
-        said = request.address.share_statement(belenios.digest(tally), share, PART, seal.key_id)
+        text = request.address.share_statement(belenios.digest(tally), share, PART, seal.key_id)
         answer = m.BoxCount(
-            tally=tally, share=share, device=seal.key_id, signature=seal.sign(said), result=result
+            tally=tally, share=share, device=seal.key_id, signature=seal.sign(text), result=result
         )
         return answer, counted
 
@@ -203,7 +203,7 @@ async def _count(
 
 
 async def void(call: Call[m.BoxRequest]) -> Done:
-    """Erases our key part. A box of which we have none needs nothing."""
+    """Voids a ballot box by erasing our key part. An unknown box is ignored."""
 
     def write(conn: Connection) -> bool:
         try:
@@ -222,7 +222,7 @@ def _subject(call: Call[Any]) -> tuple[str, str, str]:
 
 
 def _own_box(conn: Connection, call: Call[Any], lock: bool = False) -> CommitteeBox:
-    """Another installation's box is answered like one that a restore has lost."""
+    """Returns the calling peer's ballot box. Raises NotFound if it is missing or another's."""
     row = store.get(conn, call.path["box"], lock)
     if row is None or (row.peer_id, row.session_id, row.id) != _subject(call):
         raise NotFound("box_part_gone")
@@ -253,23 +253,23 @@ def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
 
 
 async def _cell_keys(call: Call[Any]) -> list[PublicKey]:
-    found = await call.services.database.read(peer_keys.keys_of, _subject(call)[0])
-    return [PublicKey.from_text(spki) for spki in found]
+    spkis = await call.services.database.read(peer_keys.keys_of, _subject(call)[0])
+    return [PublicKey.from_text(spki) for spki in spkis]
 
 
 async def _headers(call: Call[Any]) -> list[dict[str, Any]]:
     def read(conn: Connection) -> list[dict[str, Any]]:
-        return [json.loads(one) for one in store.witnessed_headers(conn, *_subject(call)[:2])]
+        return [json.loads(text) for text in store.witnessed_headers(conn, *_subject(call)[:2])]
 
     return await call.services.database.read(read)
 
 
-async def _witnessed(call: Call[Any], types: Collection[str]) -> WitnessedLog:
+async def _verified_log(call: Call[Any], types: Collection[str]) -> WitnessedLog:
     return await _judged(read_witnessed, await _headers(call), call.body.entries, types)
 
 
 async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-    """Runs a check off the event loop. A log that is not what a session writes is refused."""
+    """Runs a check in a thread, converting errors from a malformed log to BadInput."""
     try:
         return await in_thread_pool(work, *args, **kwargs)
     except MALFORMED as error:

@@ -1,4 +1,4 @@
-"""What the committee's server checks as a trustee, against the log that it witnessed. Pure.
+"""The committee's checks as a trustee, against the log that it countersigned. Pure.
 
 A check raises a refusal, or ValueError and the like for a log that no session would write.
 """
@@ -29,7 +29,7 @@ AWAY = (Exclusion.ABSENT, Exclusion.EXCUSED_THROUGHOUT)
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """A box as the log requests it."""
+    """A ballot box request from the session log, with its motion."""
 
     address: BoxAddress
     event: e.BoxRequested
@@ -51,13 +51,13 @@ def _require(holds: object, code: str = "box_log_unusable", **params: str | int)
 
 
 def read_request(log: WitnessedLog, installation: str, session: str, box: str) -> Request:
-    """The box must be the last one of a motion that is not void, in a session that runs."""
-    requests = [one for _, one in log.each(e.BoxRequested)]
-    [event] = (one for one in requests if one.box == box)
-    [motion] = (one for _, one in log.each(e.MotionProposed) if one.motion == event.motion)
+    """Reads a box's request, which must be the latest for a live motion of a running session."""
+    requests = [entry for _, entry in log.each(e.BoxRequested)]
+    [event] = (entry for entry in requests if entry.box == box)
+    [motion] = (new for _, new in log.each(e.MotionProposed) if new.motion == event.motion)
     if (
-        [one for one in requests if one.motion == event.motion][-1] is not event
-        or any(one.motion == event.motion for _, one in log.each(e.VoteVoided))
+        [entry for entry in requests if entry.motion == event.motion][-1] is not event
+        or any(voided.motion == event.motion for _, voided in log.each(e.VoteVoided))
         or any(header["type"] in ENDINGS for header in log.headers)
     ):
         raise Conflict("box_over")
@@ -75,8 +75,8 @@ def read_request(log: WitnessedLog, installation: str, session: str, box: str) -
 
 
 def require_allowed(log: WitnessedLog, request: Request, rules: RuleSet) -> None:
-    """`rules` are the committee's own. The rulings that the log cites count for nothing here."""
-    items = (one for one in log.convened.items if one.id == request.motion.item)
+    """Refuses a secret vote that the committee's own rules forbid, whatever the log cites."""
+    items = (item for item in log.convened.items if item.id == request.motion.item)
     contents = {Content(name) for item in items for name in item.contents}
     if log.convened.kind == "congress":
         contents.add(Content.CONGRESS)
@@ -92,23 +92,23 @@ def check_election(
     secret: str,
     cell_keys: Sequence[PublicKey],
 ) -> None:
-    """Our part is in the key, the election is the slip's, and all other trustees have signed."""
+    """Checks that the election has our key part, fits the slip and has all other signatures."""
     event = request.event
     try:
         box = belenios.read_box(
             event.box, request.description, event.slip, body.election, body.trustees
         )
-        ours = box.owner_of(secret) == belenios.COMMITTEE and box.board == len(event.board)
+        valid = box.owner_of(secret) == belenios.COMMITTEE and box.board == len(event.board)
     except BoxInvalid:
-        ours = False
-    _require(ours, "box_key_differs")
-    signed = {one.trustee: one for one in body.signatures}
+        valid = False
+    _require(valid, "box_key_differs")
+    signed = {entry.trustee: entry for entry in body.signatures}
     for trustee in (CELL_TRUSTEE, *event.board):
         _require(trustee in signed, "box_signature", trustee=trustee)
-        one = signed[trustee]
-        key = _trustee_key(log, trustee, one.device, len(log.headers) + 1, cell_keys)
-        said = request.address.key_statement(body.election, body.trustees, trustee, one.device)
-        _require(key and key.verify(said, one.signature), "box_signature", trustee=trustee)
+        entry = signed[trustee]
+        key = _trustee_key(log, trustee, entry.device, len(log.headers) + 1, cell_keys)
+        text = request.address.key_statement(body.election, body.trustees, trustee, entry.device)
+        _require(key and key.verify(text, entry.signature), "box_signature", trustee=trustee)
 
 
 def _trustee_key(
@@ -122,12 +122,15 @@ def _trustee_key(
 def counted_ballots(
     log: WitnessedLog, request: Request, box: belenios.Box, texts: Mapping[str, str], rules: RuleSet
 ) -> list[str]:
-    """The hash of each voter's last ballot. `texts` are ballots whose proofs hold, by hash."""
+    """Validates the cast ballots and returns the hash of each voter's last one.
+
+    `texts` maps hashes to ballots whose proofs were already verified.
+    """
     motion = request.address.motion
-    [keyed] = (one for _, one in log.each(e.BoxKeyed) if one.box == box.id)
+    [keyed] = (event for _, event in log.each(e.BoxKeyed) if event.box == box.id)
     _require((keyed.election, keyed.trustees) == (box.election, box.trustees), "box_key_differs")
-    [(opened_seq, opened)] = ((n, one) for n, one in log.each(e.VoteOpened) if one.motion == motion)
-    [(closed_seq, closed)] = ((n, one) for n, one in log.each(e.BoxClosed) if one.motion == motion)
+    [(opened_seq, opened)] = ((n, ev) for n, ev in log.each(e.VoteOpened) if ev.motion == motion)
+    [(closed_seq, closed)] = ((n, ev) for n, ev in log.each(e.BoxClosed) if ev.motion == motion)
     _require(opened.box == closed.box == box.id and opened.slip == box.slip)
     _check_base(log, opened_seq, opened, rules)
     last: dict[str, Ballot] = {}
@@ -160,17 +163,17 @@ def counted_ballots(
 
 
 def _check_base(log: WitnessedLog, seq: int, opened: e.VoteOpened, rules: RuleSet) -> None:
-    """The base has nobody who may not vote, and lacks nobody but those who are away."""
-    noted = {one.person: one.standing for at, one in log.each(e.StandingNoted) if at < seq}
+    """Checks that the voting base has only eligible voters, and omits only those away."""
+    noted = {note.person: note.standing for at, note in log.each(e.StandingNoted) if at < seq}
     reasons = {
         line.id: exclusion_always(standing(line), rules)
         for line in log.roster
         if noted.get(line.id, "as_convened") == "as_convened"
     }
-    may = {person for person, why in reasons.items() if why in (None, Exclusion.EXEMPT)}
+    eligible = {person for person, why in reasons.items() if why in (None, Exclusion.EXEMPT)}
     exempt = {line.id for line in log.roster if line.exempt}
     away = {person for person, why in opened.excluded if why in AWAY}
-    _require(may - exempt - away <= set(opened.base) <= may, "box_base_differs")
+    _require(eligible - exempt - away <= set(opened.base) <= eligible, "box_base_differs")
 
 
 def _signed_ballot(log: WitnessedLog, request: Request, seq: int, cast: e.BoxBallot) -> Ballot:
@@ -196,23 +199,23 @@ def other_shares(
     tally: str,
     cell_keys: Sequence[PublicKey],
 ) -> dict[int, str]:
-    """The logged shares of our own sum, by owner: the cell's and enough of the board's."""
+    """Verifies and returns the logged decryption shares of the cell and the board, by owner."""
     board, digest = request.event.board, belenios.digest(tally)
     owners = {CELL_TRUSTEE: belenios.CELL} | {p: belenios.BOARD + i for i, p in enumerate(board)}
     shares = {}
-    for seq, one in log.each(e.BoxShare):
-        if one.box != box.id or one.trustee not in owners:
+    for seq, event in log.each(e.BoxShare):
+        if event.box != box.id or event.trustee not in owners:
             continue
-        first = owners[one.trustee] not in shares
-        _require(first and one.tally == digest, "box_sum_differs", trustee=one.trustee)
-        key = _trustee_key(log, one.trustee, one.device, seq, cell_keys)
-        said = request.address.share_statement(digest, one.share, one.trustee, one.device)
-        _require(key and key.verify(said, one.signature), "box_signature", trustee=one.trustee)
+        first = owners[event.trustee] not in shares
+        _require(first and event.tally == digest, "box_sum_differs", trustee=event.trustee)
+        key = _trustee_key(log, event.trustee, event.device, seq, cell_keys)
+        text = request.address.share_statement(digest, event.share, event.trustee, event.device)
+        _require(key and key.verify(text, event.signature), "box_signature", trustee=event.trustee)
         try:
-            belenios.check_share(box, tally, owners[one.trustee], one.share)
+            belenios.check_share(box, tally, owners[event.trustee], event.share)
         except BoxInvalid:
-            raise BadInput("box_sum_differs", trustee=one.trustee) from None
-        shares[owners[one.trustee]] = one.share
+            raise BadInput("box_sum_differs", trustee=event.trustee) from None
+        shares[owners[event.trustee]] = event.share
     if belenios.CELL not in shares or len(shares) - 1 < box.threshold:
         raise Conflict("box_shares_missing")
     return shares

@@ -12,7 +12,7 @@ MAX_AGE = timedelta(hours=24)
 
 
 def give_up(conn: Connection, box: str) -> bool:
-    """Erases the part and the ballots, unless the box is counted. Returns whether it did."""
+    """Voids an uncounted box, erasing its key part and ballots. Returns whether it did."""
     row = store.get(conn, box, lock=True)
     if row is None or row.stage not in store.WITH_PART:
         return False
@@ -23,7 +23,7 @@ def give_up(conn: Connection, box: str) -> bool:
 
 
 async def erase_abandoned_parts(services: CoreServices) -> None:
-    """For a cell that never says that a vote is void: at the session's end, or by age."""
+    """Erases the key parts of uncounted boxes that are too old or whose session has ended."""
     database = services.database
     if boxes := await database.read(store.abandoned, ENDED, services.clock() - MAX_AGE):
         await database.write(lambda conn: [give_up(conn, box) for box in boxes])

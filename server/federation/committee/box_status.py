@@ -28,7 +28,7 @@ SHORTEST_MONTH = timedelta(days=28)
 
 
 async def show_status(call: Call) -> m.TrusteeStatus:
-    """`?ballots=0` leaves out the count of every session's ballots."""
+    """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
     peer_id, counts = call.principal.peer_id or "", call.request.query_params.get("ballots") != "0"
     return await call.services.database.read(_status, peer_id, call.now, counts)
 
@@ -36,17 +36,17 @@ async def show_status(call: Call) -> m.TrusteeStatus:
 def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> m.TrusteeStatus:
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
-    placed = {cell[1]: at.body_id for cell, each in periods if (at := period_on(each, today))}
+    placed = {cell[1]: at.body_id for cell, spans in periods if (at := period_on(spans, today))}
     paired = body_of_cell(conn, (peer_id, ""), today)
-    rules = {one: book.of_body(one, today) for one in {paired, *placed.values()}}
-    allowed = {one: m.allowed_kinds(its) for one, its in rules.items()}
-    months = min(one.number("archive.ballots_months") for one in rules.values())
+    rules = {body_id: book.of_body(body_id, today) for body_id in {paired, *placed.values()}}
+    allowed = {body_id: m.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
+    months = min(ruleset.number("archive.ballots_months") for ruleset in rules.values())
     return m.TrusteeStatus(
         allowed=allowed[paired],
         allowed_by_cell={
-            cell_id: allowed[one]
-            for cell_id, one in placed.items()
-            if allowed[one] != allowed[paired]
+            cell_id: allowed[body_id]
+            for cell_id, body_id in placed.items()
+            if allowed[body_id] != allowed[paired]
         },
         ballots=store.ballots_by_report(conn, peer_id) if counts else {},
         wanted_since=now - months * SHORTEST_MONTH,
@@ -54,7 +54,7 @@ def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> m.Tr
 
 
 async def restore_ballots(call: Call[m.SentBallots]) -> Done:
-    """Takes back ballots that a reported log counts. Their term runs from the vote."""
+    """Stores resent ballots that a report's log counts. Their retention runs from the vote."""
     peer_id, session_id = call.principal.peer_id or "", call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
     if row is None:

@@ -11,7 +11,7 @@ GENESIS = "0" * 64
 
 
 class BadHeaders(Exception):
-    """These are no headers of that session, or not one after the other; `seq` is the first bad."""
+    """Log headers are malformed or do not form a chain. `seq` is the first invalid one."""
 
     def __init__(self, seq: int) -> None:
         super().__init__(f"header {seq}")
@@ -19,7 +19,7 @@ class BadHeaders(Exception):
 
 
 def check_hash_chain(session: str, headers: Sequence[dict[str, Any]]) -> None:
-    """Each header has the hash it says, and each follows the one before. Raises BadHeaders."""
+    """Raises BadHeaders unless each header's hash is correct and links to the previous one."""
     before: dict[str, Any] | None = None
     for place, header in enumerate(headers):
         seq = before["seq"] + 1 if before else header.get("seq", 0)

@@ -195,18 +195,18 @@ class _Reading:
     def _add_person(
         self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
     ) -> None:
-        found, written = self.found, row.cells.get("office", "")[:300]
+        listing, written = self.found, row.cells.get("office", "")[:300]
         offices = _offices(written)
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
         has_left = not c.has_no_phone(row.cells.get("left", ""))
         if self._officers:
             if has_left or not (only_officer or "officer" in offices):
-                found.passed += 1
+                listing.passed += 1
                 return
             place, offices = Place(place.commune, place.base), frozenset(["officer"])
         elif only_officer:
-            found.passed += 1
+            listing.passed += 1
             return
         elif place.cell is None:
             self.refuse(source, "no_cell")
@@ -216,8 +216,10 @@ class _Reading:
             row = Row(row.line, cells | {"kind": "ct"}, (), row.beyond)
         parsed = reader.line(row, kind, {})
         errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed.errors
-        found.findings += [Finding("error", source, text) for text in errors]
-        found.findings += [Finding("note", source, note) for note in (*parsed.notes, *parsed.told)]
+        listing.findings += [Finding("error", source, text) for text in errors]
+        listing.findings += [
+            Finding("note", source, note) for note in (*parsed.notes, *parsed.told)
+        ]
         if (member := parsed.member) is None:
             return
         details = member.model_dump(
@@ -228,7 +230,7 @@ class _Reading:
         relevant: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
         office: Office = next((name for name in relevant if name in offices), "")
         contact = member.name, member.phone, member.email or ""
-        found.people.append(Person(source, place, *contact, office, has_left, details))
+        listing.people.append(Person(source, place, *contact, office, has_left, details))
 
 
 def _is_person(row: Row, table: Table) -> bool:
