@@ -1,4 +1,7 @@
-"""`make pdfa`: every kind, unsigned and signed, before veraPDF. The files stay to be looked at."""
+"""`make pdfa`: validates every kind of document, signed and unsigned, with veraPDF.
+
+The files are kept for inspection.
+"""
 
 import asyncio
 import logging
@@ -22,16 +25,16 @@ VERAPDF = ("java", "-cp", "build/verapdf/*", "org.verapdf.apps.GreenfieldCliWrap
 
 async def write(authority: CertificateAuthority, now: datetime) -> None:
     for document, signers in documents(large()):
-        made = render_pdf(document, now)
-        (FOLDER / f"{document.kind}.pdf").write_bytes(made)
+        pdf = render_pdf(document, now)
+        (FOLDER / f"{document.kind}.pdf").write_bytes(pdf)
         (FOLDER / f"{document.kind}.docx").write_bytes(render_docx(document, now))
-        expected = SignatureExpectations(len(made), signers, now, None, (authority.certificate,))
+        expected = SignatureExpectations(len(pdf), signers, now, None, (authority.certificate,))
         for turn, signer in enumerate(signers):
             key = authority.issue_personal_key(signer.name, now)
-            made = (
-                await add_signature(made, expected, authority.timestamp_source("", now), turn, key)
+            pdf = (
+                await add_signature(pdf, expected, authority.timestamp_source("", now), turn, key)
             ).pdf
-        (FOLDER / f"{document.kind}-signed.pdf").write_bytes(made)
+        (FOLDER / f"{document.kind}-signed.pdf").write_bytes(pdf)
 
 
 logging.disable()  # pyHanko tells of each path that it tries
@@ -40,6 +43,6 @@ with TemporaryDirectory() as keys:
     asyncio.run(write(CertificateAuthority(Keyring.open(Path(keys))), datetime.now(UTC)))
 files = sorted(FOLDER.glob("*.pdf"))
 command = [*VERAPDF, "--flavour", "2b", "--format", "text", "--verbose", *files]
-said = subprocess.run(command, stdout=subprocess.PIPE, text=True).stdout
-print(said)
-sys.exit(sum(line.startswith("PASS") for line in said.splitlines()) != len(files))
+output = subprocess.run(command, stdout=subprocess.PIPE, text=True).stdout
+print(output)
+sys.exit(sum(line.startswith("PASS") for line in output.splitlines()) != len(files))

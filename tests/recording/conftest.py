@@ -1,4 +1,4 @@
-"""Makes the flash-and-beep assets once."""
+"""A fixture that generates the flashing video and beeping audio once per test session."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Real parts for the recorder's tests: media engines, a small application, probes of files."""
+"""Support for recorder tests: real media engines, a fake application and ffmpeg probes."""
 
 import contextlib
 import http.server
@@ -30,7 +30,7 @@ PATIENCE = 80.0  # seconds; a guard, not a claim
 
 
 def token(identity: str, room: str = "room", *, recorder: bool = False) -> str:
-    """A member's, or the recorder's, as the application gives them out."""
+    """Returns a media token with the grants that the application gives a member or recorder."""
     return media_engine.token(
         identity,
         room,
@@ -44,7 +44,7 @@ def token(identity: str, room: str = "room", *, recorder: bool = False) -> str:
 
 @dataclass
 class Process:
-    """A child on ports that stay the same when it is killed and started again."""
+    """A server subprocess that keeps its ports when it is killed and restarted."""
 
     command: list[str]
     url: str
@@ -98,16 +98,16 @@ def running(process: Process) -> Iterator[Process]:
 
 
 def redis_server(folder: Path) -> Process:
-    """What joins LiveKit's nodes into one cluster."""
+    """Returns an unstarted Redis process, which joins LiveKit nodes into a cluster."""
     port = free_port()
     command = ["redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", ""]
     return Process(command, f"redis://127.0.0.1:{port}", folder / "redis.log")
 
 
 def livekit_server(folder: Path, redis: str = "") -> Process:
-    """A real LiveKit server; its binary is LIVEKIT_SERVER or build/livekit-server.
+    """Returns an unstarted LiveKit server, from LIVEKIT_SERVER or build/livekit-server.
 
-    Those that are given the same `redis` are one cluster.
+    Servers with the same `redis` form one cluster.
     """
     binary = os.environ.get("LIVEKIT_SERVER", str(ROOT / "build" / "livekit-server"))
     assert Path(binary).exists(), "set LIVEKIT_SERVER to a livekit-server 1.13 binary"
@@ -149,7 +149,7 @@ ENGINES = {"livekit": livekit_server, "own": own_engine}
 
 
 class Application:
-    """The application's half of the recorder's conversation, with what it was told."""
+    """A fake application server that gives the recorder jobs and stores its reports."""
 
     def __init__(self) -> None:
         self.jobs: list[dict[str, Any]] = []
@@ -210,7 +210,7 @@ class Application:
         self.server.server_close()
 
     def ask(self, nonce: str) -> dict[str, Any]:
-        """Wants a checkpoint now, as at the opening of a vote."""
+        """Requests a checkpoint from the recorder, as opening a vote does, and returns it."""
         self.jobs[0]["checkpoint_nonce"] = nonce
         until_blocking(
             lambda: self._answer_to(nonce) is not None, PATIENCE, "no checkpoint when asked"
@@ -220,12 +220,12 @@ class Application:
         return answer
 
     def wait_for_fresh(self, tracks: int, gaps: int = 0) -> dict[str, Any]:
-        """Asks until the recorder vouches for so many tracks and has told of so many gaps."""
+        """Requests checkpoints until the recorder reports that many fresh tracks and gaps."""
         deadline = time.monotonic() + PATIENCE
         for number in itertools.count():
             answer = self.ask(f"fresh-{len(self.checkpoints)}-{number}")
-            told = {gap["id"] for checkpoint in self.checkpoints for gap in checkpoint["gaps"]}
-            if sum(track["fresh"] for track in answer["tracks"]) == tracks and len(told) == gaps:
+            seen = {gap["id"] for checkpoint in self.checkpoints for gap in checkpoint["gaps"]}
+            if sum(track["fresh"] for track in answer["tracks"]) == tracks and len(seen) == gaps:
                 return answer
             assert time.monotonic() < deadline, f"no fresh evidence: {answer}"
         raise AssertionError
@@ -258,7 +258,7 @@ def recorder(folder: Path, app_url: str) -> Process:
 
 
 def duration(path: Path) -> float:
-    """Seconds, as ffprobe reads them from the container."""
+    """Returns a media file's duration in seconds, according to ffprobe."""
     out = subprocess.run(
         ["ffprobe", "-v", "error", "-show_entries", "format=duration", "-of", "csv=p=0", path],
         check=True,
@@ -277,7 +277,7 @@ def assert_decodes_fully(path: Path) -> None:
 
 
 def flashes(path: Path) -> list[float]:
-    """Seconds into the file at which the picture turns from dark to bright."""
+    """Returns the times in seconds at which the video turns from dark to bright."""
     command = ["ffmpeg", "-v", "info", "-i", str(path), "-vf"]
     command += ["signalstats,metadata=print:key=lavfi.signalstats.YAVG", "-fps_mode"]
     command += ["passthrough", "-enc_time_base:v", "1:1000", "-f", "null", "-"]
@@ -287,19 +287,19 @@ def flashes(path: Path) -> list[float]:
 
 
 def _samples(path: Path) -> "memoryview[int]":
-    """8000 a second, laid end to end as browsers play them."""
+    """Decodes a file to 8 kHz audio samples, concatenated as browsers play them."""
     command = ["ffmpeg", "-v", "error", "-i", str(path), "-ac", "1", "-ar", "8000"]
     command += ["-f", "s16le", "-"]
     return memoryview(subprocess.run(command, capture_output=True, check=True).stdout).cast("h")
 
 
 def sound(path: Path) -> float:
-    """Seconds of sound that are in the file, whatever length it claims."""
+    """Returns the seconds of decoded audio in a file, regardless of its stated duration."""
     return len(_samples(path)) / 8000
 
 
 def beeps(path: Path) -> list[float]:
-    """Seconds into the file at which the sound begins."""
+    """Returns the times in seconds at which a beep begins in the audio."""
     samples = _samples(path)
     window = 40  # 5 ms
     loud = [

@@ -1,4 +1,4 @@
-"""A track is dated by its quickest packet: one dated before it came would move all the others."""
+"""Tests packet arrival times. The fastest packet dates a track, so none may be too early."""
 
 import socket
 import time
@@ -8,7 +8,7 @@ import pytest
 from signaling.client.transport import MediaTransport, now_ns
 
 
-async def test_what_came_while_the_reader_was_held_up_is_not_dated_before_that() -> None:
+async def test_packet_arriving_during_slow_read_is_not_backdated() -> None:
     sinks = dict.fromkeys(("on_rtp", "on_rtcp", "on_lost"), pytest.fail)
     transport, sent, dated = MediaTransport("127.0.0.1", controlling=True, **sinks), [], []
 

@@ -1,4 +1,4 @@
-"""Listeners' cameras are recorded small, and nothing else is."""
+"""Tests that only listeners' cameras are recorded at low resolution."""
 
 import pytest
 
@@ -14,12 +14,12 @@ TRACKS = [
 ]
 
 
-def test_only_the_cameras_of_people_not_named_are_small() -> None:
+def test_only_unlisted_peoples_cameras_are_recorded_at_low_resolution() -> None:
     assert CameraChoice().small(TRACKS, ["an"], 0) == {"binh-camera"}
     assert CameraChoice().small(TRACKS, None, 0) == set()
 
 
-def test_speaking_into_any_device_keeps_the_camera_large_through_a_pause() -> None:
+def test_speaking_on_any_device_keeps_high_resolution_through_pause() -> None:
     choice = CameraChoice()
     choice.speaks("binh.phone", 0)
     assert choice.small(TRACKS, [], HOLD_NS - 1) == {"an-camera"}
@@ -29,9 +29,9 @@ def test_speaking_into_any_device_keeps_the_camera_large_through_a_pause() -> No
 @pytest.mark.interop
 @pytest.mark.timeout(180)
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_listener_is_large_only_during_the_vote_and_nothing_is_missing(engine: str) -> None:
-    found = storage.record(engine, cameras=3, phase=8)
-    assert found["vote"]["large"] == ["p0.phone", "p1.phone", "p2.phone"]
-    assert found["discussion"]["large"] == ["p0.phone", "p1.phone"]
-    assert found["discussion"]["small"] == 1
-    assert (found["gaps"], found["fault"]) == (0, "")
+def test_listener_is_recorded_at_high_resolution_only_during_vote(engine: str) -> None:
+    measured = storage.record(engine, cameras=3, phase=8)
+    assert measured["vote"]["large"] == ["p0.phone", "p1.phone", "p2.phone"]
+    assert measured["discussion"]["large"] == ["p0.phone", "p1.phone"]
+    assert measured["discussion"]["small"] == 1
+    assert (measured["gaps"], measured["fault"]) == (0, "")

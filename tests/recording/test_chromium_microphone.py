@@ -1,4 +1,4 @@
-"""A microphone as Chromium really sent it, probes of the line included, on its way to the disk."""
+"""Tests the recorder with a captured Chromium microphone trace that includes padding."""
 
 from collections.abc import Callable
 from itertools import pairwise
@@ -44,7 +44,7 @@ def packet(sent: Sent, payload_type: int, payload: bytes) -> bytes:
 
 
 def forwarded(packets: list[Sent]) -> list[tuple[float, bytes]]:
-    """What the engine passes on to the recorder, which takes plain sound."""
+    """Returns the packets that our engine forwards to the recorder, without redundancy."""
     track = UpTrack("TR_1", "audio", "opus", "", 48000, [])
     track.take_red(RED, OPUS)
     uplink = Uplink(1, lambda data: None)
@@ -62,7 +62,7 @@ def forwarded(packets: list[Sent]) -> list[tuple[float, bytes]]:
 
 
 def untouched(packets: list[Sent]) -> list[tuple[float, bytes]]:
-    """As an engine would that keeps the numbers and leaves the padding out."""
+    """Returns the packets as an engine would that drops padding without renumbering."""
     return [(sent.ms, packet(sent, OPUS, SOUND)) for sent in packets if not sent.padding]
 
 
@@ -84,53 +84,53 @@ def recorded(packets: list[tuple[float, bytes]]) -> list[Effect]:
 
 
 def gaps(effects: list[Effect]) -> list[Gap]:
-    return [one for one in effects if isinstance(one, Gap)]
+    return [effect for effect in effects if isinstance(effect, Gap)]
 
 
 def closed(effects: list[Effect]) -> Close:
-    (close,) = [one for one in effects if isinstance(one, Close)]
+    (close,) = [effect for effect in effects if isinstance(effect, Close)]
     return close
 
 
-def test_the_trace_holds_what_made_the_trouble() -> None:
+def test_trace_contains_long_runs_of_padding() -> None:
     packets = trace()
-    assert sum(one.padding > 0 for one in packets) > 90
-    sound = [one for one in packets if not one.padding]
+    assert sum(sent.padding > 0 for sent in packets) > 90
+    sound = [sent for sent in packets if not sent.padding]
     assert max(b.number - a.number for a, b in pairwise(sound)) > 10
 
 
-def told(effects: list[Effect], packets: list[Sent]) -> None:
+def assert_nothing_lost(effects: list[Effect], packets: list[Sent]) -> None:
     assert gaps(effects) == []
     close = closed(effects)
-    assert (close.lost, close.packets) == (0, sum(not one.padding for one in packets))
+    assert (close.lost, close.packets) == (0, sum(not sent.padding for sent in packets))
     assert (close.start_ns - EPOCH) / MS == pytest.approx(packets[0].ms + 30, abs=25)
 
 
-def test_nothing_is_reported_as_lost_that_came_through_our_engine() -> None:
+def test_padding_removed_by_our_engine_is_not_reported_as_loss() -> None:
     packets = trace()
-    told(recorded(forwarded(packets)), packets)
+    assert_nothing_lost(recorded(forwarded(packets)), packets)
 
 
-def test_nothing_of_steady_sound_is_reported_as_lost_whoever_leaves_the_padding_out() -> None:
-    """Where a pause of the sender meets missing numbers nobody can say more than that."""
+def test_sequence_gaps_in_continuous_audio_are_not_reported_as_loss() -> None:
+    """Starts after the sender's last pause, where missing numbers are ambiguous."""
     packets = trace()
-    sound = [one for one in packets if not one.padding]
+    sound = [sent for sent in packets if not sent.padding]
     last_pause = max(b.number for a, b in pairwise(sound) if b.time - a.time > 960)
-    steady = [one for one in packets if one.number >= last_pause]
-    assert sum(one.padding > 0 for one in steady) > 30
-    told(recorded(untouched(steady)), steady)
+    steady = [sent for sent in packets if sent.number >= last_pause]
+    assert sum(sent.padding > 0 for sent in steady) > 30
+    assert_nothing_lost(recorded(untouched(steady)), steady)
 
 
 @pytest.mark.parametrize("way", [forwarded, untouched])
-def test_what_is_lost_of_it_is_told_with_its_own_times(
+def test_real_packet_loss_is_reported_with_correct_times(
     way: Callable[[list[Sent]], list[tuple[float, bytes]]],
 ) -> None:
     everything = trace()
-    packets = [one for one in everything if not 800 < one.ms < 1600]
+    packets = [sent for sent in everything if not 800 < sent.ms < 1600]
     effects = recorded(way(packets))
     gap = gaps(effects)[-1]
     assert gap.reason == "loss"
     times = [gap.from_ms - EPOCH // MS, gap.to_ms - EPOCH // MS]
     assert times == pytest.approx([820, 1630], abs=45)
-    lost = sum(not one.padding for one in everything) - sum(not one.padding for one in packets)
+    lost = sum(not sent.padding for sent in everything) - sum(not sent.padding for sent in packets)
     assert closed(effects).lost >= lost

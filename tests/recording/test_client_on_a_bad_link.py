@@ -1,4 +1,4 @@
-"""The headless client loses a part of what a real engine sends it, and gets it again."""
+"""Tests that the headless client recovers dropped packets from a real engine."""
 
 import asyncio
 import random
@@ -22,7 +22,7 @@ ENOUGH = 40  # dropped packets
 
 
 class BadLink:
-    """A client's handler behind a line that drops a seeded part of its packets."""
+    """A client handler that picks packets to drop and counts those never recovered."""
 
     def __init__(self) -> None:
         self.dropped = 0
@@ -58,27 +58,27 @@ async def line(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> AsyncIterator[BadLink]:
-    made = BadLink()
+    link = BadLink()
     secured = MediaTransport._secured
 
     def lossy(self: MediaTransport, size: int, arrival: int) -> None:
         # On the wire, not later: SRTP takes what it has once seen for a replay.
-        if not made.drops():
+        if not link.drops():
             secured(self, size, arrival)
 
     monkeypatch.setattr(MediaTransport, "_secured", lossy)
     with running(ENGINES[request.param](tmp_path)) as engine:
         video, audio = flash_and_beep
         member = SyntheticMember(engine.url, token("an"), video=video, audio=audio, muted=False)
-        client = HeadlessClient(engine.url, token("rec", recorder=True), made)  # type: ignore[arg-type]
+        client = HeadlessClient(engine.url, token("rec", recorder=True), link)  # type: ignore[arg-type]
         await member.start()
         await client.start()
-        yield made
+        yield link
         await client.stop()
         await member.stop()
 
 
-async def test_what_a_bad_link_drops_is_asked_for_and_comes(line: BadLink) -> None:
+async def test_dropped_packets_are_recovered_by_retransmission(line: BadLink) -> None:
     async with asyncio.timeout(90):
         await line.enough.wait()
     # LiveKit answers a request three times at most, so one packet may be lost for good.

@@ -9,14 +9,14 @@ from recording.errors import BadConfig
 from recording.signing import Signer, spki, verify
 
 
-def test_everything_that_is_wrong_is_said_at_once() -> None:
+def test_all_configuration_errors_are_reported_together() -> None:
     with pytest.raises(BadConfig) as caught:
         RecorderConfig.from_env({"CHIBO_APP_URL": "localhost"})
     for name in ("http://", "CHIBO_SERVICE_KEY", "CHIBO_RECORDER_KEY_FILE", "CHIBO_RECORDING_DIR"):
         assert name in str(caught.value)
 
 
-def test_the_service_key_can_come_from_a_file_and_is_not_shown(tmp_path: Path) -> None:
+def test_service_key_loads_from_file_and_is_hidden_in_repr(tmp_path: Path) -> None:
     (tmp_path / "key").write_text("very-secret\n")
     config = RecorderConfig.from_env(
         {
@@ -30,7 +30,7 @@ def test_the_service_key_can_come_from_a_file_and_is_not_shown(tmp_path: Path) -
     assert "very-secret" not in repr(config)
 
 
-def test_the_recorder_makes_its_key_once_and_publishes_its_half(tmp_path: Path) -> None:
+def test_recorder_creates_private_key_once_and_signs_with_it(tmp_path: Path) -> None:
     path = tmp_path / "keys" / "recorder.pem"
     first, second = Signer.load(path), Signer.load(path)
     assert first.key_id == second.key_id
@@ -45,13 +45,13 @@ def test_the_recorder_makes_its_key_once_and_publishes_its_half(tmp_path: Path) 
     assert not verify(public, b"{}", "AAAA")
 
 
-def test_a_key_of_another_kind_is_refused(tmp_path: Path) -> None:
+def test_invalid_key_file_is_refused(tmp_path: Path) -> None:
     (tmp_path / "key.pem").write_text("no key")
     with pytest.raises(BadConfig):
         Signer.load(tmp_path / "key.pem")
 
 
-def test_the_keys_file_takes_precedence_as_it_does_for_the_application(tmp_path: Path) -> None:
+def test_service_key_file_overrides_environment_variable(tmp_path: Path) -> None:
     (tmp_path / "key").write_text("from-the-file\n")
     env = {
         "CHIBO_APP_URL": "http://127.0.0.1:8000",

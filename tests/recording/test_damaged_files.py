@@ -1,4 +1,4 @@
-"""Damage that no checksum covers: a journal's head and record kinds, a manifest's last line."""
+"""Tests damage that no checksum covers: journal headers, record kinds, last manifest line."""
 
 from pathlib import Path
 
@@ -33,7 +33,7 @@ def with_damaged_last_line(root: Path, old: bytes, new: bytes) -> Path:
 @pytest.mark.parametrize(
     "damage", [(b"{", b"["), (b"track", b"trick"), (b"audio", b"audi0"), (b": 0", b": []")]
 )
-def test_the_recorder_resumes_beside_a_damaged_head_and_keeps_the_file(tmp_path, damage):
+def test_journal_with_damaged_header_is_set_aside_on_resume(tmp_path, damage):
     damaged = HEAD.replace(*damage) + UNIT
     directory = resumed_with(tmp_path, damaged)
     assert (directory / "open/TR_1-00000.bad").read_bytes() == damaged
@@ -41,7 +41,7 @@ def test_the_recorder_resumes_beside_a_damaged_head_and_keeps_the_file(tmp_path,
 
 
 @pytest.mark.parametrize("record", [UNIT, journal.clock_bytes(0, 0)], ids=["unit", "clock"])
-def test_the_sound_before_a_record_of_the_wrong_kind_is_kept(tmp_path, record):
+def test_audio_before_record_of_wrong_kind_is_kept(tmp_path, record):
     swapped = record[:8] + bytes([journal.UNIT + journal.CLOCK - record[8]]) + record[9:]
     (track,) = timeline(resumed_with(tmp_path, HEAD + UNIT + swapped)).tracks
     assert [segment.duration_ms for segment in track.segments] == [20]
@@ -57,7 +57,7 @@ def test_the_sound_before_a_record_of_the_wrong_kind_is_kept(tmp_path, record):
         (b"{", b"[" * 100_000),
     ],
 )
-def test_a_malformed_last_line_is_named(tmp_path, damage):
+def test_malformed_last_manifest_line_is_reported_by_number(tmp_path, damage):
     directory = with_damaged_last_line(tmp_path, *damage)
     assert "line 2" in verify(directory)
     with pytest.raises(BadManifest, match="line 2"):
@@ -65,5 +65,5 @@ def test_a_malformed_last_line_is_named(tmp_path, damage):
 
 
 @pytest.mark.parametrize("name", [b"x" * 300, rb"\u0000"], ids=["long", "null"])
-def test_a_segment_with_an_impossible_name_is_missing(tmp_path, name):
+def test_segment_with_invalid_file_name_is_reported_missing(tmp_path, name):
     assert "is missing" in verify(with_damaged_last_line(tmp_path, b"TR_1-", name))

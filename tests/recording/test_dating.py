@@ -1,4 +1,4 @@
-"""Segments of one track follow each other in time, whatever the line and the sender's clock do."""
+"""Tests that a track's segments stay in time order despite delays and clock jumps."""
 
 import struct
 
@@ -11,7 +11,7 @@ EPOCH = 1_795_000_000_000 * MS
 
 
 def closes(*frames: tuple[int, int, int]) -> list[tuple[int, int]]:
-    """Keyframes by capture time, arrival and width; gives each segment's index and start, in ms."""
+    """Records (capture ms, arrival ms, width) keyframes; returns each segment's index and start."""
     track = RemoteTrack("TR_1", "video", "camera", "an", "PA_1", "", 1, False)
     recorder, effects = TrackRecorder(track, MinOffset(), 0, EPOCH), []
     for number, (captured, arrived, width) in enumerate(frames):
@@ -19,16 +19,16 @@ def closes(*frames: tuple[int, int, int]) -> list[tuple[int, int]]:
         keyframe = b"\x10" + b"\x10\x02\x00\x9d\x01\x2a" + struct.pack("<HH", width, 90) + bytes(40)
         effects += recorder.packet(header + keyframe, EPOCH + arrived * MS)
     effects += recorder.end("ended")
-    found = [one for one in effects if isinstance(one, Close)]
-    return [(one.head.index, (one.start_ns - EPOCH) // MS) for one in found]
+    closed = [effect for effect in effects if isinstance(effect, Close)]
+    return [(close.head.index, (close.start_ns - EPOCH) // MS) for close in closed]
 
 
-def test_a_first_small_picture_that_came_late_is_dated_before_those_after_it():
+def test_delayed_first_segment_starts_before_later_ones():
     catching_up = [(at, max(at, 1500), 320) for at in range(100, 4000, 100)]
     assert closes((0, 1500, 160), *catching_up) == [(0, 0), (1, 100)]
 
 
-def test_a_jump_of_the_senders_clock_moves_no_segment_away_from_its_arrival():
+def test_sender_clock_jump_does_not_shift_segment_start():
     before = [(at, at, 320) for at in range(0, 3000, 100)]
     after = [(3_600_000 + at, at, 320) for at in range(3000, 6000, 100)]
     assert closes(*before, *after) == [(0, 0), (1, 3000)]

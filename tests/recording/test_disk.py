@@ -1,4 +1,4 @@
-"""A recording's directory under crashes: whatever the moment, what was synced stays good."""
+"""Tests a recording's files on disk: synced data survives a crash at any moment."""
 
 import shutil
 from collections.abc import Callable
@@ -24,7 +24,7 @@ OPEN_MS = START_NS // 1_000_000
 
 
 def segment(asset: Path, *, index: int = 0, seconds: int = 10, close: bool = True) -> list[Effect]:
-    """The effects of one recorded segment of an asset."""
+    """Returns the disk effects that record one segment of a media asset."""
     loaded = assets.read(asset)
     rate = RATES[loaded.kind]
     source = "camera" if loaded.kind == "video" else "microphone"
@@ -64,17 +64,17 @@ def only_file(directory: Path) -> Path:
 
 
 @pytest.mark.needs("ffmpeg")
-def test_a_closed_segment_is_a_playable_file_on_record(asset: Path, tmp_path: Path) -> None:
+def test_closed_segment_is_playable_and_listed_in_manifest(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     disk.apply(segment(asset))
     line = timeline(disk.directory)
     (track,) = line.tracks
-    (found,) = track.segments
+    (listed,) = track.segments
     path = segment_path(disk.directory, track.track, 0)
     assert path == only_file(disk.directory)
     assert_decodes_fully(path)
     assert abs(duration(path) - 10) < 0.05
-    assert (found.start_ms, found.duration_ms) == (OPEN_MS, 10_000)
+    assert (listed.start_ms, listed.duration_ms) == (OPEN_MS, 10_000)
     assert path.read_bytes()[:64].find(b"webm") > 0
     assert b"\x1c\x53\xbb\x6b" in path.read_bytes()  # Cues: players can seek
     assert list((disk.directory / "open").iterdir()) == []
@@ -82,20 +82,20 @@ def test_a_closed_segment_is_a_playable_file_on_record(asset: Path, tmp_path: Pa
 
 
 @pytest.mark.needs("ffmpeg")
-def test_pauses_of_the_sender_last_as_long_when_played(
+def test_suppressed_silence_keeps_its_length_in_playback(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     """Silence suppression leaves one packet in 400 ms; players lay what they decode end to end."""
     whole, suppressed = opened(tmp_path / "whole"), opened(tmp_path / "suppressed")
     effects = segment(flash_and_beep[1])
     whole.apply(effects)
-    said = beeps(only_file(whole.directory))
-    assert len(said) >= 4
+    onsets = beeps(only_file(whole.directory))
+    assert len(onsets) >= 4
     kept, last = [], -1.0
     for effect in effects:
         if isinstance(effect, Append):
             at = (effect.until_ns - START_NS) / 1e9
-            sounds = any(start - 0.1 < at < start + 0.3 for start in said)
+            sounds = any(start - 0.1 < at < start + 0.3 for start in onsets)
             if not sounds and at - last < 0.4:
                 continue
             last = at
@@ -103,13 +103,13 @@ def test_pauses_of_the_sender_last_as_long_when_played(
     assert len(kept) < len(effects) * 0.6
     suppressed.apply(kept)
     path = only_file(suppressed.directory)
-    assert beeps(path) == pytest.approx(said, abs=0.011)
+    assert beeps(path) == pytest.approx(onsets, abs=0.011)
     assert sound(path) == pytest.approx(10, abs=0.03)
     assert_decodes_fully(path)
 
 
 @pytest.mark.needs("ffmpeg")
-def test_a_picture_that_stood_lasts_by_the_manifest_and_ends_the_file(
+def test_frozen_last_frame_extends_manifest_duration_but_not_file(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     disk = opened(tmp_path)
@@ -117,12 +117,12 @@ def test_a_picture_that_stood_lasts_by_the_manifest_and_ends_the_file(
     assert isinstance(close, Close)
     disk.apply([*effects, replace(close, last_ticks=60 * RATES["video"])])
     assert duration(only_file(disk.directory)) == pytest.approx(10, abs=0.2)
-    found = timeline(disk.directory).tracks[0].segments[0].duration_ms
-    assert found == pytest.approx(70_000, abs=200)
+    duration_ms = timeline(disk.directory).tracks[0].segments[0].duration_ms
+    assert duration_ms == pytest.approx(70_000, abs=200)
 
 
 @pytest.mark.needs("ffmpeg")
-def test_a_crash_at_any_byte_keeps_what_was_written(asset: Path, tmp_path: Path) -> None:
+def test_journal_truncated_by_crash_keeps_written_media(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     until = disk.apply(segment(asset, close=False))
     assert next(iter(until.values())) > START_NS + 9_800_000_000
@@ -139,14 +139,14 @@ def test_a_crash_at_any_byte_keeps_what_was_written(asset: Path, tmp_path: Path)
         assert len(line.tracks) == (size > 100)
         if line.tracks:
             assert_decodes_fully(only_file(after.directory))
-            (found,) = line.tracks[0].segments
-            assert abs(found.duration_ms - 10_000 * size / len(whole)) < 3000
-            assert abs(found.start_ms - OPEN_MS) <= 1
-            assert resumed.last_ms == found.start_ms + found.duration_ms
+            (listed,) = line.tracks[0].segments
+            assert abs(listed.duration_ms - 10_000 * size / len(whole)) < 3000
+            assert abs(listed.start_ms - OPEN_MS) <= 1
+            assert resumed.last_ms == listed.start_ms + listed.duration_ms
             assert resumed.next_index == {line.tracks[0].track: 1}
 
 
-def test_a_crash_after_the_record_but_before_the_clean_up_repeats_nothing(
+def test_crash_before_journal_cleanup_does_not_duplicate_segment(
     asset: Path, tmp_path: Path
 ) -> None:
     disk = opened(tmp_path)
@@ -160,7 +160,7 @@ def test_a_crash_after_the_record_but_before_the_clean_up_repeats_nothing(
     assert not path.exists()
 
 
-def test_a_torn_last_line_is_dropped_and_the_chain_goes_on(asset: Path, tmp_path: Path) -> None:
+def test_partial_last_manifest_line_is_dropped_on_resume(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     disk.apply(segment(asset))
     head = disk.head
@@ -174,7 +174,7 @@ def test_a_torn_last_line_is_dropped_and_the_chain_goes_on(asset: Path, tmp_path
     assert timeline(again.directory).ended
 
 
-def test_a_bad_segment_is_set_aside_and_stated(asset: Path, tmp_path: Path) -> None:
+def test_unplayable_segment_is_set_aside_and_reported_as_gap(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     head = SegmentHead("TR_x", 0, "video", "an", "camera", 0, 0)
     unit = journal.unit_bytes(Unit(0, START_NS, True, b"x"))
@@ -187,7 +187,7 @@ def test_a_bad_segment_is_set_aside_and_stated(asset: Path, tmp_path: Path) -> N
     assert len(line.tracks) == 1
 
 
-def test_a_picture_that_does_not_decode_is_no_evidence(
+def test_undecodable_video_is_not_confirmed_as_recorded(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     effects = segment(flash_and_beep[0], close=False)
@@ -202,7 +202,7 @@ def test_a_picture_that_does_not_decode_is_no_evidence(
 
 
 @pytest.mark.needs("ffmpeg")
-def test_an_encrypted_segment_is_only_readable_with_the_key(asset: Path, tmp_path: Path) -> None:
+def test_encrypted_segment_is_readable_only_with_its_key(asset: Path, tmp_path: Path) -> None:
     identity = x25519.Identity.generate()
     disk = SessionDisk(tmp_path, "s1", "room", str(identity.to_public()))
     disk.open()
@@ -220,7 +220,7 @@ def test_an_encrypted_segment_is_only_readable_with_the_key(asset: Path, tmp_pat
 
 
 @pytest.mark.parametrize("name", ["../s1", "", "a/b", "s" * 100])
-def test_a_session_cannot_choose_a_directory_elsewhere(name: str, tmp_path: Path) -> None:
+def test_session_id_unsafe_as_directory_name_is_refused(name: str, tmp_path: Path) -> None:
     with pytest.raises(Exception, match="cannot name"):
         SessionDisk(tmp_path, name, "room")
 
@@ -259,7 +259,7 @@ def cut_end(directory: Path) -> str:
 
 
 @pytest.mark.parametrize("harm", [alter_segment, remove_segment, alter_line, remove_line, cut_end])
-def test_the_first_thing_that_was_changed_is_named(
+def test_verification_names_altered_segment_or_manifest_line(
     harm: Callable[[Path], str], asset: Path, tmp_path: Path
 ) -> None:
     disk = opened(tmp_path)
@@ -270,7 +270,7 @@ def test_the_first_thing_that_was_changed_is_named(
     assert verify(disk.directory) == expected
 
 
-def test_records_missing_at_the_end_show_against_a_head_kept_elsewhere(
+def test_truncated_manifest_is_detected_against_known_head_hash(
     asset: Path, tmp_path: Path
 ) -> None:
     disk = opened(tmp_path)
@@ -302,7 +302,7 @@ def test_a_timeline_orders_tracks_gaps_and_speech_by_time(
     assert segment_path(disk.directory, "TR_video", 7) is None
 
 
-def test_a_picture_that_turns_to_junk_stops_counting_within_a_minute(
+def test_video_turning_undecodable_stops_being_confirmed_within_minute(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     disk, vouched = opened(tmp_path), []

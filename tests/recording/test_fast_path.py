@@ -1,4 +1,4 @@
-"""Packets taken in batches are recorded exactly as packets taken one by one."""
+"""Tests that batched packets are recorded exactly like packets received one by one."""
 
 import random
 from dataclasses import replace
@@ -19,7 +19,10 @@ BATCHES, APART = 125, 0.2
 
 
 def sent(asset: Path, seed: int, trouble: float) -> list[list[tuple[bytes, int]]]:
-    """Both counters wrap. `trouble` is the chance of each mishap for each packet."""
+    """Returns batches of RTP packets whose sequence numbers and timestamps wrap around.
+
+    `trouble` is the probability of each kind of fault per packet.
+    """
     publication, chance = Publication(assets.read(asset), "", muted=False), random.Random(seed)
     batches: list[list[tuple[bytes, int]]] = [[] for _ in range(BATCHES)]
     seq, shift = 65_400, None
@@ -57,31 +60,33 @@ def recorded(asset: Path, batches: list[list[tuple[bytes, int]]], at_once: bool)
 
 def content(effects: list[Effect]) -> list[object]:
     return [
-        replace(one, data=journal.records(one.data, 0)[:2]) if isinstance(one, Append) else one
-        for one in joined(effects)
+        replace(effect, data=journal.records(effect.data, 0)[:2])
+        if isinstance(effect, Append)
+        else effect
+        for effect in joined(effects)
     ]
 
 
 @pytest.mark.parametrize("which", [0, 1], ids=["video", "audio"])
 @pytest.mark.parametrize("seed", range(6))
-def test_batches_give_the_same_segments_and_gaps(
+def test_batched_and_single_packets_give_same_segments_and_gaps(
     flash_and_beep: tuple[Path, Path], which: int, seed: int
 ) -> None:
     asset = flash_and_beep[which]
     batches = sent(asset, seed, trouble=seed * 0.001)
     singly, at_once = recorded(asset, batches, False), recorded(asset, batches, True)
     assert content(at_once) == content(singly)
-    assert sum(isinstance(one, Close) for one in singly) >= 2
+    assert sum(isinstance(effect, Close) for effect in singly) >= 2
     if not seed:
         assert len(at_once) < 0.8 * len(singly), "the fast path was hardly taken"
 
 
-def test_a_stall_of_the_sound_ends_the_segment_in_a_batch_too(
+def test_audio_stall_inside_batch_ends_segment(
     flash_and_beep: tuple[Path, Path],
 ) -> None:
     asset = flash_and_beep[1]
     packets = [timed for batch in sent(asset, 0, trouble=0)[:10] for timed in batch]
     batches = [[(data, at + 2 * SECOND * (at > EPOCH + SECOND)) for data, at in packets]]
     at_once = recorded(asset, batches, True)
-    assert [one.why for one in at_once if isinstance(one, Close)] == ["cut", "ended"]
+    assert [effect.why for effect in at_once if isinstance(effect, Close)] == ["cut", "ended"]
     assert content(at_once) == content(recorded(asset, batches, False))

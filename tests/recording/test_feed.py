@@ -1,4 +1,4 @@
-"""The direct feed between a real engine and a real client."""
+"""Tests the engine's direct packet feed to the recorder, with a real engine and client."""
 
 import itertools
 import time
@@ -40,7 +40,7 @@ class Taker(QuietHandler):
 
 
 @pytest.mark.parametrize("native", ["0", "1"], ids=["python", "native"])
-async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_packet(
+async def test_direct_feed_is_complete_and_only_for_recorder(
     flash_and_beep: tuple[Path, Path], tmp_path: Path, native: str
 ) -> None:
     engine = own_engine(tmp_path)
@@ -49,8 +49,8 @@ async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_pack
     with running(engine):
         speaker = SyntheticMember(engine.url, token("an"), audio=flash_and_beep[1], muted=False)
         clients = [
-            HeadlessClient(engine.url, given, taker, on_batch=taker.on_batch)
-            for given, taker in ((token("r", recorder=True), recorder), (token("m"), member))
+            HeadlessClient(engine.url, access, taker, on_batch=taker.on_batch)
+            for access, taker in ((token("r", recorder=True), recorder), (token("m"), member))
         ]
         for client in (*clients, speaker):
             await client.start()
@@ -70,7 +70,7 @@ async def test_only_a_recorder_gets_the_feed_and_it_is_complete_to_the_last_pack
     assert abs(times[-1] - time.time_ns()) < PATIENCE * SECOND
 
 
-def test_a_steady_backlog_stays_a_lag() -> None:
+def test_constant_backlog_keeps_being_reported_as_lag() -> None:
     lag = FeedLag()
     assert lag.note(0, 100 * SECOND) == 0
     for second in range(1, 30):
@@ -78,15 +78,13 @@ def test_a_steady_backlog_stays_a_lag() -> None:
     assert lag.seconds(131 * SECOND) == pytest.approx(2, abs=0.01)
 
 
-def test_clocks_that_drift_apart_are_no_lag() -> None:
+def test_clock_drift_is_not_reported_as_lag() -> None:
     lag = FeedLag()
     assert not any(lag.note(n * SECOND, n * (SECOND + 100_000)) for n in range(7200))
 
 
 @pytest.mark.parametrize("native", ["0", "1"], ids=["python", "native"])
-def test_a_feed_that_is_not_read_drops_video_before_audio(
-    native: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_unread_feed_drops_video_before_audio(native: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CHIBO_MEDIA_NATIVE", native)
     unread, layers, count = Feed(), {}, 7000
     for size, kind, codec in ((1100, "video", "vp8"), (80, "audio", "opus")):

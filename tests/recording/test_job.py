@@ -1,4 +1,4 @@
-"""A recording job whose disk fails and whose room comes and goes, fed by hand."""
+"""Tests a recording job through disk failures and disconnections, with a fake client."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -20,7 +20,7 @@ TRACK = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "audio/opus", 1
 
 
 class Room:
-    """Stands where the client stands: calls the job's handler in virtual time."""
+    """A fake media client that calls the recording job's handlers in virtual time."""
 
     def __init__(self, root: Path, sound: Path, confirm_seconds: int = 5) -> None:
         self.now = 1_795_000_000 * SECOND
@@ -45,7 +45,7 @@ class Room:
         await self.job.flush()
 
     async def until_gap(self) -> None:
-        """The job's own tick, once a second of real time, ends the gap."""
+        """Waits until the job reports a gap, which its real-time tick does once a second."""
         async with asyncio.timeout(40):
             while not self.job.status().gaps:  # noqa: ASYNC110
                 await asyncio.sleep(0.05)
@@ -53,13 +53,13 @@ class Room:
 
 @pytest.fixture
 async def room(tmp_path: Path, flash_and_beep: tuple[Path, Path]) -> AsyncIterator[Room]:
-    made = Room(tmp_path, flash_and_beep[1])
-    await made.job.start()
-    yield made
-    await made.job.stop(final=True)
+    fake = Room(tmp_path, flash_and_beep[1])
+    await fake.job.start()
+    yield fake
+    await fake.job.stop(final=True)
 
 
-async def test_what_is_on_disk_is_fresh_and_soon_is_not(room: Room) -> None:
+async def test_track_is_fresh_after_write_and_stale_seconds_later(room: Room) -> None:
     assert room.job.status().state == "waiting"
     room.join()
     await room.speak(2)
@@ -77,7 +77,7 @@ def test_a_track_is_fresh_only_if_recent_and_not_muted(age_ms: int, muted: bool,
     assert is_fresh(10_000, muted, 10_000 + age_ms, confirm_seconds=5) == fresh
 
 
-async def test_how_long_it_stays_fresh_is_a_rule_of_the_session(
+async def test_track_freshness_period_follows_session_setting(
     tmp_path: Path, flash_and_beep: tuple[Path, Path]
 ) -> None:
     patient = Room(tmp_path, flash_and_beep[1], confirm_seconds=20)
@@ -91,7 +91,7 @@ async def test_how_long_it_stays_fresh_is_a_rule_of_the_session(
     await patient.job.stop(final=True)
 
 
-async def test_a_disk_that_fails_is_told_and_the_recording_goes_on_when_it_is_back(
+async def test_disk_failure_is_reported_and_recording_resumes_afterwards(
     room: Room, tmp_path: Path
 ) -> None:
     room.join()
@@ -121,7 +121,7 @@ async def test_a_disk_that_fails_is_told_and_the_recording_goes_on_when_it_is_ba
     assert sum(s.duration_ms for t in line.tracks for s in t.segments) > 5000
 
 
-async def test_gaps_are_told_until_they_are_acknowledged(room: Room) -> None:
+async def test_gaps_are_reported_until_acknowledged(room: Room) -> None:
     room.join()
     await room.speak(2)
     room.job.on_closed("the cable was pulled", False)
@@ -139,7 +139,7 @@ async def test_gaps_are_told_until_they_are_acknowledged(room: Room) -> None:
     assert room.job.status().gaps == ()
 
 
-async def test_a_recorder_that_did_not_run_takes_no_track_for_stalled(room: Room) -> None:
+async def test_recorders_own_pause_does_not_mark_tracks_stalled(room: Room) -> None:
     room.join()
     await room.speak(2)
     ticks, flush = asyncio.Queue(), room.job.flush
@@ -166,4 +166,4 @@ async def test_speech_ends_when_its_speaker_leaves(room: Room, tmp_path: Path) -
     async with asyncio.timeout(40):
         while not (speech := timeline(tmp_path / "s1").speech):  # noqa: ASYNC110
             await asyncio.sleep(0.05)
-    assert [one.to_ms for one in speech] == [left_ms]
+    assert [span.to_ms for span in speech] == [left_ms]

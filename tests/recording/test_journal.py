@@ -1,4 +1,4 @@
-"""What is read from a journal that a crash has damaged."""
+"""Tests reading a recording journal that a crash has damaged."""
 
 from recording import journal
 

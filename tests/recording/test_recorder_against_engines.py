@@ -1,4 +1,4 @@
-"""The recorder process between a media engine, a publisher and an application, all real."""
+"""Tests the recorder process with real media engines and a publisher, across crashes."""
 
 import asyncio
 import json
@@ -38,7 +38,7 @@ DATED_BY_REPORTS = 5000  # ms
 
 
 class Publisher:
-    """A synthetic member on a thread of its own, as a person would be elsewhere."""
+    """A synthetic member who publishes media from a separate thread."""
 
     def __init__(self, url: str, assets: tuple[Path, Path]) -> None:
         self._loop = asyncio.new_event_loop()
@@ -65,7 +65,7 @@ class Publisher:
 
 @dataclass
 class Story:
-    """One session through everything that may happen to it, and what was seen of it."""
+    """The results of one recorded session in which the recorder and the engine were killed."""
 
     directory: Path
     keys: Path
@@ -122,7 +122,7 @@ def story(
 
 
 def kinds_cut(manifest: Path) -> set[str]:
-    """The kinds of track of which a file is finished."""
+    """Returns the track kinds that have a finished segment in the manifest."""
     lines = manifest.read_bytes().split(b"\n")[:-1]  # whole lines only
     records = map(json.loads, lines)
     return {record["kind"] for record in records if record["type"] == "segment"}
@@ -133,9 +133,11 @@ def tracks(line: Timeline, kind: str) -> list[PlaybackTrack]:
 
 
 def moments(directory: Path, line: Timeline, kind: str) -> list[float]:
-    """When the picture flashed or the sound began, in seconds on the recording's clock, in
-    segments that are dated by the publisher's reports, the first of which comes after 3 s."""
-    found = []
+    """Returns the times of flashes or beeps in seconds on the recording's clock.
+
+    Skips segments too short to be dated by a sender report, which first comes after 3 s.
+    """
+    times = []
     for track in tracks(line, kind):
         for segment in track.segments:
             if segment.duration_ms < DATED_BY_REPORTS:
@@ -143,12 +145,12 @@ def moments(directory: Path, line: Timeline, kind: str) -> list[float]:
             path = segment_path(directory, track.track, segment.index)
             assert path is not None
             onsets = flashes(path) if kind == "video" else beeps(path)
-            found += [segment.start_ms / 1000 + at for at in onsets]
-    return found
+            times += [segment.start_ms / 1000 + at for at in onsets]
+    return times
 
 
 def assert_good(directory: Path) -> Timeline:
-    """The chain holds, every file decodes, every file is as long as the manifest says."""
+    """Asserts that the manifest verifies and each segment decodes to its stated length."""
     assert verify_recording(directory) is None
     line = timeline(directory)
     for track in line.tracks:
@@ -160,7 +162,7 @@ def assert_good(directory: Path) -> Timeline:
     return line
 
 
-def test_a_checkpoint_vouches_for_picture_and_sound_when_asked(story: Story) -> None:
+def test_requested_checkpoint_confirms_audio_and_video_are_recorded(story: Story) -> None:
     assert story.asked["state"] == "recording"
     assert story.asked["problem"] == ""
     assert {t["source"] for t in story.asked["tracks"]} == {"camera", "microphone"}
@@ -168,7 +170,7 @@ def test_a_checkpoint_vouches_for_picture_and_sound_when_asked(story: Story) -> 
     assert {t["participant"] for t in story.asked["tracks"]} == {"an"}
 
 
-def test_every_file_decodes_and_the_chain_holds(story: Story) -> None:
+def test_all_segments_decode_and_manifest_verifies(story: Story) -> None:
     assert_good(story.directory)
     head = story.app.finished[0]["head"]
     assert verify_recording(story.directory, head) is None
@@ -182,7 +184,7 @@ def test_tracks_are_cut_into_segments_of_about_ten_seconds(story: Story) -> None
         assert 9_900 < first.segments[0].duration_ms < 12_000
 
 
-def test_what_is_recorded_is_as_long_as_what_happened(story: Story) -> None:
+def test_recorded_duration_equals_elapsed_time_minus_gaps(story: Story) -> None:
     first_gap = story.line.gaps[0]
     missing = sum(gap.to_ms - gap.from_ms for gap in story.line.gaps) / 1000
     for kind in ("video", "audio"):
@@ -195,7 +197,7 @@ def test_what_is_recorded_is_as_long_as_what_happened(story: Story) -> None:
         assert whole - missing - 1 < recorded < whole + 0.1, "what is missing is stated"
 
 
-def test_flash_and_beep_are_together(story: Story) -> None:
+def test_recorded_audio_and_video_are_in_sync(story: Story) -> None:
     seen = moments(story.directory, story.line, "video")
     heard = moments(story.directory, story.line, "audio")
     assert len(seen) >= 4
@@ -205,7 +207,7 @@ def test_flash_and_beep_are_together(story: Story) -> None:
     assert max(apart) < 0.08, apart
 
 
-def test_a_killed_recorder_and_a_killed_engine_cost_only_stated_gaps(story: Story) -> None:
+def test_recorder_and_engine_crashes_lose_only_reported_gaps(story: Story) -> None:
     assert [gap.reason for gap in story.line.gaps] == ["recorder-restart", "disconnected"]
     by_recorder, by_engine = story.line.gaps
     assert story.newest_before_kill - 100 <= by_recorder.from_ms
@@ -217,19 +219,19 @@ def test_a_killed_recorder_and_a_killed_engine_cost_only_stated_gaps(story: Stor
             end = segment.start_ms + segment.duration_ms
             for gap in story.line.gaps:
                 assert end < gap.from_ms + 500 or segment.start_ms > gap.to_ms - 2000
-    told = {gap["id"]: gap["reason"] for c in story.app.checkpoints for gap in c["gaps"]}
-    assert told == {1: "recorder-restart", 2: "disconnected"}
+    reported = {gap["id"]: gap["reason"] for c in story.app.checkpoints for gap in c["gaps"]}
+    assert reported == {1: "recorder-restart", 2: "disconnected"}
 
 
-def test_the_application_hears_the_end_once_it_listens_again(story: Story) -> None:
-    (told,) = story.app.finished
+def test_end_of_recording_is_reported_after_application_outage(story: Story) -> None:
+    (report,) = story.app.finished
     sizes = [s.bytes for track in story.line.tracks for s in track.segments]
-    assert (told["session_id"], told["segments"]) == ("s1", len(sizes))
-    assert told["bytes"] == sum(sizes)
-    assert told["duration_ms"] == story.line.end_ms - story.line.start_ms
+    assert (report["session_id"], report["segments"]) == ("s1", len(sizes))
+    assert report["bytes"] == sum(sizes)
+    assert report["duration_ms"] == story.line.end_ms - story.line.start_ms
 
 
-def test_all_that_is_told_is_signed_with_the_recorders_key(story: Story) -> None:
+def test_all_reports_are_signed_with_recorders_key(story: Story) -> None:
     private = serialization.load_pem_private_key((story.keys / "recorder.pem").read_bytes(), None)
     assert isinstance(private, ec.EllipticCurvePrivateKey)
     public = private.public_key()
@@ -239,7 +241,7 @@ def test_all_that_is_told_is_signed_with_the_recorders_key(story: Story) -> None
         assert verify(public, body, signature)
 
 
-def test_a_picture_of_the_session_is_made(story: Story, tmp_path: Path) -> None:
+def test_thumbnail_is_made_from_recording(story: Story, tmp_path: Path) -> None:
     line = timeline(story.directory)
     track, index, seek = moment(line, {(t.track, s.index) for t in line.tracks for s in t.segments})
     shown = segment_path(story.directory, track, index).read_bytes()

@@ -14,7 +14,7 @@ def packet(number: int) -> Packet:
 
 
 def run(arrivals: list[tuple[int, int]]) -> list[Packet | Lost]:
-    """Feeds (time in ns, number) and flushes."""
+    """Feeds (time in ns, sequence number) arrivals to a reorder buffer; returns its output."""
     buffer, out = ReorderBuffer(), []
     for now, number in arrivals:
         out += buffer.expire(now) + buffer.push(packet(number), now)
@@ -22,9 +22,7 @@ def run(arrivals: list[tuple[int, int]]) -> list[Packet | Lost]:
 
 
 @given(st.integers(0, 2**32), st.integers(65_000, 65_600))
-def test_with_loss_reorder_and_repeats_each_packet_comes_once_in_order(
-    seed: int, start: int
-) -> None:
+def test_packets_emerge_once_in_order_despite_loss_and_duplicates(seed: int, start: int) -> None:
     chance = random.Random(seed)
     arrivals = [(0, start)]
     lost = set()
@@ -40,15 +38,15 @@ def test_with_loss_reorder_and_repeats_each_packet_comes_once_in_order(
     got = [int.from_bytes(p.payload) for p in out if isinstance(p, Packet)]
     last = max(got)
     assert got == [n for n in range(start, last + 1) if n not in lost]
-    told = sum(item.packets for item in out if isinstance(item, Lost))
-    assert told == len([n for n in lost if n < last])
+    reported = sum(item.packets for item in out if isinstance(item, Lost))
+    assert reported == len([n for n in lost if n < last])
 
 
-def test_a_packet_repaired_in_time_is_no_loss() -> None:
+def test_late_packet_within_timeout_is_not_lost() -> None:
     assert run([(0, 1), (MS, 3), (WAIT_NS - MS, 2)]) == [packet(1), packet(2), packet(3)]
 
 
-def test_a_hole_is_given_up_after_the_wait_even_if_nothing_more_comes() -> None:
+def test_missing_packet_times_out_without_further_packets() -> None:
     buffer = ReorderBuffer()
     buffer.push(packet(1), 0)
     buffer.push(packet(3), MS)
@@ -56,6 +54,6 @@ def test_a_hole_is_given_up_after_the_wait_even_if_nothing_more_comes() -> None:
     assert buffer.expire(WAIT_NS + MS) == [Lost(1), packet(3)]
 
 
-def test_a_stream_that_begins_anew_is_followed_at_once() -> None:
+def test_large_sequence_jump_is_followed_immediately() -> None:
     out = run([(0, 1), (MS, 20_000), (2 * MS, 20_001)])
     assert out == [packet(1), Lost(19_998), packet(20_000), packet(20_001)]

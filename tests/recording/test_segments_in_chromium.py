@@ -1,4 +1,4 @@
-"""Segments as players get them: a real Chromium plays, seeks and knows their length."""
+"""Tests that Chromium can play and seek recorded segments and knows their duration."""
 
 import http.server
 import re
@@ -40,7 +40,7 @@ PLAY = """
 
 
 class Handler(http.server.SimpleHTTPRequestHandler):
-    """Serves with ranges, as the application does: a player cannot seek without them."""
+    """Serves files with byte ranges, as the application does; seeking requires them."""
 
     extensions_map = {".webm": "video/webm", ".html": "text/html"}  # noqa: RUF012
 
@@ -96,11 +96,9 @@ def facts(
 
 
 @pytest.mark.parametrize("kind", ["video", "audio"])
-def test_a_segment_has_a_length_seeks_and_plays_to_its_end(
-    facts: dict[str, Any], kind: str
-) -> None:
-    found = facts[kind]
-    assert abs(found["duration"] - 10) < 0.05
-    assert abs(found["sought"] - 7) < 0.01
-    assert abs(found["ended"] - 10) < 0.1
-    assert (found["width"] or 0) == (320 if kind == "video" else 0)
+def test_segment_has_duration_seeks_and_plays_to_end(facts: dict[str, Any], kind: str) -> None:
+    observed = facts[kind]
+    assert abs(observed["duration"] - 10) < 0.05
+    assert abs(observed["sought"] - 7) < 0.01
+    assert abs(observed["ended"] - 10) < 0.1
+    assert (observed["width"] or 0) == (320 if kind == "video" else 0)

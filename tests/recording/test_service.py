@@ -1,4 +1,4 @@
-"""The recorder with an application, mostly without an engine: what it says and survives."""
+"""Tests the recorder service's reports and recovery against a fake application."""
 
 import asyncio
 from collections.abc import Iterator
@@ -39,7 +39,7 @@ def app() -> Iterator[Application]:
         yield served
 
 
-def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
+def test_recording_of_session_ended_during_crash_is_finalised_once(
     app: Application, flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
@@ -52,9 +52,9 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
     with running(recorder(tmp_path, app.url)) as process:
         until_blocking(lambda: bool(app.finished))
         assert process.terminate() == 0
-    (told,) = app.finished
-    assert (told["session_id"], told["segments"]) == ("s1", 1)
-    assert 9_900 <= told["duration_ms"] <= 10_000
+    (report,) = app.finished
+    assert (report["session_id"], report["segments"]) == ("s1", 1)
+    assert 9_900 <= report["duration_ms"] <= 10_000
     assert timeline(disk.directory).ended
 
     with running(recorder(tmp_path, app.url)) as process:
@@ -64,7 +64,7 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
     assert len(app.finished) == 1, "an acknowledged end is not told again"
 
 
-def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path) -> None:
+def test_recorder_reports_why_it_cannot_record(app: Application, tmp_path: Path) -> None:
     disk = SessionDisk(tmp_path / "recordings", "broken", "room")
     disk.open()
     disk.leave()
@@ -80,7 +80,7 @@ def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path
     assert problems["lonely"] == "not joined yet"
 
 
-def test_a_recorder_leaves_the_sessions_of_another_alone_until_that_one_is_gone(
+def test_recorder_finalises_anothers_recording_only_after_it_died(
     app: Application, tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
@@ -99,7 +99,7 @@ def test_a_recorder_leaves_the_sessions_of_another_alone_until_that_one_is_gone(
     assert timeline(disk.directory).ended
 
 
-def test_a_recorder_with_a_bad_setting_does_not_start(tmp_path: Path) -> None:
+def test_recorder_refuses_to_start_with_bad_setting(tmp_path: Path) -> None:
     process = recorder(tmp_path, "http://127.0.0.1:9")
     process.environment["CHIBO_RECORDING_DIR"] = ""
     with running(process):
@@ -108,7 +108,7 @@ def test_a_recorder_with_a_bad_setting_does_not_start(tmp_path: Path) -> None:
     assert "CHIBO_RECORDING_DIR is not set" in process.log.read_text()
 
 
-async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
+async def test_gap_is_reported_without_waiting_for_next_checkpoint(
     app: Application,
     flash_and_beep: tuple[Path, Path],
     tmp_path: Path,
@@ -127,7 +127,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
     config.directory.mkdir()
     stop, talk = asyncio.Event(), AppClient(config, Signer.load(config.key_file))
 
-    async def told(state: str, *gaps: str) -> None:
+    async def wait_for_report(state: str, *gaps: str) -> None:
         def last() -> tuple[str, list[str]]:
             known = app.checkpoints[-1] if app.checkpoints else {"state": "", "gaps": []}
             return known["state"], [gap["reason"] for gap in known["gaps"]]
@@ -143,23 +143,23 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
 
     app.add("s1", NOWHERE)
     recording = asyncio.create_task(service.Recorder(config, talk).serve(stop))
-    await told("waiting")
+    await wait_for_report("waiting")
     jobs[0].on_connected("RM")
     jobs[0].on_track(track)
     heard(0.5)
-    await told("recording")
+    await wait_for_report("recording")
     jobs[0].on_closed("the engine was killed", False)
-    await told("waiting")
+    await wait_for_report("waiting")
     jobs[0].on_connected("RM")
     jobs[0].on_track(track)
-    await told("recording")
+    await wait_for_report("recording")
     heard(1.0)
-    await told("recording", "disconnected")
+    await wait_for_report("recording", "disconnected")
     stop.set()
     await recording
 
 
-async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
+async def test_checkpoints_continue_while_job_poll_hangs(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stop = asyncio.Event()

@@ -5,7 +5,7 @@ SECOND = 1000 * MS
 THEIRS = 7_000 * SECOND  # the publisher's clock is this far behind ours
 
 
-def test_a_delayed_picture_stays_with_its_sound() -> None:
+def test_delayed_video_stays_in_sync_with_audio() -> None:
     publisher = MinOffset()
     sound, picture = TrackClock(48_000, publisher), TrackClock(90_000, publisher)
     sound.report(0, 0)
@@ -18,7 +18,7 @@ def test_a_delayed_picture_stays_with_its_sound() -> None:
     assert picture.utc_ns(900_000) == sound.utc_ns(480_000)
 
 
-def test_without_reports_the_fastest_packet_dates_the_track() -> None:
+def test_without_sender_reports_fastest_packet_sets_track_time() -> None:
     clock = TrackClock(48_000, MinOffset())
     for n, delay in enumerate((90, 30, 250, 40)):
         clock.arrived(n * 4800, 5 * SECOND + n * 100 * MS + delay * MS)
@@ -26,7 +26,7 @@ def test_without_reports_the_fastest_packet_dates_the_track() -> None:
     assert clock.utc_ns(0) == 5 * SECOND + 30 * MS
 
 
-def test_a_clock_that_runs_slow_is_followed() -> None:
+def test_track_time_follows_sender_clock_drift() -> None:
     publisher = MinOffset()
     clock = TrackClock(90_000, publisher)
     drift = 1.0002

@@ -1,4 +1,4 @@
-"""A track recorder fed with real pictures and sound in virtual time."""
+"""Tests the track recorder with real video and audio in virtual time."""
 
 import random
 from pathlib import Path
@@ -18,8 +18,10 @@ EPOCH = 1_795_000_000 * SECOND
 
 
 class Stage:
-    """Publishes an asset into a recorder; `drop` decides on each packet, and so many numbers
-    before the next one are used up by `skipped` packets that were never passed on."""
+    """Plays a media asset into a track recorder in virtual time.
+
+    `drop` is the packet loss rate, and `skipped` is added to the sequence numbers.
+    """
 
     def __init__(self, asset: Path, *, seed: int = 0, drop: float = 0.0, source: str = "") -> None:
         loaded = assets.read(asset)
@@ -39,9 +41,9 @@ class Stage:
         while self.now < end:
             packets, again = self.publication.due(self.now - self.stood)
             at = EPOCH + int(self.now * SECOND)
-            for made in packets:
-                number = int.from_bytes(made[2:4]) + self.skipped & 0xFFFF
-                packet = made[:2] + number.to_bytes(2) + made[4:]
+            for raw in packets:
+                number = int.from_bytes(raw[2:4]) + self.skipped & 0xFFFF
+                packet = raw[:2] + number.to_bytes(2) + raw[4:]
                 if self._chance.random() >= self.drop:
                     self.effects += self.recorder.packet(packet, at + 30 * MS)
             if self.now >= tick:
@@ -53,13 +55,13 @@ class Stage:
 
     def report(self) -> None:
         ntp = rtcp.ntp_from_ns(EPOCH + int(self.now * SECOND))
-        made = self.publication.sender_report(self.now - self.stood, ntp)
-        (report,) = rtcp.parse(made)
+        raw = self.publication.sender_report(self.now - self.stood, ntp)
+        (report,) = rtcp.parse(raw)
         assert isinstance(report, rtcp.SenderReport)
         self.recorder.sender_report(report.ntp, report.rtp)
 
     def silence(self, seconds: float) -> None:
-        """Nothing arrives, though the publisher's time goes on."""
+        """Advances time without delivering any packet."""
         for _ in range(int(seconds)):
             self.now += 1
             self.effects += self.recorder.tick(EPOCH + int(self.now * SECOND))
@@ -82,7 +84,7 @@ def asset(request: pytest.FixtureRequest, flash_and_beep: tuple[Path, Path]) -> 
     return flash_and_beep[request.param == "sound"]
 
 
-def test_a_steady_track_is_cut_every_ten_seconds_without_holes(asset: Path) -> None:
+def test_steady_track_is_cut_into_contiguous_ten_second_segments(asset: Path) -> None:
     stage = Stage(asset)
     stage.play(35)
     stage.end()
@@ -96,14 +98,14 @@ def test_a_steady_track_is_cut_every_ten_seconds_without_holes(asset: Path) -> N
     assert sum(c.packets for c in closes) == stage.publication.packets
 
 
-def test_a_cut_picture_asks_for_the_keyframe_it_needs(flash_and_beep: tuple[Path, Path]) -> None:
+def test_no_keyframe_is_requested_before_segment_is_due(flash_and_beep: tuple[Path, Path]) -> None:
     stage = Stage(flash_and_beep[0])
     stage.play(9)
     assert not stage.of(WantKeyframe)
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_what_is_finally_lost_is_counted_and_every_hole_is_stated(asset: Path, seed: int) -> None:
+def test_lost_packets_are_counted_and_gaps_reported(asset: Path, seed: int) -> None:
     stage = Stage(asset, seed=seed, drop=0.05)
     stage.play(40)
     stage.end()
@@ -121,8 +123,10 @@ def test_what_is_finally_lost_is_counted_and_every_hole_is_stated(asset: Path, s
     assert stated == stage.gaps()
 
 
-def test_numbers_that_run_ahead_of_the_sound_are_no_loss(flash_and_beep: tuple[Path, Path]) -> None:
-    """Chromium tries the line with padding at the beginning, numbered as if it were sound."""
+def test_skipped_sequence_numbers_without_missing_audio_are_not_loss(
+    flash_and_beep: tuple[Path, Path],
+) -> None:
+    """Chromium first probes bandwidth with padding, which uses audio sequence numbers."""
     stage = Stage(flash_and_beep[1])
     stage.play(0.5)
     for number in (46, 60):
@@ -137,7 +141,7 @@ def test_numbers_that_run_ahead_of_the_sound_are_no_loss(flash_and_beep: tuple[P
     assert starts == pytest.approx([30, 10_030], abs=25)
 
 
-def test_a_loss_after_numbers_ran_ahead_is_told_to_the_packet(
+def test_loss_after_skipped_sequence_numbers_is_counted_exactly(
     flash_and_beep: tuple[Path, Path],
 ) -> None:
     stage = Stage(flash_and_beep[1])
@@ -158,7 +162,7 @@ def test_a_loss_after_numbers_ran_ahead_is_told_to_the_packet(
     assert times == pytest.approx([610, 1430], abs=25)
 
 
-def test_a_mute_ends_the_segment_and_is_no_gap(asset: Path) -> None:
+def test_mute_ends_segment_without_gap(asset: Path) -> None:
     stage = Stage(asset)
     stage.play(4)
     stage.recorder.set_muted(True, EPOCH + int(stage.now * SECOND))
@@ -174,10 +178,10 @@ def test_a_mute_ends_the_segment_and_is_no_gap(asset: Path) -> None:
 
 
 @pytest.mark.parametrize("muted", [True, False], ids=["called muted", "only silent"])
-def test_a_shared_page_that_does_not_move_stays(
+def test_static_screen_share_is_recorded_without_gap(
     muted: bool, flash_and_beep: tuple[Path, Path]
 ) -> None:
-    """Browsers send nothing of it, and the client library calls it muted."""
+    """Browsers send no frames of a static screen, and the client library reports it muted."""
     stage = Stage(flash_and_beep[0], source="screen_share")
     stage.play(4)
     stage.recorder.set_muted(muted, EPOCH + int(stage.now * SECOND))
@@ -208,7 +212,7 @@ def test_a_shared_page_that_does_not_move_stays(
     )
 
 
-def test_a_shared_page_of_whom_nothing_is_heard_is_missing(
+def test_screen_share_without_packets_or_reports_is_stalled(
     flash_and_beep: tuple[Path, Path],
 ) -> None:
     stage = Stage(flash_and_beep[0], source="screen_share")
@@ -219,7 +223,7 @@ def test_a_shared_page_of_whom_nothing_is_heard_is_missing(
 
 
 @pytest.mark.parametrize("stood", [0, 120], ids=["time goes on", "time stands still"])
-def test_a_word_after_minutes_of_mute_is_dated_when_it_was_said(
+def test_audio_after_long_mute_gets_correct_timestamp(
     stood: int, flash_and_beep: tuple[Path, Path]
 ) -> None:
     stage = Stage(flash_and_beep[1])
@@ -237,7 +241,7 @@ def test_a_word_after_minutes_of_mute_is_dated_when_it_was_said(
     assert not stage.gaps()
 
 
-def test_what_comes_while_muted_is_recorded_all_the_same(asset: Path) -> None:
+def test_packets_arriving_while_muted_are_still_recorded(asset: Path) -> None:
     stage = Stage(asset)
     stage.play(2)
     stage.recorder.set_muted(True, EPOCH + int(stage.now * SECOND))
@@ -248,7 +252,7 @@ def test_what_comes_while_muted_is_recorded_all_the_same(asset: Path) -> None:
     assert stage.recorder.state == "ended"
 
 
-def test_an_open_track_that_falls_silent_is_a_stated_gap(asset: Path) -> None:
+def test_unmuted_track_without_packets_is_reported_as_gap(asset: Path) -> None:
     stage = Stage(asset)
     stage.play(4)
     stage.silence(8)
@@ -263,7 +267,7 @@ def test_an_open_track_that_falls_silent_is_a_stated_gap(asset: Path) -> None:
 
 
 @pytest.mark.parametrize("muted", [False, True])
-def test_so_is_a_camera_that_pauses_for_three_seconds_unless_it_said_so(
+def test_three_second_camera_pause_is_gap_unless_muted(
     flash_and_beep: tuple[Path, Path], muted: bool
 ) -> None:
     stage = Stage(flash_and_beep[0])
@@ -279,7 +283,7 @@ def test_so_is_a_camera_that_pauses_for_three_seconds_unless_it_said_so(
 
 
 @pytest.mark.parametrize(("seconds", "closed"), [(2, "cut"), (4, "cut"), (8, "stalled")])
-def test_a_device_whose_clock_stops_with_it_is_a_gap_too(
+def test_pause_with_stopped_sender_clock_is_reported_as_gap(
     flash_and_beep: tuple[Path, Path], seconds: int, closed: str
 ) -> None:
     stage = Stage(flash_and_beep[1])
@@ -299,7 +303,7 @@ def test_a_device_whose_clock_stops_with_it_is_a_gap_too(
 
 
 @pytest.mark.parametrize("seconds", [2, 8])
-def test_sound_that_the_link_held_back_is_late_and_not_missing(
+def test_audio_delayed_by_network_causes_no_gap(
     flash_and_beep: tuple[Path, Path], seconds: int
 ) -> None:
     stage = Stage(flash_and_beep[1])
@@ -312,7 +316,7 @@ def test_sound_that_the_link_held_back_is_late_and_not_missing(
     assert not stage.gaps()
 
 
-def test_every_append_belongs_to_a_segment_that_was_begun(asset: Path) -> None:
+def test_data_is_appended_only_to_open_segments(asset: Path) -> None:
     stage = Stage(asset, seed=3, drop=0.1)
     stage.play(30)
     stage.end()
@@ -330,7 +334,7 @@ def test_every_append_belongs_to_a_segment_that_was_begun(asset: Path) -> None:
     assert not opened
 
 
-def test_junk_does_no_harm(asset: Path) -> None:
+def test_random_packets_raise_no_error(asset: Path) -> None:
     stage = Stage(asset)
     chance = random.Random(1)
     for _ in range(2000):

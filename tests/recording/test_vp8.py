@@ -21,7 +21,7 @@ def packet(stamp: int, last: bool, payload: bytes) -> Packet:
 
 
 def packets(frames: list[bytes]) -> list[list[Packet]]:
-    """Each frame as packets of a few bytes, so that every frame takes several."""
+    """Splits each frame into several small RTP packets."""
     out = []
     for n, frame in enumerate(frames):
         pieces = [frame[at : at + 20] for at in range(0, len(frame), 20)]
@@ -39,13 +39,13 @@ def assembled(items: list[Packet | Lost]) -> list[Picture]:
     return [picture for item in items for picture in assembler.feed(item)]
 
 
-def test_whole_frames_come_out_with_the_size_of_keyframes(frames: list[bytes]) -> None:
+def test_frames_are_reassembled_with_keyframe_dimensions(frames: list[bytes]) -> None:
     pictures = assembled([p for group in packets(frames) for p in group])
     assert [p.data for p in pictures] == frames
     assert (pictures[0].header.width, pictures[0].header.height) == (320, 180)
 
 
-def test_after_a_loss_nothing_comes_until_the_next_keyframe(frames: list[bytes]) -> None:
+def test_frames_after_loss_are_dropped_until_next_keyframe(frames: list[bytes]) -> None:
     groups = packets(frames[:15])
     items: list[Packet | Lost] = [p for group in groups[:7] for p in group[:-1] + group[-1:]]
     items += [Lost(1), *(p for group in groups[8:] for p in group)]
@@ -68,7 +68,7 @@ def test_padding_and_blank_closing_frames_are_left_out(frames: list[bytes]) -> N
 
 
 @given(st.lists(st.tuples(st.binary(max_size=40), st.booleans(), st.integers(0, 3))))
-def test_junk_never_becomes_a_frame_before_a_keyframe(
+def test_random_packets_yield_no_frame_before_keyframe(
     junk: list[tuple[bytes, bool, int]],
 ) -> None:
     items: list[Packet | Lost] = [packet(stamp, last, data) for data, last, stamp in junk]
@@ -77,11 +77,11 @@ def test_junk_never_becomes_a_frame_before_a_keyframe(
 
 
 @given(st.binary(max_size=30))
-def test_headers_of_junk_are_never_an_error(data: bytes) -> None:
+def test_parsing_random_headers_never_raises(data: bytes) -> None:
     frame_header(data)
     descriptor(data)
 
 
-def test_the_descriptor_of_our_own_packets_is_understood() -> None:
+def test_own_vp8_payload_descriptor_is_parsed() -> None:
     (payload, _), *_ = split_vp8(b"x" * 50, 300)
     assert descriptor(payload) == (4, True)

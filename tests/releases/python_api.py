@@ -13,7 +13,7 @@ from typing import NamedTuple
 import voting
 
 MODULES = (
-    *(one.name for one in pkgutil.iter_modules(voting.__path__, "voting.")),
+    *(module.name for module in pkgutil.iter_modules(voting.__path__, "voting.")),
     "server.app",
     "server.config",
     "server.demo.headless",
@@ -32,15 +32,15 @@ class Argument(NamedTuple):
 
 
 def arguments_of(thing: object) -> list[Argument] | None:
-    """None for what has no signature."""
+    """Returns a callable's arguments except variadic ones, or None if it has no signature."""
     try:
         parameters = inspect.signature(thing).parameters.values()
     except (TypeError, ValueError):
         return None
     return [
-        Argument(one.name, one.kind.name, one.default is one.empty)
-        for one in parameters
-        if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)
+        Argument(param.name, param.kind.name, param.default is param.empty)
+        for param in parameters
+        if param.kind not in (param.VAR_POSITIONAL, param.VAR_KEYWORD)
     ]
 
 

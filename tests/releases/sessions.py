@@ -25,24 +25,24 @@ CHECKED_AT = datetime(2027, 1, 1, tzinfo=UTC)
 
 def recorded_levels(release: Path) -> dict[str, list[str]]:
     recorded = json.loads((release / "verdict.json").read_text("utf-8"))
-    return {check: [one.partition(":")[0] for one in found] for check, found in recorded.items()}
+    return {check: [line.partition(":")[0] for line in lines] for check, lines in recorded.items()}
 
 
 def current_levels(release: Path) -> dict[str, list[str]]:
     replay_findings.cache_clear()
     documents._render_from_log.cache_clear()
     keys = json.loads((release / "keys.json").read_text("utf-8"))
-    committees = [PublicKey.from_text(one["spki"]) for one in keys["committees"]]
+    committees = [PublicKey.from_text(key["spki"]) for key in keys["committees"]]
     package, findings = unpack_report((release / "report.zip").read_bytes()), Findings()
     cell = verify_report_package(package, [PublicKey.from_text(keys["installation"]["spki"])])
     with zipfile.ZipFile(release / "report.zip") as file:
         log = verify_source(ZipSource(file), findings, committees, {cell.key_id})
-    found = {
+    by_check = {
         "log": findings.found,
         "report": documents.check_documents_against_log(package, log),
         "law": replay_findings(package.files[LOG]),
     }
     for record in release.glob("documents/*.json"):
         signed = record.read_bytes(), record.with_suffix(".pdf").read_bytes()
-        found[record.stem] = verify_dossier_document(*signed, package.files[LOG], CHECKED_AT)
-    return {check: [one.level for one in of_check] for check, of_check in found.items()}
+        by_check[record.stem] = verify_dossier_document(*signed, package.files[LOG], CHECKED_AT)
+    return {check: [finding.level for finding in of_check] for check, of_check in by_check.items()}
