@@ -37,7 +37,7 @@ WATCH_EVERY, HUNG = 15.0, 3  # probe interval in seconds; failures in a row that
 MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
 START_CPU_SECONDS = 60.0  # a start takes about 3; a process that has used this many is looping
 
-# Ourselves; -P: not what happens to be called `server` in the folder where we were started.
+# The command that runs chibo. -P ignores any `server` package in the working directory.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
 
 Probe = Callable[[], Awaitable[bool]]
@@ -94,12 +94,12 @@ class Supervisor:
         self._name = secrets.token_hex(8)
 
     async def start(self) -> None:
-        """Raises OSError if a port that we are to hold is taken."""
+        """Opens the listening ports and starts the children. Raises OSError if a port is taken."""
         for child in self.children:
             if child.program.port is not None:
                 child.held = open_port(*child.program.port)
         for child in self.children:
-            child.task = spawn(self._keep(child), name=child.program.name)
+            child.task = spawn(self._keep_running(child), name=child.program.name)
 
     @property
     def awaited(self) -> list[str]:
@@ -148,11 +148,11 @@ class Supervisor:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
 
-    async def _keep(self, child: Child) -> None:
+    async def _keep_running(self, child: Child) -> None:
         pause = 0.0
         while not self._stopping:
             child.started_at = time.monotonic()
-            code = await self._live(child)
+            code = await self._run_once(child)
             if self._told_to_stop():
                 return
             lived = time.monotonic() - child.started_at
@@ -162,8 +162,8 @@ class Supervisor:
             child.process = None
             await asyncio.sleep(pause)
 
-    async def _live(self, child: Child) -> int | None:
-        """Its exit status; None if it could not be started, for lack of memory or permissions."""
+    async def _run_once(self, child: Child) -> int | None:
+        """Runs the child once and returns its exit status, or None if it could not be started."""
         try:
             child.process = await self._spawn(child.program, [s.fileno() for s in child.held])
         except OSError as error:
@@ -175,8 +175,10 @@ class Supervisor:
         return self._stopping  # it may have changed during an await, which mypy cannot know
 
     def _compiled_env(self) -> dict[str, str]:
-        """Where Python is told not to keep compiled code, as in many containers, children keep it
-        as long as we live: compiling anew would double the time that a restart takes."""
+        """Returns the variables that give children a temporary bytecode cache, if none is kept.
+
+        Many containers disable the cache, which would double the time that a restart takes.
+        """
         if not sys.dont_write_bytecode:
             return {}
         self._compiled = self._compiled or tempfile.TemporaryDirectory(prefix="chibo-")
@@ -184,10 +186,10 @@ class Supervisor:
         return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": cache_dir}
 
     def slot_id(self, program: Program) -> str:
-        """Identifies this child's slot. Any earlier process in the same slot is dead."""
+        """Returns an id that a child keeps across restarts; its earlier holders are dead."""
         return f"{self._name}.{program.name.replace(' ', '-')}"
 
-    async def _spawn(self, program: Program, held: list[int]) -> asyncio.subprocess.Process:
+    async def _spawn(self, program: Program, fds: list[int]) -> asyncio.subprocess.Process:
         return await asyncio.create_subprocess_exec(
             *CHIBO,
             *program.command,
@@ -197,9 +199,9 @@ class Supervisor:
                 **program.env,
                 "CHIBO_PROCESS": program.name,
                 "CHIBO_SEAT": self.slot_id(program),
-                "CHIBO_MEDIA_FDS": ",".join(map(str, held)),
+                "CHIBO_MEDIA_FDS": ",".join(map(str, fds)),
             },
-            pass_fds=held,
+            pass_fds=fds,
             stdin=asyncio.subprocess.DEVNULL,
             stdout=self._output,
             stderr=self._output,
@@ -239,9 +241,9 @@ async def _watch(child: Child) -> None:
         if process is None or child.last_ready is None:
             failed_probes = 0
             continue
-        asked = time.monotonic()
+        probed_at = time.monotonic()
         failed = await child.program.hangs()
-        probe_took = time.monotonic() - asked
+        probe_took = time.monotonic() - probed_at
         if child.process is not process:  # the answer may be about its predecessor
             failed = False
         elif child.last_ready != child.restarts:
@@ -269,17 +271,17 @@ def _send_signal(child: Child, number: signal.Signals) -> None:
 
 
 def stop_event() -> asyncio.Event:
-    """Set by SIGINT or SIGTERM; a second one ends the process at once."""
+    """Returns an event set by SIGINT or SIGTERM. A second signal restores default handling."""
     stop, loop = asyncio.Event(), asyncio.get_running_loop()
 
-    def told() -> None:
+    def on_signal() -> None:
         if stop.is_set():
             for number in (signal.SIGINT, signal.SIGTERM):
                 loop.remove_signal_handler(number)
         stop.set()
 
     for number in (signal.SIGINT, signal.SIGTERM):
-        loop.add_signal_handler(number, told)
+        loop.add_signal_handler(number, on_signal)
     return stop
 
 

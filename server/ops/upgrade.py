@@ -22,14 +22,14 @@ from server.store.schema import current, head, migration_lock, upgrade
 
 
 class UpgradeRefused(Exception):
-    """A sentence: what stands in the way, and what to do first."""
+    """An upgrade or rollback is not possible now. The message says why, and what to do first."""
 
 
 def require_idle(database: Database) -> None:
-    """Raises UpgradeRefused unless this program could take over now and disturb nobody."""
-    found = database.write_blocking(current)
-    if found is not None:
-        _require(database, found, "disturbs")
+    """Raises UpgradeRefused if a session is running or the schema is newer than this release."""
+    version = database.write_blocking(current)
+    if version is not None:
+        _require(database, version, "disturbs")
 
 
 def upgrade_database(config: Config, database: Database, *, at_once: bool = False) -> str:
@@ -40,20 +40,20 @@ def upgrade_database(config: Config, database: Database, *, at_once: bool = Fals
     with migration_lock(
         database
     ):  # held from the first check, so that the copy is not of an already upgraded database
-        found = database.write_blocking(current)
-        if found is None or found == head() or config.demo:
+        version = database.write_blocking(current)
+        if version is None or version == head() or config.demo:
             upgrade(database)
             return ""
-        _require(database, found, "" if at_once else "session")
+        _require(database, version, "" if at_once else "session")
         saved_copy = _save_database_copy(config, _pre_upgrade_dir(config))
         upgrade(database)
-    return say("upgrade.done", found=found, ours=head(), file=saved_copy)
+    return say("upgrade.done", found=version, ours=head(), file=saved_copy)
 
 
-def _require(database: Database, found: str, session: str) -> None:
-    """Refuses a newer database; and while a session is held, by the sentence `session`, if any."""
-    if found > head():
-        raise UpgradeRefused(say("upgrade.newer", found=found, ours=head()))
+def _require(database: Database, version: str, session: str) -> None:
+    """Refuses a newer schema, and a running session if `session` gives a message code for it."""
+    if version > head():
+        raise UpgradeRefused(say("upgrade.newer", found=version, ours=head()))
     if session and (titles := database.write_blocking(sessions.titles, sessions.GOING_ON)):
         raise UpgradeRefused(say(f"upgrade.{session}", titles=", ".join(titles)))
 
@@ -70,9 +70,9 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
     before = schema_version_of(saved_copy)
     with closing(Database(config.database_url)) as database:
         if before >= (
-            found := database.write_blocking(current) or ""
+            version := database.write_blocking(current) or ""
         ):  # gone back, or never upgraded
-            raise UpgradeRefused(say("upgrade.is_back", found=found))
+            raise UpgradeRefused(say("upgrade.is_back", found=version))
         if database.write_blocking(heartbeats.is_server_running, datetime.now(UTC)):
             raise UpgradeRefused(say("upgrade.stop_first"))
         upgraded = datetime.fromtimestamp(saved_copy.stat().st_mtime, UTC)

@@ -30,23 +30,23 @@ REVIEW_PERIOD = timedelta(days=30)
 
 
 async def list_unusual_access(call: Call) -> UnusualReadings:
-    """On this server, and for a cell also what its committees' officers read of it."""
-    found, limits = await call.services.database.read(_load_unusual_access, call)
+    """Lists unusual access to dossiers here and, for a cell, to its dossiers at committees."""
+    alerts, limits = await call.services.database.read(_load_unusual_access, call)
     committees = await call.services.database.read(store.committees)
     async with PeerClient(call.services.keys, call.services.clock) as client:
-        answers = await asyncio.gather(*(_ask(client, one) for one in committees))
-    silent = [one.name for one, answer in zip(committees, answers, strict=True) if answer is None]
-    theirs = next(filter(None, answers), None)
-    if theirs:
-        every = [one for answer in answers if answer for one in answer.found]
-        theirs = theirs.model_copy(update={"found": every})
-    return _unusual_access_view(found, limits).model_copy(
-        update={"has_committee": bool(committees), "committee": theirs, "silent": silent}
+        answers = await asyncio.gather(*(_ask(client, peer) for peer in committees))
+    silent = [row.name for row, answer in zip(committees, answers, strict=True) if answer is None]
+    remote = next(filter(None, answers), None)
+    if remote:
+        combined = [alert for answer in answers if answer for alert in answer.found]
+        remote = remote.model_copy(update={"found": combined})
+    return _unusual_access_view(alerts, limits).model_copy(
+        update={"has_committee": bool(committees), "committee": remote, "silent": silent}
     )
 
 
 async def _ask(client: PeerClient, committee: PeerRow) -> UnusualReadings | None:
-    """None if it does not answer; the page then says that it is not known."""
+    """Fetches a committee's list of unusual access. Returns None if it does not answer."""
     with suppress(PeerUnavailable, PeerRefused, TimeoutError):
         async with asyncio.timeout(COMMITTEE_TIMEOUT):
             return await client.get(address(committee), "/api/peer/readings", UnusualReadings)
@@ -54,22 +54,22 @@ async def _ask(client: PeerClient, committee: PeerRow) -> UnusualReadings | None
 
 
 async def peer_unusual_access(call: Call) -> UnusualReadings:
-    """For another installation: what touches a session that it reported."""
-    found, limits = await call.services.database.read(_load_unusual_access, call)
-    theirs = await call.services.database.read(audit_log.reported_by, call.principal.peer_id or "")
-    return _unusual_access_view([one for one in found if one.sessions & theirs], limits)
+    """Tells a peer about unusual access to the sessions that it reported."""
+    alerts, limits = await call.services.database.read(_load_unusual_access, call)
+    ids = await call.services.database.read(audit_log.reported_by, call.principal.peer_id or "")
+    return _unusual_access_view([alert for alert in alerts if alert.sessions & ids], limits)
 
 
 async def list_searches(call: Call) -> ReadingRecord:
-    """The last month's searches and sheets on this server, also those that found nothing."""
+    """Lists the last 30 days' searches and spreadsheet exports, including empty ones."""
 
     def read(conn: Connection) -> ReadingRecord:
         since = call.now - REVIEW_PERIOD
         chains = {row.session_id for row in audit_log.entries_since(conn, since)}
         records = [
-            build_access_log(audit_log.list_entries(conn, one))
-            for one in chains
-            if one.startswith(READER_CHAIN_PREFIX)
+            build_access_log(audit_log.list_entries(conn, chain))
+            for chain in chains
+            if chain.startswith(READER_CHAIN_PREFIX)
         ]
         lines = [line for record in records for line in record.lines if line.at >= since]
         return ReadingRecord(
@@ -99,13 +99,13 @@ def _load_unusual_access(
     return find_unusual_access(accesses, limits), limits
 
 
-def _unusual_access_view(found: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
+def _unusual_access_view(alerts: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
     return UnusualReadings(
         found=[
             UnusualReading(
-                kind=one.kind, name=one.name, first=one.first, last=one.last, dossiers=one.dossiers
+                kind=row.kind, name=row.name, first=row.first, last=row.last, dossiers=row.dossiers
             )
-            for one in found
+            for row in alerts
         ],
         many=limits.many,
         minutes=limits.minutes,

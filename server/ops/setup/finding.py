@@ -1,4 +1,4 @@
-"""The result of one check of `chibo setup` or `chibo check`, as it is printed."""
+"""Results and timeouts for the checks of `chibo setup` and `chibo check`."""
 
 from dataclasses import dataclass
 

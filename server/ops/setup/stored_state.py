@@ -51,13 +51,13 @@ def _read(config: Config) -> StoredStatus:
 
 
 def check_database(config: Config) -> Iterator[CheckResult]:
-    """Connects and reads the schema's version. Silent about a file that the first start makes."""
+    """Checks the database's connection and schema version. Skips an SQLite file not yet made."""
     if _is_missing_file(config.database_url):
         return
     with closing(Database(config.database_url)) as database:
         place = database.url.render_as_string(hide_password=True)
         try:
-            found = run_with_timeout(ANSWERS, partial(_schema_version, database))
+            version = run_with_timeout(ANSWERS, partial(_schema_version, database))
         except Exception as error:  # whatever the driver raises is the finding
             reason = str(getattr(error, "orig", error)).strip().partition("\n")[0] or "timeout"
             if database.sqlite:
@@ -65,12 +65,12 @@ def check_database(config: Config) -> Iterator[CheckResult]:
             else:
                 yield CheckResult(FAULT, say("serve.database_away", place=place, reason=reason))
             return
-    if found in (None, schema.head()):
+    if version in (None, schema.head()):
         yield good("database", place=place)
-    elif found and found > schema.head():
-        yield fault("database_newer", found=found, needed=schema.head())
+    elif version and version > schema.head():
+        yield fault("database_newer", found=version, needed=schema.head())
     else:
-        yield note("database_older", found=found, needed=schema.head())
+        yield note("database_older", found=version, needed=schema.head())
 
 
 def _schema_version(database: Database) -> str | None:

@@ -10,7 +10,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-class _LeftBehind(ThreadPoolExecutor):
+class _DaemonExecutor(ThreadPoolExecutor):
     """An executor of daemon threads. A normal pool would keep the command from exiting."""
 
     def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
@@ -28,15 +28,15 @@ class _LeftBehind(ThreadPoolExecutor):
 
 
 def run_with_timeout(seconds: float, work: Callable[[], T]) -> T:
-    """What `work` returns or raises, or TimeoutError."""
-    return _LeftBehind().submit(work).result(seconds)
+    """Runs `work` in a thread. Raises TimeoutError even if DNS or a disk blocks it forever."""
+    return _DaemonExecutor().submit(work).result(seconds)
 
 
 def run_async_with_timeout(seconds: float, work: Awaitable[T]) -> T:
-    """Like `run_with_timeout` for an awaitable, even one that waits for a thread."""
+    """Runs an awaitable with a timeout that holds even if it is waiting for a blocked thread."""
 
     async def run() -> T:
-        asyncio.get_running_loop().set_default_executor(_LeftBehind())
+        asyncio.get_running_loop().set_default_executor(_DaemonExecutor())
         return await asyncio.wait_for(work, seconds)
 
     return asyncio.run(run())

@@ -1,1 +1,1 @@
-"""Downloads the speech model and the voice that reads papers aloud."""
+"""Downloads the speech recognition model and the text-to-speech voice."""

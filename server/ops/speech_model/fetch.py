@@ -1,4 +1,4 @@
-"""`chibo model fetch`: downloads a speech model, tries it, and only then puts it in use.
+"""`chibo model fetch` and `chibo voice fetch`: download, test and then activate a model.
 
 Each revision has a folder of its own. The link `current` leads to the one in use.
 """
@@ -54,13 +54,13 @@ def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
 
 
 def fetch_model(hub: Hub, link: Path, trial: Callable[[Path], str] = trial_error) -> None:
-    """Points `link` at the model's newest revision, once that is complete and runs."""
+    """Downloads and tests the model's newest revision, then points the symlink `link` at it."""
     model, listed = hub.describe()
     try:
         needed = choose_transducer_files(listed).values()
     except ModelUnavailable as lacking:
         raise FetchFailed(say("model.other_kind", name=hub.name, file=lacking)) from None
-    files = [listed[one] for one in (*needed, *EXTRA_FILES) if one in listed]
+    files = [listed[name] for name in (*needed, *EXTRA_FILES) if name in listed]
     record = ModelRecord(hub.name, model.sha, model.licence or say("model.no_licence"))
 
     def require_running(folder: Path) -> None:
@@ -80,7 +80,7 @@ def install(
     page: str,
 ) -> None:
     """Downloads the files into `folder`, and points `link` at it unless `trial` raises."""
-    total = sum(one.size for one in files)
+    total = sum(file.size for file in files)
     print(say("model.about", **asdict(record), page=page, size=_megabytes(total)), flush=True)
     folder.mkdir(parents=True, exist_ok=True)
     with link.with_name("lock").open("w") as lock:
@@ -100,7 +100,7 @@ def install(
 
 
 def _download(hub: Hub, revision: str, files: list[HubFile], folder: Path) -> None:
-    progress, done = _Progress(sum(one.size for one in files)), 0
+    progress, done = _Progress(sum(file.size for file in files)), 0
     try:
         for file in files:
             hub.download(revision, file, folder, partial(progress.show, done))
@@ -125,7 +125,7 @@ def _activate(link: Path, folder: Path, record: ModelRecord) -> None:
 
 
 class _Progress:
-    """Rewrites one line on a terminal; elsewhere prints a line for each tenth."""
+    """Prints download progress: in place on a terminal, otherwise one line per 10 %."""
 
     def __init__(self, total: int) -> None:
         self._total, self._terminal, self._last = max(1, total), sys.stdout.isatty(), -1

@@ -21,7 +21,7 @@ _NAME = re.compile(r"(([a-z]+)_[A-Z]+)-(\w+)-(\w+)", re.ASCII)
 
 
 def fetch_voice_command(name: str | None, environ: Mapping[str, str]) -> None:
-    """Raises FetchFailed or ConfigError."""
+    """Downloads, tests and activates a Piper voice. Raises FetchFailed or ConfigError."""
     config, name = Config.load(environ, at_work=False), name or DEFAULT_VOICE
     parts = _NAME.fullmatch(name)
     if parts is None:
@@ -34,9 +34,9 @@ def fetch_voice_command(name: str | None, environ: Mapping[str, str]) -> None:
     path = f"{language}/{locale}/{speaker}/{quality}"
     model, listed = hub.describe(path)
     needed = (f"{name}.onnx", f"{name}.onnx.json")
-    if not all(one in listed for one in needed):
+    if not all(file in listed for file in needed):
         raise FetchFailed(say("voice.bad_name", name=name, example=DEFAULT_VOICE))
-    files = [listed[one] for one in (*needed, "MODEL_CARD") if one in listed]
+    files = [listed[file] for file in (*needed, "MODEL_CARD") if file in listed]
     # Each voice has terms of its own, whatever the repository's licence.
     record = ModelRecord(name, model.sha, say("voice.licence"))
     link = fetched_voice_folder(config.data_dir)

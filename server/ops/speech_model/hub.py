@@ -23,7 +23,7 @@ TIMEOUT = 60.0  # seconds without a byte
 
 
 class FetchFailed(Exception):
-    """The message gives the cause and the next step."""
+    """A model could not be downloaded or run. The message gives the cause and the remedy."""
 
 
 class _LargeFile(BaseModel):
@@ -55,19 +55,19 @@ class HubModel(BaseModel):
 
     @property
     def licence(self) -> str:
-        """As the model card names it; empty if it names none."""
+        """The licence named in the model card, or an empty string."""
         card = self.card or {}
-        named = card.get("license_name") or card.get("license") or ""
-        return ", ".join(map(str, named)) if isinstance(named, list) else str(named)
+        names = card.get("license_name") or card.get("license") or ""
+        return ", ".join(map(str, names)) if isinstance(names, list) else str(names)
 
 
 class Hub:
-    """One model on the hub. Every method raises FetchFailed."""
+    """A Hugging Face Hub client for one model. Its methods raise FetchFailed."""
 
     def __init__(
         self, name: str, environ: Mapping[str, str], setting: str = "CHIBO_SCRIBE_DIR"
     ) -> None:
-        """`setting` names a folder to use instead, for when the hub refuses."""
+        """Creates the client. Error messages suggest `setting` for using a local folder."""
         self.name, self._setting = name, setting
         self._endpoint = (environ.get("HF_ENDPOINT") or ENDPOINT).rstrip("/")
         self._headers = {"accept-encoding": "identity"}
@@ -76,7 +76,7 @@ class Hub:
         self.page = f"{self._endpoint}/{name}"
 
     def describe(self, folder: str = "") -> tuple[HubModel, dict[str, HubFile]]:
-        """The newest revision, and the files directly in `folder` by name."""
+        """Returns the model's newest revision, and the files directly in `folder` by name."""
         api = f"{self._endpoint}/api/models/{self.name}"
         try:
             with self._get(api) as answer:
@@ -85,12 +85,12 @@ class Hub:
                 files = TypeAdapter(list[HubFile]).validate_json(answer.read())
         except ValidationError:
             raise FetchFailed(say("model.no_hub", url=self._endpoint)) from None
-        return model, {one.name: one for one in files if one.path.rpartition("/")[0] == folder}
+        return model, {row.name: row for row in files if row.path.rpartition("/")[0] == folder}
 
     def download(
         self, revision: str, file: HubFile, folder: Path, progress: Callable[[int], None]
     ) -> None:
-        """Continues what `folder` holds of the file, and deletes the result if it is wrong."""
+        """Downloads a file, resuming a partial one, and deletes it if its hash is wrong."""
         target = folder / file.name
         with target.open("ab") as out:
             if out.tell() < file.size:
@@ -116,8 +116,8 @@ class Hub:
                 "GET", url, headers=headers, follow_redirects=True, timeout=TIMEOUT, verify=trusted
             ) as answer:
                 if answer.status_code in (401, 403, 404):
-                    said = {"status": answer.status_code, "setting": self._setting}
-                    raise FetchFailed(say("model.refused", page=self.page, **said))
+                    params = {"status": answer.status_code, "setting": self._setting}
+                    raise FetchFailed(say("model.refused", page=self.page, **params))
                 if not answer.is_success:
                     raise FetchFailed(self._interrupted(f"HTTP {answer.status_code}"))
                 yield answer

@@ -1,4 +1,4 @@
-"""Checks the TLS certificates that browsers are served: one list for all callers."""
+"""Inspects the TLS certificates that the installation serves to browsers."""
 
 import ssl
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from server.base.texts import say
 from server.config import Config, is_here
 from server.ops.tls import validation
 
-UNUSABLE = "certificate_unusable"  # new files that no server could start with: ours goes on
+UNUSABLE = "certificate_unusable"  # the running server keeps its old files, but cannot restart
 ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: expiry is checked by our own clock
 
 
@@ -25,24 +25,24 @@ class ServedCertificate:
 
     cert: Path
     key: Path | None
-    host: str  # that it must name; empty where nobody comes from elsewhere
+    host: str  # the name it must cover; empty for a local or demo installation
 
 
 def served_certificates(config: Config) -> list[ServedCertificate]:
-    found = []
+    served = []
     for files in config.upkeep.certificates:
         url = config.livekit_url if files.media else config.public_url
         host = urlsplit(url).hostname or ""
-        named = "" if config.demo or is_here(host) else host
-        found.append(ServedCertificate(files.cert, files.key, named))
-    return list(dict.fromkeys(found))
+        required = "" if config.demo or is_here(host) else host
+        served.append(ServedCertificate(files.cert, files.key, required))
+    return list(dict.fromkeys(served))
 
 
 @dataclass(frozen=True, slots=True)
 class CertificateReport:
-    """The result of an inspection, valid until the files or the trust store change."""
+    """The result of inspecting a TLS certificate, valid until its files or trust store change."""
 
-    one: ServedCertificate
+    served: ServedCertificate
     chain: tuple[x509.Certificate, ...] = ()
     unusable: str = ""  # why, as a sentence
     issuer_known: bool = True
@@ -52,47 +52,47 @@ class CertificateReport:
         return self.chain[0].not_valid_after_utc if self.chain else None
 
     def faults(self, now: datetime) -> Iterator[tuple[str, str]]:
-        """Codes of alarms, each with a sentence that says what to do."""
+        """Yields the certificate's problems as an alarm code and a sentence with the remedy."""
         if self.unusable:
             yield UNUSABLE, self.unusable
             return
-        own, host = self.chain[0], self.one.host
+        own, host = self.chain[0], self.served.host
         codes = list(validation.faults(own, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
-        params = {"file": self.one.cert} | validation.message_params(own, host)
+        params = {"file": self.served.cert} | validation.message_params(own, host)
         for code in codes:
             yield f"certificate_{code}", say(f"answer.certificate_{code}", **params)
 
 
-def inspect_certificate(one: ServedCertificate) -> CertificateReport:
-    """Loads the files as a starting server would. Never raises."""
+def inspect_certificate(served: ServedCertificate) -> CertificateReport:
+    """Loads a certificate and key as a starting server would, and reports. Never raises."""
     try:
-        chain = tuple(validation.read_chain(one.cert.read_bytes()))
-        key = one.key.read_bytes() if one.key else None
+        chain = tuple(validation.read_chain(served.cert.read_bytes()))
+        key = served.key.read_bytes() if served.key else None
     except OSError as error:
-        return CertificateReport(one, unusable=explain_error(error) or str(error))
+        return CertificateReport(served, unusable=explain_error(error) or str(error))
     except ValueError:
-        return CertificateReport(one, unusable=say("answer.no_certificate", file=one.cert))
-    if one.key is None or key is None:
-        return CertificateReport(one, chain)
+        return CertificateReport(served, unusable=say("answer.no_certificate", file=served.cert))
+    if served.key is None or key is None:
+        return CertificateReport(served, chain)
     try:
         if not validation.matches_key(chain[0], key):
-            message = say("answer.other_key", file=one.key, certificate=one.cert)
-            return CertificateReport(one, unusable=message)
-        return CertificateReport(one, chain, issuer_known=_issuer_known(one.cert, one.key))
+            message = say("answer.other_key", file=served.key, certificate=served.cert)
+            return CertificateReport(served, unusable=message)
+        return CertificateReport(served, chain, issuer_known=_issuer_known(served.cert, served.key))
     except (ValueError, ssl.SSLError):
-        return CertificateReport(one, unusable=say("answer.no_key", file=one.key))
+        return CertificateReport(served, unusable=say("answer.no_key", file=served.key))
 
 
 def _issuer_known(cert: Path, key: Path) -> bool:
     """Whether this machine trusts the issuer, tested by a TLS handshake in memory."""
-    ours, theirs = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.create_default_context()
-    ours.load_cert_chain(cert, key)
-    theirs.check_hostname = False
-    theirs.verify_flags |= ANY_TIME
+    host, peer = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.create_default_context()
+    host.load_cert_chain(cert, key)
+    peer.check_hostname = False
+    peer.verify_flags |= ANY_TIME
     up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
-    server, client = ours.wrap_bio(up, down, server_side=True), theirs.wrap_bio(down, up)
+    server, client = host.wrap_bio(up, down, server_side=True), peer.wrap_bio(down, up)
     for side in (client, server, client):
         try:
             side.do_handshake()

@@ -13,7 +13,7 @@ PROXY_ALONE = (502, 503, 504)  # the proxy answers, but its upstream does not
 
 
 class Unreachable(Exception):
-    """`str` is the sentence. `only_here`: other machines may reach the address all the same."""
+    """A URL of this installation is unreachable; if `only_here`, perhaps only from this host."""
 
     def __init__(self, code: str, url: str, *, only_here: bool = False, **params: object) -> None:
         parts = urlsplit(url)
@@ -24,7 +24,7 @@ class Unreachable(Exception):
 
 
 def explain(error: BaseException, url: str) -> Unreachable:
-    """The cause among an error's causes."""
+    """Turns a connection error into an Unreachable that names its cause."""
     if code := connection_failure(error):
         only_here = code in ("closed", "silent") and not _is_local_url(url)
         return Unreachable(code, url, only_here=only_here)
@@ -38,7 +38,7 @@ def explain(error: BaseException, url: str) -> Unreachable:
 
 
 def explain_status(number: int, url: str) -> Unreachable:
-    """For an HTTP answer that is none of ours."""
+    """Turns an unexpected HTTP status into an Unreachable that names its likely cause."""
     if number in (401, 403):
         return Unreachable("wrong_secret", url)
     if number in PROXY_ALONE:
@@ -47,10 +47,10 @@ def explain_status(number: int, url: str) -> Unreachable:
 
 
 def _is_local_url(url: str) -> bool:
-    """Whether the address is this machine's own, so that no router stands before it."""
+    """Checks if the URL's host resolves to an address of this machine."""
     host = urlsplit(url).hostname or ""
     try:
-        found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
+        addresses = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
     except OSError:
         return False
-    return any(is_local(str(info[4][0])) for info in found)
+    return any(is_local(str(info[4][0])) for info in addresses)

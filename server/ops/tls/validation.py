@@ -15,12 +15,12 @@ from server.base.times import date_vi
 
 
 def read_chain(pem: bytes) -> list[x509.Certificate]:
-    """The server's own certificate first. Raises ValueError if there is none."""
+    """Parses a PEM certificate chain, leaf first. Raises ValueError if it has no certificate."""
     return x509.load_pem_x509_certificates(pem)
 
 
 def covers_host(certificate: x509.Certificate, host: str) -> bool:
-    """As browsers see it: alternative names only, and a star stands for one label (RFC 6125)."""
+    """Checks the host against the alternative names; a wildcard matches one label (RFC 6125)."""
     try:
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
@@ -35,11 +35,11 @@ def covers_host(certificate: x509.Certificate, host: str) -> bool:
 def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
     """Whether this is the certificate's key. Raises ValueError if it is no key that we can read."""
     try:
-        ours = load_pem_private_key(key, None).public_key()
+        public = load_pem_private_key(key, None).public_key()
     except (TypeError, UnsupportedAlgorithm) as error:  # it has a passphrase, or is too old
         raise ValueError(str(error)) from None
     form = Encoding.DER, PublicFormat.SubjectPublicKeyInfo
-    return ours.public_bytes(*form) == certificate.public_key().public_bytes(*form)
+    return public.public_bytes(*form) == certificate.public_key().public_bytes(*form)
 
 
 def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:
@@ -58,12 +58,12 @@ def message_params(certificate: x509.Certificate, host: str) -> dict[str, str]:
 
 
 def last_day(certificate: x509.Certificate) -> str:
-    """In Vietnam, as the alarms give it."""
+    """Formats the certificate's expiry date in Vietnam's time zone."""
     return date_vi(certificate.not_valid_after_utc)
 
 
 def names_of(certificate: x509.Certificate) -> str:
-    """For people."""
+    """Formats the certificate's alternative names, or else its subject, for display."""
     try:
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:

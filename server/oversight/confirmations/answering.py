@@ -1,4 +1,4 @@
-"""Records an answer, whichever way it came."""
+"""Records a member's confirmation or dispute of a session, from any channel."""
 
 from collections.abc import Mapping
 
@@ -18,13 +18,13 @@ MAX_OPEN_DISPUTES = 10  # of one member by one way
 def record_answer(
     conn: Connection,
     call: Call[Testimony],
-    asked: ConfirmationRow,
+    confirmation: ConfirmationRow,
     way: Way,
     shown: MemberStatement,
     proof: Mapping[str, object] | None = None,
     entered_by: str = "",
 ) -> None:
-    """Adds to the earlier answers and replaces none. Lock `asked` first.
+    """Appends a member's confirmation or dispute. The caller must lock `confirmation` first.
 
     A repeat, and a dispute beyond the limit, are dropped without a refusal, which would tell the
     holder of a link that there are disputes.
@@ -32,22 +32,22 @@ def record_answer(
     body, stated = call.body, shown.model_dump(mode="json")
     disputes = body.answer == "disputed"
     about, words = (body.about or "other", paragraphs(body.words)) if disputes else ("", "")
-    earlier = [one for one in store.answers_to(conn, asked.id) if one.way == way]
+    earlier = [old for old in store.answers_to(conn, confirmation.id) if old.way == way]
     if disputes:
-        waiting = [(one.about, one.words) for one in earlier if one.is_open_dispute]
+        waiting = [(old.about, old.words) for old in earlier if old.is_open_dispute]
         if (about, words) in waiting or len(waiting) >= MAX_OPEN_DISPUTES:
             return
     else:
         device = (proof or {}).get("device")
-        standing = (one for one in earlier if not one.contact_changed_at)
-        same = [one for one in standing if (one.proof or {}).get("device") == device]
+        standing = (old for old in earlier if not old.contact_changed_at)
+        same = [old for old in standing if (old.proof or {}).get("device") == device]
         if same and (same[-1].answer, same[-1].shown) == ("confirmed", stated):
             return
-    said = {"answer": body.answer, "about": about, "words": words, "shown": stated, "outcome": ""}
-    how = {"way": way, "proof": proof, "entered_by": entered_by, "at": call.now}
-    ids = {"id": call.services.new_id(), "confirmation_id": asked.id}
-    store.add_answer(conn, {**ids, **said, **how})
-    refresh_verdict(conn, asked.session_id)
+    reply = {"answer": body.answer, "about": about, "words": words, "shown": stated, "outcome": ""}
+    origin = {"way": way, "proof": proof, "entered_by": entered_by, "at": call.now}
+    ids = {"id": call.services.new_id(), "confirmation_id": confirmation.id}
+    store.add_answer(conn, {**ids, **reply, **origin})
+    refresh_verdict(conn, confirmation.session_id)
 
 
 def refresh_verdict(conn: Connection, session_id: str) -> None:

@@ -1,4 +1,4 @@
-"""Worker job that asks the members about every report that arrives."""
+"""The job that asks members to confirm each session whose report arrives."""
 
 import re
 from collections import Counter
@@ -46,7 +46,7 @@ Statements = Mapping[str, tuple[str, MemberStatement]]  # by the cell's id: the 
 
 
 async def ask_members(services: CoreServices) -> None:
-    """Reads each report once, and again if it is corrected or its cell's register comes later."""
+    """Asks members to confirm each new report, and again after a correction or a late register."""
     database = services.database
     for report in await database.read(store.reports_to_confirm, services.clock() - LINK_LIFETIME):
         try:
@@ -54,15 +54,15 @@ async def ask_members(services: CoreServices) -> None:
         except Unavailable:
             continue  # until the next run
         members = await database.read(register.members_of, report.peer_id, report.cell_id, True)
-        found = await in_thread_pool(_statements, report.session_id, package, members)
-        await database.write(_ask, services, report, found, members)
+        statements = await in_thread_pool(_statements, report.session_id, package, members)
+        await database.write(_ask, services, report, statements, members)
 
 
 def _statements(
     session_id: str, package: ReportPackage, members: Sequence[RegisteredMember]
 ) -> Statements:
     try:
-        state = fold_ended_log(session_id, [one.logged() for one in entries_of(package)]).whole
+        state = fold_ended_log(session_id, [row.logged() for row in entries_of(package)]).whole
         if state.opened_at is None or state.opened_at.year not in YEARS:
             raise ValueError("a day that no message can name")
         summoned = {
@@ -79,10 +79,10 @@ def _statements(
 def _left_out(
     state: State, members: Sequence[RegisteredMember]
 ) -> Iterator[tuple[str, tuple[str, MemberStatement]]]:
-    """As if nobody had been summoned. A committee or a group rightly meets without the others."""
-    for one in () if state.convened.kind in PARTIAL else members:
-        if one.left_at is None or one.left_at > state.starts_at - SINCE_LAST_MONTH:
-            yield one.person_id, ("", statement_of_outsider(state, one.name))
+    """Yields a "not summoned" statement per registered member, if the whole cell was to meet."""
+    for member in () if state.convened.kind in PARTIAL else members:
+        if member.left_at is None or member.left_at > state.starts_at - SINCE_LAST_MONTH:
+            yield member.person_id, ("", statement_of_outsider(state, member.name))
 
 
 def _ask(
@@ -94,8 +94,8 @@ def _ask(
 ) -> None:
     now, session_id = services.clock(), report.session_id
     before = store.round_of(conn, session_id, lock=True)
-    known = {one.person_id: one for one in store.of_session(conn, session_id)}
-    member_ids = {one.person_id: one.id for one in members}
+    known = {row.person_id: row for row in store.of_session(conn, session_id)}
+    member_ids = {member.person_id: member.id for member in members}
     queued = store.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
     for person_id, (person, statement) in statements.items():
         old = known.get(person_id)
@@ -104,7 +104,7 @@ def _ask(
         stated, member_id = statement.model_dump(mode="json"), member_ids.get(person_id)
         if old and (old.statement, old.member_id) == (stated, member_id):
             continue
-        asked = ConfirmationRow(
+        request = ConfirmationRow(
             id=old.id if old else services.new_id(),
             session_id=session_id,
             person_id=person_id,
@@ -114,11 +114,13 @@ def _ask(
             sampled=bool(old and old.sampled),
             expires_at=now + ANSWER_PERIOD,
         )
-        store.put(conn, asked)
-        addresses = [*contact_of(conn, asked).addresses(direct.channels(services.config)).values()]
+        store.put(conn, request)
+        addresses = [
+            *contact_of(conn, request).addresses(direct.channels(services.config)).values()
+        ]
         if _within_limits(queued, addresses):
             queued.update(addresses)
-            send_link(conn, services, asked, now)
+            send_link(conn, services, request, now)
     _draw(conn, services, report)
     asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
@@ -127,27 +129,27 @@ def _ask(
 
 
 def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:
-    """Past them the member is still asked, and the officer's reminder sends the link."""
+    """Checks the daily message limits. Beyond them, only an officer's reminder sends the link."""
     room = queued.total() + len(addresses) <= DAILY_PER_CELL
-    return room and all(queued[one] < DAILY_PER_ADDRESS for one in addresses)
+    return room and all(queued[address] < DAILY_PER_ADDRESS for address in addresses)
 
 
 def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
     channels, session_id = direct.channels(services.config), report.session_id
     independent = independent_devices(conn, report.peer_id, report.cell_id)
 
-    def is_reached(asked: ConfirmationRow) -> bool:
-        """An address from the cell, or a device in doubt, may be the operator's own."""
-        contact = contact_of(conn, asked)
+    def is_reached(confirmation: ConfirmationRow) -> bool:
+        """Checks if the member has a contact or device that the cell's operator cannot control."""
+        contact = contact_of(conn, confirmation)
         if contact.way == "verified_contact" and contact.addresses(channels):
             return True
-        devices = devices_of(conn, asked.member_id) if asked.member_id else []
+        devices = devices_of(conn, confirmation.member_id) if confirmation.member_id else []
         return any(device.id in independent for device in devices)
 
-    unreached = [asked for asked in store.of_session(conn, session_id) if not is_reached(asked)]
+    unreached = [row for row in store.of_session(conn, session_id) if not is_reached(row)]
     drawn = draw_sample(
         unreached, lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode())
     )
-    for one in unreached:
-        if one.id in drawn and not one.sampled:
-            store.put(conn, replace(one, sampled=True))
+    for row in unreached:
+        if row.id in drawn and not row.sampled:
+            store.put(conn, replace(row, sampled=True))

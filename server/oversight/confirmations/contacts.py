@@ -10,16 +10,16 @@ from server.store.oversight import confirmations as store
 
 
 async def set_contact(call: Call[VerifiedContactBody]) -> CellEnrolments:
-    """The earlier contact may have been a stranger's, so links and confirmations are renewed."""
+    """Sets a member's verified contact and asks again, as the old one may be a stranger's."""
 
     def write(conn: Connection) -> None:
         if store_contact(conn, call):
-            for asked in store.of_member(conn, call.path["member_id"], call.now):
-                linked = store.end_links(conn, asked.id, "verified_contact", call.now)
-                if answered := store.note_contact_changed(conn, asked.id, call.now):
-                    refresh_verdict(conn, asked.session_id)
+            for row in store.of_member(conn, call.path["member_id"], call.now):
+                linked = store.end_links(conn, row.id, "verified_contact", call.now)
+                if answered := store.note_contact_changed(conn, row.id, call.now):
+                    refresh_verdict(conn, row.session_id)
                 if linked or answered:
-                    send_link(conn, call.services, asked, call.now)
+                    send_link(conn, call.services, row, call.now)
 
     await call.services.database.write(write)
     return await list_enrolments(call)

@@ -1,4 +1,4 @@
-"""Chooses where a member's link goes, and queues it."""
+"""Chooses the address for a member's confirmation link, and queues the message."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -23,19 +23,19 @@ class Contact:
     phone: str
 
     def addresses(self, channels: list[str]) -> dict[str, str]:
-        """By channel, of those given."""
+        """Returns the contact's address for each of these channels that has one."""
         known = {"email": self.email, "sms": self.phone}
         return {channel: known[channel] for channel in channels if known[channel]}
 
 
-def is_of_earlier_holder(asked: ConfirmationRow, member: register.RegisteredMember) -> bool:
-    """Whether the cell has given the id to somebody of another name since that session."""
-    since_then = member.identity_since > from_text(asked.statement["opened_at"])
-    return since_then and not is_respelling(asked.statement["name"], member.name)
+def is_of_earlier_holder(request: ConfirmationRow, member: register.RegisteredMember) -> bool:
+    """Checks if the cell gave this member id to a differently named person after the session."""
+    since_then = member.identity_since > from_text(request.statement["opened_at"])
+    return since_then and not is_respelling(request.statement["name"], member.name)
 
 
 def contact_of(conn: Connection, asked: ConfirmationRow) -> Contact:
-    """A verified contact replaces the cell's on every channel."""
+    """Returns where to send a member's link: the verified contact, else the cell's data."""
     member = register.member(conn, asked.member_id) if asked.member_id else None
     if member is None:
         return Contact("cell_contact", "", "")
@@ -46,17 +46,17 @@ def contact_of(conn: Connection, asked: ConfirmationRow) -> Contact:
 
 
 def send_link(
-    conn: Connection, services: CoreServices, asked: ConfirmationRow, now: datetime
+    conn: Connection, services: CoreServices, request: ConfirmationRow, now: datetime
 ) -> None:
     """Queues a new link on each channel that reaches the member, in place of unsent ones."""
-    contact, expires_at = contact_of(conn, asked), now + LINK_LIFETIME
-    store.drop_waiting_messages(conn, asked.id)
-    if expires_at > asked.expires_at:
-        store.put(conn, replace(asked, expires_at=expires_at))
+    contact, expires_at = contact_of(conn, request), now + LINK_LIFETIME
+    store.drop_waiting_messages(conn, request.id)
+    if expires_at > request.expires_at:
+        store.put(conn, replace(request, expires_at=expires_at))
     for channel, to in contact.addresses(direct.channels(services.config)).items():
         link_id = services.new_id()
         hashed = token_hash(direct.token_of(services.keys, link_id))
         store.put_link(
-            conn, ConfirmationLinkRow(link_id, asked.id, hashed, contact.way, expires_at)
+            conn, ConfirmationLinkRow(link_id, request.id, hashed, contact.way, expires_at)
         )
-        direct.enqueue(conn, link_id, channel, to, from_text(asked.statement["opened_at"]), now)
+        direct.enqueue(conn, link_id, channel, to, from_text(request.statement["opened_at"]), now)

@@ -41,26 +41,26 @@ def _linked(
     conn: Connection, token: str, now: datetime, lock: bool = False
 ) -> tuple[ConfirmationRow, LinkWay]:
     link = store.link_by_token(conn, token_hash(token))
-    asked = store.get(conn, link.confirmation_id, lock) if link else None
-    if link is None or asked is None:
+    confirmation = store.get(conn, link.confirmation_id, lock) if link else None
+    if link is None or confirmation is None:
         raise NotFound("confirmation_link_unknown")
     if now >= link.expires_at:
         raise NotFound("confirmation_link_expired")
-    return asked, link.way
+    return confirmation, link.way
 
 
 async def open_link(call: Call[m.ConfirmationToken]) -> m.LinkedStatement:
-    """Changes nothing: mail scanners open links too."""
+    """Returns the statement behind a confirmation link. Read-only, as mail scanners open links."""
 
     def read(conn: Connection) -> m.LinkedStatement:
-        asked, _ = _linked(conn, call.body.token, call.now)
+        confirmation, _ = _linked(conn, call.body.token, call.now)
         return m.LinkedStatement(
             committee=call.services.config.name,
             challenge=_challenge(call),
-            id=asked.id,
-            statement=MemberStatement.model_validate(asked.statement).for_link(),
-            member_id=asked.member_id,
-            passkeys=passkeys_of(conn, asked.member_id) if asked.member_id else [],
+            id=confirmation.id,
+            statement=MemberStatement.model_validate(confirmation.statement).for_link(),
+            member_id=confirmation.member_id,
+            passkeys=passkeys_of(conn, confirmation.member_id) if confirmation.member_id else [],
         )
 
     return await call.services.database.read(read)
@@ -68,64 +68,67 @@ async def open_link(call: Call[m.ConfirmationToken]) -> m.LinkedStatement:
 
 async def answer_by_link(call: Call[m.LinkAnswerBody]) -> Done:
     def write(conn: Connection) -> None:
-        asked, way = _linked(conn, call.body.token, call.now, lock=True)
-        shown = MemberStatement.model_validate(asked.statement).for_link()
+        confirmation, way = _linked(conn, call.body.token, call.now, lock=True)
+        shown = MemberStatement.model_validate(confirmation.statement).for_link()
         _require_unchanged(shown, call.body.shown)
-        record_answer(conn, call, asked, way, shown)
+        record_answer(conn, call, confirmation, way, shown)
 
     await call.services.database.write(write)
     return Done()
 
 
 async def list_own(call: Call[m.OwnStatementsBody]) -> m.OwnStatements:
-    """All that the member can still answer, with their choices. It needs no link."""
+    """Lists the statements that a member can still confirm on their device, with their votes."""
     body = call.body
     require_challenge(call, body.challenge)
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
 
     def read(conn: Connection) -> m.OwnStatements:
-        every = store.of_member(conn, body.member_id, call.now)
-        rows = [one for one in every if _speaks_for(conn, device, one)]
+        unexpired = store.of_member(conn, body.member_id, call.now)
+        rows = [row for row in unexpired if _speaks_for(conn, device, row)]
         return m.OwnStatements(
-            statements=[m.OwnStatement.from_row(one, answer=_own_answer(conn, one)) for one in rows]
+            statements=[m.OwnStatement.from_row(row, answer=_own_answer(conn, row)) for row in rows]
         )
 
     return await call.services.database.read(read)
 
 
-def _speaks_for(conn: Connection, device: IssuedDevice, asked: ConfirmationRow) -> bool:
-    """A device from before a change of name works only once an officer has checked it."""
+def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow) -> bool:
+    """Checks that the device and the statement belong to the same holder of the member id.
+
+    A device enrolled before a change of name works only once an officer has checked it.
+    """
     member = register.member(conn, device.member_id)
     assert member is not None
-    return device.enrolled_at < member.identity_since or not is_of_earlier_holder(asked, member)
+    return device.enrolled_at < member.identity_since or not is_of_earlier_holder(request, member)
 
 
-def _own_answer(conn: Connection, asked: ConfirmationRow) -> m.Reply | None:
-    own = [one for one in store.answers_to(conn, asked.id) if one.way == "device"]
-    if any(one.answer == "disputed" and one.outcome != "unfounded" for one in own):
+def _own_answer(conn: Connection, request: ConfirmationRow) -> m.Reply | None:
+    own = [reply for reply in store.answers_to(conn, request.id) if reply.way == "device"]
+    if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):
         return "disputed"
-    confirmed = own and own[-1].answer == "confirmed" and is_current(own[-1], asked)
+    confirmed = own and own[-1].answer == "confirmed" and is_current(own[-1], request)
     return "confirmed" if confirmed else None
 
 
 async def answer_on_device(call: Call[m.DeviceAnswerBody]) -> Done:
     body, database = call.body, call.services.database
-    found = await database.read(store.get, body.id)
-    if found is None or found.member_id is None:
+    stored = await database.read(store.get, body.id)
+    if stored is None or stored.member_id is None:
         raise Forbidden("device_unknown")
     signed = body.model_dump(exclude={"proof"})
-    device = await verify_proof(call, found.member_id, "answer", signed, body.proof)
+    device = await verify_proof(call, stored.member_id, "answer", signed, body.proof)
 
     def write(conn: Connection) -> None:
-        asked = store.get(conn, body.id, lock=True)
-        if asked is None or call.now >= asked.expires_at:
+        confirmation = store.get(conn, body.id, lock=True)
+        if confirmation is None or call.now >= confirmation.expires_at:
             raise Conflict("confirmation_over")
-        if not _speaks_for(conn, device, asked):
+        if not _speaks_for(conn, device, confirmation):
             raise Forbidden("device_unknown")
-        shown = MemberStatement.model_validate(asked.statement)
+        shown = MemberStatement.model_validate(confirmation.statement)
         _require_unchanged(shown, body.shown)
         proof = {"device": device.id, "signed": signed, **body.proof.model_dump()}
-        record_answer(conn, call, asked, "device", shown, proof)
+        record_answer(conn, call, confirmation, "device", shown, proof)
 
     await database.write(write)
     return Done()

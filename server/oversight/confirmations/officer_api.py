@@ -40,7 +40,7 @@ async def list_witnesses(call: Call) -> m.Witnesses:
 
 
 async def _change(call: Call, act: Callable[[Connection, ReceivedReport], None]) -> m.Witnesses:
-    """For an officer who follows the cell: a grant is only for looking."""
+    """Applies a change to a session's confirmations. Needs an assigned officer, not a grant."""
     report = await access_dossier(call)
 
     def write(conn: Connection) -> None:
@@ -64,84 +64,90 @@ def _follows_cell(conn: Connection, call: Call) -> bool:
 def _witnesses(conn: Connection, call: Call) -> m.Witnesses:
     hearing = load_hearing(conn, call.path["session_id"])
     refusal, follows = _reminder_refusal(hearing, call.now), _follows_cell(conn, call)
-    members = [_witness(conn, call, one, hearing) for one in hearing.members]
+    members = [_witness(conn, call, member, hearing) for member in hearing.members]
     if not follows:  # the numbers are today's, from a register that this reader may not open
         hidden = {"phone": "", "phone_verified": False, "demo_link": ""}
-        members = [one.model_copy(update=hidden) for one in members]
+        members = [member.model_copy(update=hidden) for member in members]
     return m.Witnesses(
         asked_at=hearing.round.asked_at if hearing.round else None,
-        obstacles=[one.sentence for one in obstacles(hearing, call.services.config)],
+        obstacles=[ground.sentence for ground in obstacles(hearing, call.services.config)],
         members=members,
-        open_disputes=sum(said.is_open_dispute for one in hearing.members for said in one.answers),
+        open_disputes=sum(
+            reply.is_open_dispute for row in hearing.members for reply in row.answers
+        ),
         to_remind=len(_to_remind(conn, call, hearing)) if follows else 0,
         no_reminder=refusal.message if refusal else "",
         read_only=not follows,
     )
 
 
-def _witness(conn: Connection, call: Call, one: AskedMember, hearing: Hearing) -> m.Witness:
-    contact, counted = one.contact, one.counted
-    doubted = any(counted_way(said, hearing.independent) != said.way for said in one.answers)
-    demo = call.services.config.demo and one.links
+def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing) -> m.Witness:
+    contact, counted = member.contact, member.counted
+    doubted = any(counted_way(reply, hearing.independent) != reply.way for reply in member.answers)
+    demo = call.services.config.demo and member.links
     return m.Witness(
-        id=one.row.id,
-        statement=MemberStatement.model_validate(one.row.statement).for_link(),
+        id=member.row.id,
+        statement=MemberStatement.model_validate(member.row.statement).for_link(),
         answer=counted.answer if counted else None,
         way=counted.way if counted else None,
         device_doubted=doubted and counted is not None and counted.way == "cell_contact",
-        reach=_reach(conn, one),
-        problem=one.links[-1].error if one.links else "",
-        sampled=one.row.sampled,
-        to_call=one.to_call,
+        reach=_reach(conn, member),
+        problem=member.links[-1].error if member.links else "",
+        sampled=member.row.sampled,
+        to_call=member.to_call,
         phone=contact.phone,
         phone_verified=contact.way == "verified_contact",
-        disputes=[m.DisputeShown.from_row(x) for x in one.answers if x.answer == "disputed"],
-        demo_link=direct.link_of(call.services, one.links[-1].id) if demo else "",
+        disputes=[
+            m.DisputeShown.from_row(row) for row in member.answers if row.answer == "disputed"
+        ],
+        demo_link=direct.link_of(call.services, member.links[-1].id) if demo else "",
     )
 
 
-def _has_device(conn: Connection, one: AskedMember) -> bool:
-    return bool(one.row.member_id and devices_of(conn, one.row.member_id))
+def _has_device(conn: Connection, member: AskedMember) -> bool:
+    return bool(member.row.member_id and devices_of(conn, member.row.member_id))
 
 
 def _reach(
-    conn: Connection, one: AskedMember
+    conn: Connection, member: AskedMember
 ) -> Literal["sent", "waiting", "failed", "device", "none"]:
-    states = {link.state for link in one.links}
+    states = {link.state for link in member.links}
     if states & {"sent", "unknown"}:
         return "sent"
     if states:
         return "failed" if states == {"failed"} else "waiting"
-    return "device" if _has_device(conn, one) else "none"
+    return "device" if _has_device(conn, member) else "none"
 
 
 def _to_remind(conn: Connection, call: Call, hearing: Hearing) -> list[AskedMember]:
-    """Those who can be reached and have not answered, or not on the device that they have.
+    """Returns the reachable members who have not answered, or not yet on their enrolled device.
 
     It depends on how somebody answered and never on what, because the holder of the cell's number
     sees who is reminded.
     """
     channels = direct.channels(call.services.config)
 
-    def owes_answer(one: AskedMember) -> bool:
-        ways = {said.way for said in one.answers if is_current(said, one.row)}
-        return "device" not in ways and (not ways or _has_device(conn, one))
+    def owes_answer(member: AskedMember) -> bool:
+        ways = {answer.way for answer in member.answers if is_current(answer, member.row)}
+        return "device" not in ways and (not ways or _has_device(conn, member))
 
     return [
-        one
-        for one in hearing.members
-        if call.now < one.row.expires_at and owes_answer(one) and one.contact.addresses(channels)
+        member
+        for member in hearing.members
+        if call.now < member.row.expires_at
+        and owes_answer(member)
+        and member.contact.addresses(channels)
     ]
 
 
 def _reminder_refusal(hearing: Hearing, now: datetime) -> Conflict | None:
-    asked = hearing.round
-    if asked is None or asked.asked_at is None:
+    round_ = hearing.round
+    if round_ is None or round_.asked_at is None:
         return Conflict("nobody_to_remind")
-    if asked.reminders >= MAX_REMINDERS:
+    if round_.reminders >= MAX_REMINDERS:
         return Conflict("reminded_enough", most=MAX_REMINDERS)
-    if asked.reminded_at and now < asked.reminded_at + REMINDER_PAUSE:
-        return Conflict("reminded_lately", again=hour_vi(asked.reminded_at + REMINDER_PAUSE))
+    if round_.reminded_at and now < round_.reminded_at + REMINDER_PAUSE:
+        return Conflict("reminded_lately", again=hour_vi(round_.reminded_at + REMINDER_PAUSE))
     return None
 
 
@@ -152,8 +158,8 @@ async def remind(call: Call) -> m.Witnesses:
             raise refusal
         if hearing.round is None or not (silent := _to_remind(conn, call, hearing)):
             raise Conflict("nobody_to_remind")
-        for one in silent:
-            send_link(conn, call.services, one.row, call.now)
+        for member in silent:
+            send_link(conn, call.services, member.row, call.now)
         count = {"reminded_at": call.now, "reminders": hearing.round.reminders + 1}
         store.put_round(conn, report.session_id, count)
 
@@ -165,27 +171,27 @@ def _officer(conn: Connection, call: Call) -> str:
 
 
 async def enter_answer(call: Call[m.CallAnswerBody]) -> m.Witnesses:
-    """What a member of the sample, or any other, told the officer."""
+    """Records the confirmation or dispute that a member gave the officer by telephone."""
 
     def act(conn: Connection, report: ReceivedReport) -> None:
-        asked = store.get(conn, call.body.id, lock=True)
-        if asked is None or asked.session_id != report.session_id:
+        request = store.get(conn, call.body.id, lock=True)
+        if request is None or request.session_id != report.session_id:
             raise NotFound
-        shown = MemberStatement.model_validate(asked.statement).for_link()
-        record_answer(conn, call, asked, "call", shown, entered_by=_officer(conn, call))
+        shown = MemberStatement.model_validate(request.statement).for_link()
+        record_answer(conn, call, request, "call", shown, entered_by=_officer(conn, call))
 
     return await _change(call, act)
 
 
 def _dispute(conn: Connection, session_id: str, dispute_id: str) -> ConfirmationAnswerRow:
-    for one in store.answers_of_session(conn, session_id):
-        if (one.id, one.answer) == (dispute_id, "disputed"):
-            return one
+    for answer in store.answers_of_session(conn, session_id):
+        if (answer.id, answer.answer) == (dispute_id, "disputed"):
+            return answer
     raise NotFound
 
 
 async def settle_dispute(call: Call[m.SettleDisputeBody]) -> m.Witnesses:
-    """Takes it off the board. One that is upheld stays in the verdict."""
+    """Closes a member's dispute as upheld or unfounded. An upheld one stays in the verdict."""
     body = call.body
     if len(body.note) < NOTE_MIN:
         raise BadInput("dispute_without_note")
@@ -204,7 +210,7 @@ async def settle_dispute(call: Call[m.SettleDisputeBody]) -> m.Witnesses:
 
 
 async def release_dispute(call: Call[m.ReleaseDisputeBody]) -> m.Witnesses:
-    """Sends the officer's text to the cell as a finding. Nothing of the member's goes with it."""
+    """Raises a dispute with the cell in the officer's words, revealing nothing of the member."""
     if not call.body.text:
         raise BadInput("dispatch_empty")
 
@@ -222,12 +228,12 @@ async def release_dispute(call: Call[m.ReleaseDisputeBody]) -> m.Witnesses:
 
 
 def _subject(dispute: ConfirmationAnswerRow) -> str:
-    """Without the member's name: administrators read the audit trail."""
+    """Describes a dispute for the audit log without the member's name: administrators read it."""
     return say("confirmation.audit", cell=dispute.shown["cell_name"], at=hour_vi(dispute.at))
 
 
 def require_disputes_seen(conn: Connection, session_id: str, seen: int) -> None:
-    """Raises Conflict unless the officer who accepts a dossier has named its open disputes."""
-    count = sum(one.is_open_dispute for one in store.answers_of_session(conn, session_id))
+    """Raises Conflict if the session has more open disputes than the officer has acknowledged."""
+    count = sum(row.is_open_dispute for row in store.answers_of_session(conn, session_id))
     if count > seen:
         raise Conflict("dispute_open", count=count)

@@ -51,17 +51,17 @@ class MemberStatement(Model):
         return statement_hash(self.model_dump(mode="json"))
 
     def for_link(self) -> "MemberStatement":
-        """Without titles, choices and figures: a unanimous count would give the choice away."""
+        """Returns a copy without motion titles, choices or counts, which could reveal a vote."""
         hidden = {"title": "", "in_favour": None, "base": None}
         votes = tuple(
-            one.model_copy(update=hidden | {"own": "voted" if one.own in CHOICES else one.own})
-            for one in self.votes
+            vote.model_copy(update=hidden | {"own": "voted" if vote.own in CHOICES else vote.own})
+            for vote in self.votes
         )
         return self.model_copy(update={"votes": votes})
 
 
 def statement_of_outsider(state: State, name: str) -> MemberStatement:
-    """For a member of the register whom the summons left out. `state` is of an ended session."""
+    """Builds the statement for a registered member who was not summoned to an ended session."""
     assert state.opened_at is not None
     assert state.ended_at is not None
     return MemberStatement(
@@ -80,20 +80,23 @@ def statement_of_outsider(state: State, name: str) -> MemberStatement:
 
 
 def statement_of(state: State, person: str) -> MemberStatement:
-    """The absent learn nothing of the votes, and those put out nothing of later ones."""
+    """Builds the statement of a member's attendance and votes, for them to confirm.
+
+    Absent members learn nothing of the votes, and removed members nothing of later ones.
+    """
     member = state.members[person]
     frame = statement_of_outsider(state, member.line.name)
-    opened = [one for one in state.motions.values() if one.opened_at is not None]
-    opened.sort(key=lambda one: one.opened_seq)
+    opened = [motion for motion in state.motions.values() if motion.opened_at is not None]
+    opened.sort(key=lambda motion: motion.opened_seq)
     if not member.attended:
-        counted = tuple(_vote(state, one, person) for one in opened if one.has_voted(person))
+        counted = tuple(_vote(state, vote, person) for vote in opened if vote.has_voted(person))
         return frame.model_copy(update={"part": _absence(member), "votes": counted})
     left_at = min(member.intervals[-1].end or state.time, state.ended_at or state.time)
-    places = {one.place for one in member.arrivals} or {Place.REMOTE}
-    theirs = (
-        one
-        for one in opened
-        if not member.is_excluded or one.has_voted(person) or _opened_before(one, left_at)
+    places = {arrival.place for arrival in member.arrivals} or {Place.REMOTE}
+    visible = (
+        motion
+        for motion in opened
+        if not member.is_excluded or motion.has_voted(person) or _opened_before(motion, left_at)
     )
     return frame.model_copy(
         update={
@@ -101,7 +104,7 @@ def statement_of(state: State, person: str) -> MemberStatement:
             "place": "both" if len(places) > 1 else places.pop().value,
             "came_at": to_text(member.intervals[0].start),
             "left_at": to_text(left_at),
-            "votes": tuple(_vote(state, one, person) for one in theirs),
+            "votes": tuple(_vote(state, motion, person) for motion in visible),
         }
     )
 

@@ -1,4 +1,4 @@
-"""Which of a member's answers counts, and who is called. Pure."""
+"""Decides which of a member's answers counts, and whom an officer must telephone. Pure."""
 
 from collections.abc import Callable, Collection, Sequence
 from math import ceil
@@ -12,29 +12,29 @@ SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members whom only the cell reaches
 
 
 def counted_way(answer: ConfirmationAnswerRow, independent: Collection[str]) -> Way:
-    """A device that may be the cell's own is worth no more than the cell's number."""
+    """Returns an answer's channel for counting. A doubted device ranks as the cell's contact."""
     doubted = answer.way == "device" and (answer.proof or {}).get("device") not in independent
     return "cell_contact" if doubted else answer.way
 
 
-def is_current(answer: ConfirmationAnswerRow, asked: ConfirmationRow) -> bool:
-    """False if a corrected report has changed the statement since, or an officer the contact."""
+def is_current(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> bool:
+    """Checks that neither the statement nor the member's contact has changed since the answer."""
     if answer.contact_changed_at:
         return False
-    whole = MemberStatement.model_validate(asked.statement)
+    whole = MemberStatement.model_validate(confirmation.statement)
     return MemberStatement.model_validate(answer.shown) in (whole, whole.for_link())
 
 
 def testimony(
     asked: ConfirmationRow, answers: Sequence[ConfirmationAnswerRow], independent: Collection[str]
 ) -> Statement | None:
-    """What the member's answers, the oldest first, amount to.
+    """Reduces a member's answers, oldest first, to one confirmation or dispute, or None.
 
     No confirmation takes back a dispute: only an officer can find it unfounded. A dispute through
     the cell's number does not outweigh the member's own device, but it stays on the board.
     """
-    ways = [(counted_way(one, independent), one) for one in answers]
-    disputed = {way for way, one in ways if one.answer == "disputed" and one.outcome != "unfounded"}
+    ways = [(counted_way(answer, independent), answer) for answer in answers]
+    disputed = {way for way, row in ways if row.answer == "disputed" and row.outcome != "unfounded"}
     confirmed = {
         way
         for way, last in dict(ways).items()
@@ -48,11 +48,11 @@ def testimony(
 
 
 def draw_sample(unreached: Sequence[ConfirmationRow], lot: Callable[[str], str]) -> set[str]:
-    """Ids of those to call. `lot` gives each person a value that the cell cannot predict.
+    """Draws the members whom an officer must telephone, and returns their confirmation ids.
 
-    Who was drawn stays drawn. Members who were put out are always called.
+    `lot` gives values that the cell cannot predict. Earlier picks and removed members are included.
     """
     size = max(SAMPLE_LEAST, ceil(len(unreached) * SAMPLE_SHARE))
-    in_order = sorted(unreached, key=lambda one: (not one.sampled, lot(one.person_id)))
-    always = (one for one in unreached if one.sampled or one.statement["part"] == "put_out")
-    return {one.id for one in (*in_order[:size], *always)}
+    in_order = sorted(unreached, key=lambda row: (not row.sampled, lot(row.person_id)))
+    always = (row for row in unreached if row.sampled or row.statement["part"] == "put_out")
+    return {row.id for row in (*in_order[:size], *always)}

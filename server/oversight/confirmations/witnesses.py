@@ -35,13 +35,13 @@ class AskedMember:
 
     @property
     def to_call(self) -> bool:
-        """A confirmation through the cell's own address does not replace the call."""
+        """Whether the member was sampled and has at most confirmed through the cell's contact."""
         return self.row.sampled and self.counted in (None, Statement("confirmed", "cell_contact"))
 
 
 @dataclass(frozen=True, slots=True)
 class Hearing:
-    """`round` is None until the job has read the report."""
+    """The members' answers about one session. `round` is None until the report is processed."""
 
     round: ConfirmationRoundRow | None
     members: Sequence[AskedMember]
@@ -62,25 +62,25 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
         links[link.confirmation_id].append(link)
     members = [
         AskedMember(
-            one,
-            answers[one.id],
-            links[one.id],
-            testimony(one, answers[one.id], independent),
-            contact_of(conn, one),
+            row,
+            answers[row.id],
+            links[row.id],
+            testimony(row, answers[row.id], independent),
+            contact_of(conn, row),
         )
-        for one in store.of_session(conn, session_id)
+        for row in store.of_session(conn, session_id)
     ]
-    registered = [one.row.member_id for one in members if one.row.member_id]
+    registered = [member.row.member_id for member in members if member.row.member_id]
     issued = devices.of_members(conn, registered)
-    enrolled = {one.member_id for one in issued if not one.revoked_at}
-    renamed = {one for one in enrolled if not devices_of(conn, one)}
-    by_card = {one.id for one in issued if one.way == "card" and one.checked_at is None}
-    asked = store.round_of(conn, session_id)
-    return Hearing(asked, members, independent, renamed, bool(issued), by_card)
+    enrolled = {device.member_id for device in issued if not device.revoked_at}
+    renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
+    by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
+    round_ = store.round_of(conn, session_id)
+    return Hearing(round_, members, independent, renamed, bool(issued), by_card)
 
 
 async def members_statements(services: CoreServices, report: ReceivedReport) -> Outside:
-    """The members' part of the third answer."""
+    """Returns the members' confirmations and disputes, for the witness part of the verdict."""
     hearing = await services.database.read(load_hearing, report.session_id)
     return Outside(
         witnesses=(
@@ -90,7 +90,9 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
             *_nobody_enrolled(hearing),
         ),
         statements={
-            one.row.person: one.counted for one in hearing.members if one.row.person and one.counted
+            member.row.person: member.counted
+            for member in hearing.members
+            if member.row.person and member.counted
         },
         asked=bool(hearing.members),
     )
@@ -101,17 +103,17 @@ def _ground(tone: Tone, code: str, **params: object) -> Ground:
 
 
 def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
-    """What the committee could not ask, and why. Only several renamings are a doubt."""
+    """Yields the reasons why some members could not be asked. Several renamings raise a doubt."""
     if hearing.round is None:
         return
     if hearing.round.asked_at is None:
         yield _ground("info", "never_asked")
         return
-    silent = [one for one in hearing.members if one.counted is None]
-    channels, unlinked = direct.channels(config), [one for one in silent if not one.links]
-    held_back = sum(bool(one.contact.addresses(channels)) for one in unlinked)
+    silent = [member for member in hearing.members if member.counted is None]
+    channels, unlinked = direct.channels(config), [row for row in silent if not row.links]
+    held_back = sum(bool(member.contact.addresses(channels)) for member in unlinked)
     unsent = len(unlinked) - held_back
-    failed = sum(bool(one.links) and all(x.state == "failed" for x in one.links) for one in silent)
+    failed = sum(bool(row.links) and all(x.state == "failed" for x in row.links) for row in silent)
     if not hearing.round.with_register:
         yield _ground("info", "no_register")
     elif unsent:
@@ -121,8 +123,9 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
     if failed:
         yield _ground("info", "not_delivered", n=failed)
     if renamed := sum(
-        one.row.member_id in hearing.renamed and not (one.counted and one.counted.way == "device")
-        for one in hearing.members
+        member.row.member_id in hearing.renamed
+        and not (member.counted and member.counted.way == "device")
+        for member in hearing.members
     ):
         yield _ground("doubt" if renamed > 1 else "open", "renamed", n=renamed)
     if to_call := sum(member.to_call for member in hearing.members):
@@ -130,32 +133,33 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
 
 
 def _nobody_enrolled(hearing: Hearing) -> Iterator[Ground]:
-    """Waiting will bring no direct witness, and that is not the members' doing."""
-    if any(one.row.member_id for one in hearing.members) and not hearing.anybody_enrolled:
+    """Notes in the verdict that no member has an enrolled device on which to confirm."""
+    if any(member.row.member_id for member in hearing.members) and not hearing.anybody_enrolled:
         yield _ground("info", "nobody_enrolled")
 
 
 def _by_card(hearing: Hearing) -> Iterator[Ground]:
-    """A card may pass through the cell's hands, and works for whoever holds it."""
+    """Notes confirmations from devices enrolled by card, which the cell could have used."""
     seen = hearing.independent - hearing.by_card
     if count := sum(
-        one.counted == Statement("confirmed", "device")
-        and not any((answer.proof or {}).get("device") in seen for answer in one.answers)
-        for one in hearing.members
+        member.counted == Statement("confirmed", "device")
+        and not any((answer.proof or {}).get("device") in seen for answer in member.answers)
+        for member in hearing.members
     ):
         yield _ground("info", "by_card", n=count)
 
 
 def _other_disputes(hearing: Hearing) -> Iterator[Ground]:
-    """The disputes that `Outside.statements` cannot carry."""
-    for one in hearing.members:
-        name, standing = one.row.statement["name"], one.counted and one.counted.answer
-        if standing == "disputed" and not one.row.person:
+    """Yields verdict notes on disputes by unsummoned members, conflicting and unfounded ones."""
+    for member in hearing.members:
+        name, standing = member.row.statement["name"], member.counted and member.counted.answer
+        if standing == "disputed" and not member.row.person:
             yield _ground("bad", "left_out_disputes", name=name)
         elif standing == "confirmed" and any(
-            answer.answer == "disputed" and answer.outcome != "unfounded" for answer in one.answers
+            answer.answer == "disputed" and answer.outcome != "unfounded"
+            for answer in member.answers
         ):
             yield _ground("doubt", "two_answers", name=name)
-    unfounded = (answer.outcome == "unfounded" for one in hearing.members for answer in one.answers)
+    unfounded = (answer.outcome == "unfounded" for row in hearing.members for answer in row.answers)
     if count := sum(unfounded):
         yield _ground("info", "unfounded", n=count)

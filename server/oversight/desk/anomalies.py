@@ -37,12 +37,14 @@ class AnomalyThresholds:
         )
 
 
-def find_anomalies(one: Kept, earlier: Sequence[Kept], limits: AnomalyThresholds) -> list[Anomaly]:
-    """`earlier` are the same cell's sessions, the oldest first."""
-    recent = [old for old in earlier if one.opened_at - old.opened_at <= BASELINE_PERIOD]
-    alike = [old for old in recent if old.whole_cell and one.whole_cell]
-    found = [*_attendance(one, alike, limits), *_course(one, limits), *_outcome(one)]
-    return found if one.recorded else [each.model_copy(update={"at": None}) for each in found]
+def find_anomalies(
+    stats: Kept, earlier: Sequence[Kept], limits: AnomalyThresholds
+) -> list[Anomaly]:
+    """Returns a session's anomalies, given the cell's `earlier` sessions, oldest first."""
+    recent = [old for old in earlier if stats.opened_at - old.opened_at <= BASELINE_PERIOD]
+    alike = [old for old in recent if old.whole_cell and stats.whole_cell]
+    flags = [*_attendance(stats, alike, limits), *_course(stats, limits), *_outcome(stats)]
+    return flags if stats.recorded else [flag.model_copy(update={"at": None}) for flag in flags]
 
 
 def _anomaly(kind: str, at: datetime | None, **params: object) -> Anomaly:
@@ -53,48 +55,58 @@ def _share(part: int, whole: int) -> str:
     return f"{part}/{whole} = {percent_vi(part, whole)}"
 
 
-def _attendance(one: Kept, lately: Sequence[Kept], limits: AnomalyThresholds) -> Iterator[Anomaly]:
-    came, of, at = one.figures.attended, one.figures.expected, one.roll_at or one.opened_at
-    if came * 100 < limits.attendance * of:
-        yield _anomaly("attendance", at, share=_share(came, of), limit=limits.attendance)
-    came_then = sum(old.figures.attended for old in lately)
-    of_then = sum(old.figures.expected for old in lately)
-    comparable = len(lately) >= MIN_BASELINE_SESSIONS and of and of_then
-    if comparable and (Fraction(came_then, of_then) - Fraction(came, of)) * 100 > limits.fall:
-        shares = {"share": _share(came, of), "before": _share(came_then, of_then)}
-        yield _anomaly("fall", at, **shares, count=len(lately), limit=limits.fall)
-    run = [*lately, one][-limits.absences :]
-    always = set(one.unexcused).intersection(*(old.unexcused for old in run))
+def _attendance(
+    stats: Kept, recent: Sequence[Kept], limits: AnomalyThresholds
+) -> Iterator[Anomaly]:
+    came, expected, at = (
+        stats.figures.attended,
+        stats.figures.expected,
+        stats.roll_at or stats.opened_at,
+    )
+    if came * 100 < limits.attendance * expected:
+        yield _anomaly("attendance", at, share=_share(came, expected), limit=limits.attendance)
+    came_then = sum(old.figures.attended for old in recent)
+    of_then = sum(old.figures.expected for old in recent)
+    comparable = len(recent) >= MIN_BASELINE_SESSIONS and expected and of_then
+    if comparable and (Fraction(came_then, of_then) - Fraction(came, expected)) * 100 > limits.fall:
+        shares = {"share": _share(came, expected), "before": _share(came_then, of_then)}
+        yield _anomaly("fall", at, **shares, count=len(recent), limit=limits.fall)
+    run = [*recent, stats][-limits.absences :]
+    always = set(stats.unexcused).intersection(*(old.unexcused for old in run))
     if always and len(run) == limits.absences:
         yield _anomaly("absences", at, count=len(always), sessions=len(run))
-    if one.left and len(one.left) * 100 > limits.left * came:
-        yield _anomaly("left", one.left[0], share=_share(len(one.left), came), limit=limits.left)
+    if stats.left and len(stats.left) * 100 > limits.left * came:
+        yield _anomaly(
+            "left", stats.left[0], share=_share(len(stats.left), came), limit=limits.left
+        )
 
 
-def _course(one: Kept, limits: AnomalyThresholds) -> Iterator[Anomaly]:
-    figures = one.figures
-    if (short := one.least_minutes - figures.minutes) > 0:
-        params = {"minutes": figures.minutes, "least": one.least_minutes}
-        yield _anomaly("short", one.ended_at, **params, short=short)
+def _course(stats: Kept, limits: AnomalyThresholds) -> Iterator[Anomaly]:
+    figures = stats.figures
+    if (short := stats.least_minutes - figures.minutes) > 0:
+        params = {"minutes": figures.minutes, "least": stats.least_minutes}
+        yield _anomaly("short", stats.ended_at, **params, short=short)
     if figures.speakers * 100 < limits.speakers * figures.attended:
         share = _share(figures.speakers, figures.attended)
-        yield _anomaly("silent", one.roll_at or one.opened_at, share=share, limit=limits.speakers)
-    if (hours := figures.lead_hours) is not None and hours < one.least_lead_hours:
+        yield _anomaly(
+            "silent", stats.roll_at or stats.opened_at, share=share, limit=limits.speakers
+        )
+    if (hours := figures.lead_hours) is not None and hours < stats.least_lead_hours:
         kind = "papers" if hours >= 0 else "papers_after"
-        yield _anomaly(kind, one.opened_at, hours=hours, least=one.least_lead_hours)
-    for at, item, seconds in one.undiscussed:
+        yield _anomaly(kind, stats.opened_at, hours=hours, least=stats.least_lead_hours)
+    for at, item, seconds in stats.undiscussed:
         yield _anomaly("undiscussed", at, item=item, seconds=seconds)
-    if one.gaps:
-        at, longest = max(one.gaps, key=lambda gap: gap[1])
-        whole = sum(seconds for _, seconds in one.gaps)
-        yield _anomaly("gaps", at, count=len(one.gaps), seconds=whole, longest=longest)
+    if stats.gaps:
+        at, longest = max(stats.gaps, key=lambda gap: gap[1])
+        whole = sum(seconds for _, seconds in stats.gaps)
+        yield _anomaly("gaps", at, count=len(stats.gaps), seconds=whole, longest=longest)
 
 
-def _outcome(one: Kept) -> Iterator[Anomaly]:
-    claimed, reckoned = one.figures.score_claimed, one.figures.score_reckoned
+def _outcome(stats: Kept) -> Iterator[Anomaly]:
+    claimed, reckoned = stats.figures.score_claimed, stats.figures.score_reckoned
     if claimed is not None and reckoned is not None and claimed > reckoned:
         over = claimed - reckoned
-        yield _anomaly("score", one.ended_at, claimed=claimed, reckoned=reckoned, over=over)
-    done, due = one.figures.tasks_done or 0, one.figures.tasks_due or 0
+        yield _anomaly("score", stats.ended_at, claimed=claimed, reckoned=reckoned, over=over)
+    done, due = stats.figures.tasks_done or 0, stats.figures.tasks_due or 0
     if done < due:
-        yield _anomaly("tasks", one.roll_at, share=_share(done, due), left=due - done)
+        yield _anomaly("tasks", stats.roll_at, share=_share(done, due), left=due - done)

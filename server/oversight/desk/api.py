@@ -1,6 +1,6 @@
-"""HTTP handlers for session statistics of one cell, or of all in a month or year.
+"""Session statistics and anomalies of one cell, or of all in a month or year.
 
-They serve JSON for the screen and spreadsheets for download.
+The handlers serve JSON for the screen and spreadsheets for download.
 """
 
 import re
@@ -48,7 +48,7 @@ async def show_period(call: Call) -> History:
 
 
 async def show_session(call: Call) -> History:
-    """That session alone; none in the seconds before the worker has read its log."""
+    """Returns one session's statistics; empty until the worker has processed its log."""
     session_id, read = (
         (await dossiers.access_dossier(call)).session_id,
         call.services.database.read,
@@ -58,12 +58,12 @@ async def show_session(call: Call) -> History:
     assert cell is not None
     whole = await read(_cell_history, call, cell)
     return History(
-        name=whole.name, sessions=[one for one in whole.sessions if one.session_id == session_id]
+        name=whole.name, sessions=[row for row in whole.sessions if row.session_id == session_id]
     )
 
 
 async def search(call: Call[SearchBody]) -> SearchHits:
-    """The search, with each passage of a reported session checked against its source."""
+    """Searches sessions, checking each hit in a reported session against its source."""
     return await search_api.search(call, partial(check_index, call.services))
 
 
@@ -85,7 +85,7 @@ async def _sheet(call: Call, history: History, name: str) -> Response:
         "Content-Disposition": f'attachment; filename="so-lieu-{name}.{form}"',
         "Cache-Control": "no-store",
     }
-    ids = [one.session_id for one in history.sessions]
+    ids = [session.session_id for session in history.sessions]
     marks = await call.services.database.read(verdicts.marks_of, ids)
     data = await in_thread_pool(lambda: write(sheets.rows_of(history.sessions, marks)))
     return Response(data, headers=headers, media_type=kind)
@@ -100,9 +100,9 @@ def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
 
 
 def _period_history(conn: Connection, call: Call) -> History:
-    if not (named := _PERIOD.fullmatch(call.path["period"])):
+    if not (match := _PERIOD.fullmatch(call.path["period"])):
         raise BadInput("period_unknown")
-    year, first, last = int(named[1]), int(named[2] or 1), int(named[2] or 12)
+    year, first, last = int(match[1]), int(match[2] or 1), int(match[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
@@ -113,18 +113,18 @@ def _period_history(conn: Connection, call: Call) -> History:
     if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
 
-    def is_wanted(one: SessionSummary) -> bool:
-        body_id = scope.body_at((one.peer_id, one.cell_id), one.starts_at)
-        return one.starts_at >= begin and (bodies is None or body_id in bodies)
+    def is_wanted(session: SessionSummary) -> bool:
+        body_id = scope.body_at((session.peer_id, session.cell_id), session.starts_at)
+        return session.starts_at >= begin and (bodies is None or body_id in bodies)
 
     return History(
-        name=say("desk.month" if named[2] else "desk.year", month=first, year=year),
+        name=say("desk.month" if match[2] else "desk.year", month=first, year=year),
         sessions=list(filter(is_wanted, _summarise(conn, call, scope, rows))),
     )
 
 
 def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozenset[str] | None:
-    """`?body=` names a body with all below it, or is `own` for the officer's own bodies alone."""
+    """Returns the Party bodies that `?body=` selects: a subtree, or `own` for the officer's."""
     if not (chosen := call.request.query_params.get("body")):
         return None
     if chosen == "own":
@@ -142,7 +142,7 @@ def _summarise(
     earlier, shown = defaultdict[Cell, list[Kept]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
-        cell, figures, found = (row.peer_id, row.cell_id), None, unreadable
+        cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
         if row.figures is not None:
             stored = Kept.model_validate(row.figures)
             if row.peer_id:
@@ -151,14 +151,14 @@ def _summarise(
             before = earlier[cell]
             rules = book.of_records(cell, row.starts_at, call.actor.today)
             limits = AnomalyThresholds.from_rules(rules)
-            figures, found = stored.figures, find_anomalies(stored, before, limits)
+            figures, anomalies = stored.figures, find_anomalies(stored, before, limits)
             before.append(stored)
         readable = scope.covers_session(cell, row.session_id, row.starts_at)
         body_id = scope.body_at(cell, row.starts_at)
-        seen = {
+        visible = {
             "readable": readable,
             "title": row.title if readable else "",
             "body_name": bodies[body_id].name if body_id in scope.below else "",
         }
-        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found, **seen))
+        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=anomalies, **visible))
     return shown
