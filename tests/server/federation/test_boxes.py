@@ -64,13 +64,13 @@ async def refused(request: Awaitable[object]) -> str:
     return caught.value.code
 
 
-async def test_it_decrypts_one_sum_once_and_remembers_the_result(both: Both):
+async def test_committee_decrypts_tally_once_and_stores_result(both: Both):
     count, vote = await both.counted(), both.vote
     assert json.loads(count.result) == {"result": [[0, 4, 3, 1]]}
-    said = vote.address.share_statement(
+    statement = vote.address.share_statement(
         belenios.digest(count.tally), count.share, "committee", count.device
     )
-    assert both.committee.services.keys.seal.public.verify(said, count.signature)
+    assert both.committee.services.keys.seal.public.verify(statement, count.signature)
     assert not await both.has_part()
     await both.committee.stop()
     await both.committee.start()
@@ -84,7 +84,7 @@ async def test_it_decrypts_one_sum_once_and_remembers_the_result(both: Both):
     def grounds(*entries: tuple[str, dict[str, str]]) -> list[tuple[str, str]]:
         first = VerifiedEntry(1, "convened", vote.m.now, "", "", SESSION, {"roster": []})
         log = [replace(first, type=kind, data={"motion": MOTION, **more}) for kind, more in entries]
-        return [(one.tone, one.code) for one in compare_counts([first, *log], rows)]
+        return [(row.tone, row.code) for row in compare_counts([first, *log], rows)]
 
     true, announced = {"tally": count.tally, "result": count.result}, ("count-announced", {})
     assert grounds(("box-counted", true), announced) == [("good", "box_same")]
@@ -101,9 +101,9 @@ async def test_it_decrypts_one_sum_once_and_remembers_the_result(both: Both):
     assert await refused((await both.trustee()).key()) == "box_counted"
 
 
-async def test_the_officer_sees_a_voided_count_and_lost_ballots_come_again(both: Both):
+async def test_voided_count_shows_in_verdict_and_lost_ballots_are_resent(both: Both):
     await both.counted()
-    vote, there = both.vote, both.committee.services.database
+    vote, upper_db = both.vote, both.committee.services.database
     vote.log(e.VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
     await both.trustee()
     await both.cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))
@@ -111,23 +111,27 @@ async def test_the_officer_sees_a_voided_count_and_lost_ballots_come_again(both:
         await report_delivered(both.cell)
     async with await both.committee.officer() as officer:
         verdict = ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
-    grounds = {one["code"]: one for one in verdict["answers"]["intact"]["grounds"]}
+    grounds = {ground["code"]: ground for ground in verdict["answers"]["intact"]["grounds"]}
     assert "Đảng viên 02: được bầu 3; Đảng viên 03: được bầu 1" in grounds["box_voided"]["sentence"]
 
-    assert await there.write(ballots.drop_session, SESSION) == 4
+    assert await upper_db.write(ballots.drop_session, SESSION) == 4
     other = json.dumps({"session_id": SESSION, "ballots": [vote.encrypted("p05", [0, 0, None])]})
     answer = await signed_post(both.cell, both.committee, "/api/peer/boxes", other.encode())
     assert answer.json()["code"] == "box_ballot_invalid"
     await send_once(both.cell.services, "lost_ballots")
-    assert await there.read(ballots.of_session, SESSION) == vote.texts
+    assert await upper_db.read(ballots.of_session, SESSION) == vote.texts
 
 
-async def test_only_its_own_ruling_allows_a_key(both: Both, monkeypatch: pytest.MonkeyPatch):
+async def test_committee_gives_ballot_key_only_under_own_ruling(
+    both: Both, monkeypatch: pytest.MonkeyPatch
+):
     async def alarmed() -> bool:
         services = both.cell.services
         await send_once(services, "secret_ballots")
-        seen = await check_health(services, ProbeState(), services.clock())
-        return "ruling_missing" in [one.code for one in evaluate_alarms(seen, services.clock())]
+        health = await check_health(services, ProbeState(), services.clock())
+        return "ruling_missing" in [
+            alarm.code for alarm in evaluate_alarms(health, services.clock())
+        ]
 
     trustee = await both.trustee()
     async with running(both.cell):
@@ -144,7 +148,7 @@ async def test_only_its_own_ruling_allows_a_key(both: Both, monkeypatch: pytest.
     assert await refused(trustee.key()) == "committee_older"
 
 
-async def test_it_signs_only_the_slips_election_under_its_own_part(both: Both):
+async def test_committee_signs_only_election_matching_its_key_and_ballot(both: Both):
     await enter_ruling(both.committee)
     trustee, vote = await both.trustee(), both.vote
     key = await trustee.key()
@@ -159,7 +163,7 @@ async def test_it_signs_only_the_slips_election_under_its_own_part(both: Both):
     assert await refused(trustee.sign(*vote.make_key(key))) == "box_key_differs"
 
 
-async def test_bad_ballots_and_other_peers_change_nothing(both: Both, tmp_path: Path):
+async def test_invalid_ballots_and_other_peers_cannot_alter_ballot_box(both: Both, tmp_path: Path):
     vote = await both.opened()
     path, good = f"/api/peer/boxes/{vote.id}", vote.encrypted("p01", [0, 0, None])
     wider = replace(vote.box, questions=(replace(vote.box.questions[0], least=2, most=3),))
@@ -187,7 +191,7 @@ async def test_bad_ballots_and_other_peers_change_nothing(both: Both, tmp_path: 
     assert not await both.committee.services.database.read(ballots.hashes, vote.id)
 
 
-async def test_a_part_is_erased_by_a_new_key_a_void_its_age_and_the_sessions_end(both: Both):
+async def test_trustee_key_is_erased_on_rekey_void_expiry_or_session_end(both: Both):
     await enter_ruling(both.committee)
     services, vote = both.committee.services, both.vote
 

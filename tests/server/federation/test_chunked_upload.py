@@ -1,4 +1,4 @@
-"""A report over a line that breaks, to a committee that is full, or that removed the cell."""
+"""Report upload with a breaking connection, a full disk, or a removed sender."""
 
 import asyncio
 import contextlib
@@ -21,7 +21,7 @@ REPORTS = "/api/peer/reports"
 
 @contextlib.asynccontextmanager
 async def bad_line(port: int, breaks_after: int):
-    """Slow, and each connection is cut after so many bytes; its address."""
+    """Yields the URL of a slow proxy that cuts each connection after `breaks_after` bytes."""
 
     async def carry(reader, writer, left: float) -> None:
         with contextlib.suppress(OSError), contextlib.closing(writer):
@@ -44,29 +44,29 @@ async def sent(pair, data: bytes, url: str = "", again: bool = True) -> ReportRe
         return await upload_resumable(client, to, REPORTS, data, ReportReceipt, again)
 
 
-async def test_what_never_passes_whole_arrives_in_pieces_and_waits_for_room(pair, monkeypatch):
+async def test_chunked_upload_survives_broken_connections_and_full_disk(pair, monkeypatch):
     cell, committee = pair
     data = package_of(cell, closed(cell))
 
     async def full(*_) -> None:
         raise Unavailable("disk_full")
 
-    told = []
+    errors = []
     with monkeypatch.context() as patch:
         patch.setattr(type(committee.services.blobs), "put", full)
         async with bad_line(committee.port, CHUNK_BYTES + 4096) as url:
             for attempt in range(len(data) // CHUNK_BYTES + 2):
                 with pytest.raises(PeerUnavailable) as raised:
                     await sent(pair, data, url, again=attempt > 0)
-                told.append(explain_report_error(raised.value))
-    assert ("chưa trả lời" in told[0], "hết chỗ" in told[-1]) == (True, True)
+                errors.append(explain_report_error(raised.value))
+    assert ("chưa trả lời" in errors[0], "hết chỗ" in errors[-1]) == (True, True)
     await committee.stop()
     await committee.start()
     async with bad_line(committee.port, 4096) as url:  # no piece goes twice
         assert (await sent(pair, data, url)).number == "BN 0001"
 
 
-async def test_wrong_pieces_are_sent_anew_and_only_its_own_words_bind_a_committee(pair):
+async def test_corrupt_chunks_are_resent_and_forged_receipts_are_refused(pair):
     cell, committee = pair
     data = package_of(cell, closed(cell))
     parcel = f"/api/peer/parcels/{hashlib.sha256(data).hexdigest()}"
@@ -86,7 +86,7 @@ async def test_wrong_pieces_are_sent_anew_and_only_its_own_words_bind_a_committe
         assert answer.json()["code"] == "not_our_words"
 
 
-async def test_a_removed_installation_sends_nothing_more_and_its_dossiers_stay(pair):
+async def test_removed_peer_cannot_upload_but_its_dossiers_remain(pair):
     cell, committee = pair
     data = package_of(cell, closed(cell))
     receipt, path = await sent(pair, data), "/api/admin/peers/installation1/removal"
@@ -101,7 +101,7 @@ async def test_a_removed_installation_sends_nothing_more_and_its_dossiers_stay(p
         assert "đã ngừng nhận" in explain_report_error(raised.value)
         assert ok(await officer.get(f"/api/officer/sessions/{SESSION}"))["sha256"] == receipt.sha256
         assert SESSION in [
-            one["session_id"] for one in ok(await officer.get("/api/officer/board"))["waiting"]
+            task["session_id"] for task in ok(await officer.get("/api/officer/board"))["waiting"]
         ]
         assert ok(await confirm(admin, removed))["removed_at"] is None
     assert await sent(pair, data) == receipt

@@ -1,4 +1,4 @@
-"""The comparison of replicas: its cost, what it notices, and what it refuses."""
+"""Comparing the data held by a cell and its committee, and repairing differences."""
 
 import json
 import shutil
@@ -38,7 +38,7 @@ from tests.support.restoring import backed_up, restored
 
 
 def copy_session(conn: Connection, numbers: range) -> None:
-    """Adds sessions and dispatches with the same rows as the one that exists."""
+    """Duplicates the existing session's and dispatch's rows once for each number."""
     for name in (
         "session", "outbox", "recording", "handover", "kept_recording", "followed", "inbox",
         "handed_file", "issued_document", "dispatch",
@@ -57,8 +57,8 @@ def copy_session(conn: Connection, numbers: range) -> None:
             conn.execute(table.insert(), copies)
 
 
-async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
-    """Counts the steps of SQLite's virtual machine on both sides, which no load disturbs."""
+async def test_sync_round_cost_does_not_grow_with_archive(pair: Pair):
+    """Measures cost in SQLite virtual machine steps, which machine load does not affect."""
     await retention.reported(pair)
     async with await pair[1].officer() as officer:
         body = {"kind": "reminder", "title": "Nộp báo cáo", "cells": replicated.CELLS}
@@ -86,7 +86,7 @@ async def test_a_round_costs_the_same_with_ten_times_the_archive(pair: Pair):
     assert costs[3] < 1.2 * costs[1]
 
 
-async def test_a_running_worker_notices_a_committee_rolled_back_by_a_snapshot(pair: Pair, tmp_path):
+async def test_worker_resends_report_after_committee_snapshot_rollback(pair: Pair, tmp_path):
     cell, committee = pair
     now = datetime.now(UTC)
     async with outbox_of(
@@ -107,7 +107,7 @@ async def test_a_running_worker_notices_a_committee_rolled_back_by_a_snapshot(pa
         assert (await officer.get(THEIRS)).status_code == 200
 
 
-async def test_a_running_worker_copies_a_change_of_either_side_at_its_next_poll(pair: Pair):
+async def test_worker_syncs_changes_in_both_directions_at_next_poll(pair: Pair):
     cell, committee = pair
     await replicated.transcript(pair)
     await settle(cell)
@@ -125,7 +125,7 @@ async def test_a_running_worker_copies_a_change_of_either_side_at_its_next_poll(
 
 
 @pytest.mark.parametrize("older", [False, True])
-async def test_a_decision_arrives_years_after_its_report(pair: Pair, older: bool):
+async def test_review_decision_reaches_cell_years_after_report(pair: Pair, older: bool):
     await replicated.decision(pair)
     years_later = replace(pair[0].services, clock=lambda: datetime.now(UTC) + timedelta(days=900))
     with without_comparison() if older else nullcontext():
@@ -133,7 +133,7 @@ async def test_a_decision_arrives_years_after_its_report(pair: Pair, older: bool
     assert await replicated.logged_decisions(pair[0]) == [("returned", "Thiếu phần giao việc")]
 
 
-async def test_a_restored_cell_does_not_undo_a_later_correction(pair: Pair):
+async def test_restored_cell_does_not_overwrite_newer_transcript(pair: Pair):
     await replicated.transcript(pair)
     backup = await backed_up(pair[0])
     await replicated.correct_transcript(pair[0], "Sửa mương bản")
@@ -143,21 +143,21 @@ async def test_a_restored_cell_does_not_undo_a_later_correction(pair: Pair):
     assert await replicated.transcribed(pair[1]) == ["Sửa mương bản"]
 
 
-def test_a_reading_is_kept_once_among_members_of_the_same_name():
+def test_notice_read_receipt_is_not_duplicated_among_namesakes():
     read, unread = (NoticeReader(name="An", read_at=at) for at in (datetime.now(UTC), None))
     assert keep_readings([unread, read], [unread, unread]) == [read, unread]
     assert keep_readings([unread, read], [unread, read]) == [unread, read]
 
 
-async def test_nothing_is_listed_or_returned_of_another_installations_session(pair: Pair):
+async def test_sync_does_not_expose_other_installations_session(pair: Pair):
     await retention.reported(pair)
     await replicated.restore_below(pair)
     await settle(pair[0])
 
     async def is_listed() -> bool:
-        asked = json.dumps({"sequence": 0, "subjects": [SESSION], "compared": {}}).encode()
+        request = json.dumps({"sequence": 0, "subjects": [SESSION], "compared": {}}).encode()
         return any(
-            SESSION in held for held in ok(await signed_post(*pair, PATH, asked))["held"].values()
+            SESSION in held for held in ok(await signed_post(*pair, PATH, request))["held"].values()
         )
 
     def give_away(conn: Connection) -> None:
@@ -175,11 +175,11 @@ async def test_nothing_is_listed_or_returned_of_another_installations_session(pa
             await client.fetch(committee, f"/api/peer/lost-recordings/{SESSION}")
 
 
-async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
+async def test_recording_and_log_survive_restore_of_each_side(pair: Pair):
     cell, committee = pair
     backups = [await backed_up(side) for side in pair]
     await retention.reported(pair)
-    heard = await sound(cell)
+    audio = await sound(cell)
     for side, backup in zip(pair, backups, strict=True):
         await restored(side, backup)
         await settle(cell)
@@ -196,11 +196,13 @@ async def test_the_evidence_survives_a_restore_of_each_side_in_turn(pair: Pair):
     await (fixity := SessionFixityCheck(cell.services, SESSION)).run()
     assert not fixity.faults
     await cell.stop()
-    assert await sound(committee) == heard
+    assert await sound(committee) == audio
     await cell.start()
 
 
-async def test_the_end_of_a_half_recording_in_the_backup_never_enters_the_log(pair: Pair, tmp_path):
+async def test_restored_partial_recording_does_not_replace_logged_recording_end(
+    pair: Pair, tmp_path
+):
     cell = pair[0]
     taping = await retention.Taping.begun(cell)
     backup = await backed_up(cell)
@@ -218,17 +220,17 @@ async def test_the_end_of_a_half_recording_in_the_backup_never_enters_the_log(pa
     for _ in ("before the recording is back", "after"):
         ok(await taping.report_end(other_end))
         await settle(cell)
-    assert [one.event for one in await cell.events("recording-finished")] == [true_end.event]
+    assert [row.event for row in await cell.events("recording-finished")] == [true_end.event]
     async with await retention.leader(cell) as secretary:
         findings = await retention.checked_export(secretary, OURS, tmp_path)
     assert retention.said(findings, "broken") == ""
 
 
-async def test_a_manifest_that_our_recorder_did_not_sign_is_not_taken_back(pair: Pair):
+async def test_cell_refuses_to_recover_recording_with_forged_manifest(pair: Pair):
     cell, committee = pair
     backup, folder = await backed_up(cell), cell.config.recording_dir / SESSION
     await retention.reported(pair)
-    anew(folder, lambda records: [one for one in records if one.get("track") != "TR_mic1"])
+    anew(folder, lambda records: [record for record in records if record.get("track") != "TR_mic1"])
     for copy in (committee.config.data_dir / "blobs/manifest").iterdir():
         shutil.copy(folder / "manifest.jsonl", copy)
     await restored(cell, backup)
@@ -246,7 +248,9 @@ async def notify(pair: Pair) -> None:
 
 
 @pytest.mark.parametrize("side", [0, 1], ids=["cell", "committee"])
-async def test_either_side_may_use_postgresql(cell_side, committee, postgres_url: str, side: int):
+async def test_sync_works_with_postgresql_on_either_side(
+    cell_side, committee, postgres_url: str, side: int
+):
     pair = cell_side, committee
     await pair[side].stop()
     pair[side].config = replace(pair[side].config, database_url=postgres_url)

@@ -1,4 +1,4 @@
-"""A returned report is answered by an addendum: a new version, and nothing sealed is changed."""
+"""Correcting a returned report with an addendum, which leaves signed files unchanged."""
 
 import io
 import zipfile
@@ -36,7 +36,7 @@ def returned(m: Meeting, sha256: str = "a" * 64, at: str = "2026-12-04T01:00:00.
 # ---- the law
 
 
-def test_only_a_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pair):
+def test_only_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pair):
     m = sealed(closed(pair[0]))
     assert m.refused("p01", "correct-report", text=TEXT).code == "report_not_returned"
     assert "correct-report" not in m.view("p01").may
@@ -48,8 +48,8 @@ def test_only_a_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pa
     minutes = m.state.minutes_text
     m.give("p03", "correct-report", text=TEXT)
     assert m.refused("p01", "correct-report", text=TEXT).code == "report_not_returned"
-    made = m.view("p01").delivery.corrections
-    assert [(c.version, c.by, c.text, c.reason) for c in made] == [
+    corrections = m.view("p01").delivery.corrections
+    assert [(c.version, c.by, c.text, c.reason) for c in corrections] == [
         (2, m.state.name("p03"), TEXT, NOTE)
     ]
     assert m.state.minutes_text == minutes
@@ -58,9 +58,7 @@ def test_only_a_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pa
 # ---- between two installations
 
 
-async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first(
-    pair: Pair, tmp_path
-):
+async def test_corrected_report_arrives_as_second_version_beside_first(pair: Pair, tmp_path):
     cell_side, committee = pair
     meeting = closed(cell_side)
     await cell_side.hold(meeting)
@@ -72,10 +70,10 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
         await send_once(cell_side.services, "review")
         decided = (await cell_side.events("report-reviewed"))[0].event
         key = (await cell_side.services.database.read(store.committees))[0].spki
-        said = statements.review(
+        statement = statements.review(
             SESSION, first["sha256"], "returned", NOTE, from_text(decided.reviewed_at)
         )
-        assert PublicKey.from_spki(from_base64url(key)).verify(said, decided.signature)
+        assert PublicKey.from_spki(from_base64url(key)).verify(statement, decided.signature)
         await corrected(cell_side)
 
         async def twice() -> bool:
@@ -96,9 +94,9 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
             assert (await officer.get(address)).content.startswith(b"%PDF")
         assert (await officer.get(f"{DOSSIER}/versions/1/addendum.pdf")).status_code == 404
         assert (await officer.get(f"{DOSSIER}/versions/3/minutes.pdf")).status_code == 404
-        found = ok(await officer.get(f"{DOSSIER}/verdict"))
-        assert [c["sentence"] for c in found["checks"] if c["level"] == "broken"] == []
-        sealed_two = [x.event.sha256 for x in await cell_side.events("report-sealed")]
+        verdict = ok(await officer.get(f"{DOSSIER}/verdict"))
+        assert [c["sentence"] for c in verdict["checks"] if c["level"] == "broken"] == []
+        sealed_two = [row.event.sha256 for row in await cell_side.events("report-sealed")]
         assert sealed_two == [first["sha256"], dossier["sha256"]]
     path = tmp_path / "report.zip"
     blob = (await cell_side.services.database.read(store.report_message, SESSION)).blob
@@ -107,21 +105,21 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
     assert findings.intact, findings.first_break
 
 
-async def test_a_review_that_is_asked_for_again_is_written_once(pair: Pair):
-    """The committee signs each answer afresh; what the officer decided is the same."""
+async def test_repeatedly_polled_review_is_logged_once(pair: Pair):
+    """The committee signs each response anew, although the officer's decision is the same."""
     cell_side, _ = pair
     await cell_side.hold(closed(cell_side))
     database = cell_side.services.database
     await report_delivered(cell_side)
     async with await pair[1].officer() as officer:
 
-        async def asked(state: str) -> tuple[str, Any] | None:
-            """What is kept of the answer, and the log's head, once it is this answer."""
+        async def poll(state: str) -> tuple[str, Any] | None:
+            """Polls the review; returns the stored response and log head once it has `state`."""
             await send_once(cell_side.services, "review")
             head = await database.read(event_store.head, SESSION)
-            kept = (await database.read(store.report_message, SESSION)).body
-            known = kept and ReportStatus.model_validate_json(kept).state == state
-            return (kept, head) if known else None
+            stored = (await database.read(store.report_message, SESSION)).body
+            known = stored and ReportStatus.model_validate_json(stored).state == state
+            return (stored, head) if known else None
 
         for state, decided in (
             ("received", None),
@@ -130,13 +128,13 @@ async def test_a_review_that_is_asked_for_again_is_written_once(pair: Pair):
         ):
             if decided:
                 ok(await review(officer, **decided))
-            first = await until(partial(asked, state))
-            assert await asked(state) == first
-        told = [x.event.state for x in await cell_side.events("report-reviewed")]
-        assert told == ["returned", "accepted"]
+            first = await until(partial(poll, state))
+            assert await poll(state) == first
+        states = [row.event.state for row in await cell_side.events("report-reviewed")]
+        assert states == ["returned", "accepted"]
 
 
-async def test_a_return_gives_no_leave_to_tell_another_history(pair: Pair):
+async def test_returned_report_cannot_be_replaced_with_different_log(pair: Pair):
     cell_side, committee = pair
     m = closed(cell_side)
     first = package_of(cell_side, m)
@@ -155,20 +153,18 @@ async def test_a_return_gives_no_leave_to_tell_another_history(pair: Pair):
 
 
 @pytest.mark.parametrize("version", [1, 3])
-async def test_the_verifier_names_a_version_that_the_log_does_not_tell(
-    pair: Pair, tmp_path, version: int
-):
+async def test_verifier_flags_non_consecutive_report_version(pair: Pair, tmp_path, version: int):
     cell_side, _ = pair
     m = returned(sealed(closed(cell_side)))
     m.append([e.ReportCorrected(version, "a" * 64, TEXT)], "p03", f"command-{version}")
     path = tmp_path / "report.zip"
     path.write_bytes(package_of(cell_side, m))
     assert zipfile.ZipFile(io.BytesIO(path.read_bytes())).testzip() is None
-    told = [f.sentence for f in verify(path).found if f.level == "broken"]
-    assert any("đánh số bản không liên tục" in sentence for sentence in told)
+    broken = [f.sentence for f in verify(path).found if f.level == "broken"]
+    assert any("đánh số bản không liên tục" in sentence for sentence in broken)
 
 
-def test_each_part_of_a_return_wants_its_own_answer():
+def test_correction_must_answer_every_section_of_return_note():
     m, digest = meeting().gather().open().give("p01", "abandon", reason="Mất điện"), "a" * 64
     note = "Xem lại\n[Biên bản] Thiếu giờ\n[Biểu quyết] Sai số"
     review = e.ReportReviewed(digest, "returned", note, to_text(m.now), "", "")

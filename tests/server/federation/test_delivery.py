@@ -43,8 +43,8 @@ from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, from_base64url, to_base64url
 
 
-async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pair):
-    """The aim is five seconds on a machine that does nothing else."""
+async def test_closed_session_report_gets_signed_receipt_automatically(pair: Pair):
+    """The target from close to receipt is five seconds on an idle machine."""
     cell_side, _ = pair
     async with cell_side.worker():
         began = time.monotonic()
@@ -55,7 +55,7 @@ async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pa
     event = received[0].event
     assert (event.number, event.committee) == ("BN 0001", "Đảng ủy xã Thử")
     assert (await cell_side.events("report-sealed"))[0].event.sha256 == event.sha256
-    said = {
+    statement = {
         "purpose": "report-receipt",
         "session": SESSION,
         "sha256": event.sha256,
@@ -64,10 +64,10 @@ async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pa
         "received_at": event.received_at,
     }
     (peer,) = await cell_side.services.database.read(store.committees)
-    assert PublicKey.from_spki(from_base64url(peer.spki)).verify(said, event.signature)
+    assert PublicKey.from_spki(from_base64url(peer.spki)).verify(statement, event.signature)
 
 
-async def test_nothing_is_lost_while_the_committee_is_away(pair: Pair):
+async def test_report_is_retried_until_committee_is_reachable(pair: Pair):
     cell_side, committee = pair
     await committee.stop()
     async with cell_side.worker():
@@ -84,9 +84,7 @@ async def test_nothing_is_lost_while_the_committee_is_away(pair: Pair):
         assert await until(lambda: cell_side.events("report-received"))
 
 
-async def test_a_committee_that_is_full_and_then_too_slow_gives_one_receipt(
-    pair: Pair, monkeypatch
-):
+async def test_retries_after_full_disk_and_timeout_yield_one_receipt(pair: Pair, monkeypatch):
     cell_side, committee = pair
     put, room, woken = committee.services.blobs.put, asyncio.Event(), asyncio.Event()
 
@@ -96,25 +94,25 @@ async def test_a_committee_that_is_full_and_then_too_slow_gives_one_receipt(
         await woken.wait()
         await put(name, data)
 
-    async def told(words: str) -> bool:
+    async def error_says(words: str) -> bool:
         message = await cell_side.services.database.read(store.report_message, SESSION)
         return bool(message) and words in message.error
 
     monkeypatch.setattr(committee.services.blobs, "put", troubled)
     async with cell_side.worker():
         await cell_side.hold(closed(cell_side))
-        await until(lambda: told("hết chỗ"))
+        await until(lambda: error_says("hết chỗ"))
         with monkeypatch.context() as impatient:
             impatient.setattr("server.federation.protocol.client.TIMEOUT.read", 1)
             room.set()
-            await until(lambda: told("chưa trả lời"))
+            await until(lambda: error_says("chưa trả lời"))
         woken.set()  # it signs for a report whose sender has hung up
         (received,) = await until(lambda: cell_side.events("report-received"))
     assert received.event.number == "BN 0001"
     assert await committee.services.database.read(store.next_number) == 2
 
 
-async def test_a_new_worker_takes_up_what_a_killed_one_left(pair: Pair):
+async def test_new_worker_resumes_interrupted_report_delivery(pair: Pair):
     cell_side, _ = pair
     await cell_side.hold(closed(cell_side))
     async with cell_side.worker() as worker:
@@ -125,14 +123,14 @@ async def test_a_new_worker_takes_up_what_a_killed_one_left(pair: Pair):
     assert len(await cell_side.events("report-sealed")) == 1
 
 
-async def test_the_same_report_twice_gets_the_same_receipt(pair: Pair):
+async def test_duplicate_report_gets_same_receipt(pair: Pair):
     cell_side, committee = pair
     data = package_of(cell_side, closed(cell_side))
     first = ok(await deliver(cell_side, committee, data))
     assert ok(await deliver(cell_side, committee, data)) == first
 
 
-async def test_another_report_for_the_session_needs_the_first_to_be_returned(pair: Pair):
+async def test_second_report_is_accepted_only_after_first_is_returned(pair: Pair):
     cell_side, committee = pair
     meeting = closed(cell_side)
     first = package_of(cell_side, meeting)
@@ -153,13 +151,13 @@ async def test_another_report_for_the_session_needs_the_first_to_be_returned(pai
 
 
 def altered(data: bytes, name: str, change: bytes) -> bytes:
-    """The package with one file replaced."""
+    """Returns a copy of the report package with one file replaced or added."""
     source, target = zipfile.ZipFile(io.BytesIO(data)), io.BytesIO()
-    with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED) as made:
-        for each in source.namelist():
-            made.writestr(each, change if each == name else source.read(each))
+    with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED) as archive:
+        for path in source.namelist():
+            archive.writestr(path, change if path == name else source.read(path))
         if name not in source.namelist():
-            made.writestr(name, change)
+            archive.writestr(name, change)
     return target.getvalue()
 
 
@@ -172,9 +170,7 @@ def altered(data: bytes, name: str, change: bytes) -> bytes:
         ("../etc/passwd", "names"),
     ],
 )
-async def test_an_altered_package_is_refused_by_the_name_of_what_was_altered(
-    pair: Pair, name: str, reason: str
-):
+async def test_altered_report_is_refused_naming_altered_file(pair: Pair, name: str, reason: str):
     cell_side, committee = pair
     data = altered(package_of(cell_side, closed(cell_side)), name, b"{}")
     refused = await deliver(cell_side, committee, data)
@@ -182,14 +178,14 @@ async def test_an_altered_package_is_refused_by_the_name_of_what_was_altered(
     assert refused.json()["params"]["reason"] == reason
 
 
-async def test_a_report_sealed_by_another_key_is_refused(pair: Pair):
+async def test_report_signed_by_wrong_key_is_refused(pair: Pair):
     cell_side, committee = pair
     forged = package_of(cell_side, closed(cell_side), PrivateKey.generate())
     assert (await deliver(cell_side, committee, forged)).json()["params"]["reason"] == "seal"
     assert (await deliver(cell_side, committee, b"no zip")).json()["params"]["reason"] == "not_zip"
 
 
-async def test_a_request_is_taken_once_fresh_and_by_the_enrolled_key_only(pair: Pair):
+async def test_forged_stale_or_replayed_peer_request_is_refused(pair: Pair):
     cell_side, committee = pair
     path = "/api/peer/schedule"
     body = canonical_bytes(
@@ -219,9 +215,7 @@ async def test_a_request_is_taken_once_fresh_and_by_the_enrolled_key_only(pair: 
     assert (again.status_code, again.json()["code"]) == (401, "peer_replayed")
 
 
-async def test_a_report_captured_on_its_way_to_one_committee_is_refused_by_another(
-    pair: Pair, tmp_path: Path
-):
+async def test_report_replayed_to_other_committee_is_refused(pair: Pair, tmp_path: Path):
     cell_side, committee = pair
     other = Installation.prepare(tmp_path / "other", "committee", "Đảng ủy xã Khác")
     await other.start()
@@ -231,9 +225,12 @@ async def test_a_report_captured_on_its_way_to_one_committee_is_refused_by_anoth
         captured = (await deliver(cell_side, committee, data)).request
         names = ("X-Peer", "X-Receiver", "X-Key-Id", "X-Time", "X-Nonce", "X-Signature")
         headers = {name: captured.headers[name] for name in names}
-        ours = other.services.keys.installation_id
+        receiver = other.services.keys.installation_id
         async with httpx.AsyncClient() as http:
-            for change, code in (({}, "peer_receiver"), ({"X-Receiver": ours}, "peer_signature")):
+            for change, code in (
+                ({}, "peer_receiver"),
+                ({"X-Receiver": receiver}, "peer_signature"),
+            ):
                 url = other.url + "/api/peer/reports"
                 refused = await http.post(url, content=data, headers=headers | change)
                 assert (refused.status_code, refused.json()["code"]) == (401, code)
@@ -242,24 +239,24 @@ async def test_a_report_captured_on_its_way_to_one_committee_is_refused_by_anoth
         await other.stop()
 
 
-async def test_a_receipt_signed_by_another_or_for_another_report_is_no_receipt(pair: Pair):
+async def test_receipt_with_wrong_signer_or_hash_is_invalid(pair: Pair):
     cell_side, committee = pair
     data = package_of(cell_side, closed(cell_side))
     receipt = ReportReceipt(**ok(await deliver(cell_side, committee, data)))
     key = committee.services.keys.seal
     spki = to_base64url(key.public.spki)
     assert is_receipt_for(receipt, SESSION, receipt.sha256, spki)
-    said = statements.receipt(SESSION, receipt.sha256, "BN 0001", "Đảng ủy xã Thử", START)
+    statement = statements.receipt(SESSION, receipt.sha256, "BN 0001", "Đảng ủy xã Thử", START)
     for wrong in (
         receipt.model_copy(update={"number": "BN 0002"}),
-        receipt.model_copy(update={"signature": PrivateKey.generate().sign(said)}),
+        receipt.model_copy(update={"signature": PrivateKey.generate().sign(statement)}),
         receipt.model_copy(update={"sha256": "0" * 64}),
     ):
         assert not is_receipt_for(wrong, SESSION, receipt.sha256, spki)
     assert not is_receipt_for(receipt, SESSION, "0" * 64, spki)
 
 
-async def test_a_genuine_receipt_for_another_version_leaves_the_report_waiting(
+async def test_receipt_for_other_version_leaves_report_unacknowledged(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell_side, committee = pair
@@ -277,11 +274,11 @@ async def test_a_genuine_receipt_for_another_version_leaves_the_report_waiting(
     assert (message.state, message.error) == ("waiting", say("submission.error.receipt"))
 
 
-def test_a_running_session_is_witnessed_every_ten_seconds():
+def test_running_session_is_countersigned_every_ten_seconds():
     assert SEND_INTERVAL.total_seconds() == 10
 
 
-async def test_a_convened_session_stands_on_the_board_as_due(pair: Pair):
+async def test_convened_session_shows_as_due_on_officer_board(pair: Pair):
     cell_side, committee = pair
     await cell_side.hold(meeting_of(cell_side))
     now = cell_side.services.clock()
@@ -304,8 +301,8 @@ async def test_a_convened_session_stands_on_the_board_as_due(pair: Pair):
         assert await until(due)
 
 
-async def test_of_schedule_messages_the_one_of_the_later_line_wins(pair: Pair):
-    """They may arrive in any order, and none undoes what the running session has told."""
+async def test_schedule_message_with_highest_sequence_wins(pair: Pair):
+    """Schedule messages may arrive in any order, and never override a running session."""
     cell_side, committee = pair
     now = committee.services.clock()
     peer_id = cell_side.services.keys.installation_id
@@ -318,17 +315,17 @@ async def test_of_schedule_messages_the_one_of_the_later_line_wins(pair: Pair):
         stage="convened",
     )
 
-    async def told(**more: Any) -> tuple[Any, str]:
+    async def receive(**more: Any) -> tuple[Any, str]:
         await store_schedule(committee.services, peer_id, body.model_copy(update=more), now)
         row = await committee.services.database.read(store.followed_row, peer_id, SESSION)
         assert row is not None
         return row.starts_at, row.stage
 
     later = now + timedelta(days=9)
-    assert await told() == (body.starts_at, "convened")
-    assert await told(seq=4, starts_at=later) == (later, "convened")
-    assert await told(seq=2, starts_at=now) == (later, "convened")
-    assert await told(seq=5, stage="abandoned", starts_at=later) == (later, "abandoned")
+    assert await receive() == (body.starts_at, "convened")
+    assert await receive(seq=4, starts_at=later) == (later, "convened")
+    assert await receive(seq=2, starts_at=now) == (later, "convened")
+    assert await receive(seq=5, stage="abandoned", starts_at=later) == (later, "abandoned")
     opened = {"peer_id": peer_id, "session_id": SESSION, "status": {"opened": True}}
     await committee.services.database.write(store.put_followed, {**opened, "stage": "items"})
-    assert await told(seq=9, starts_at=now) == (later, "items")
+    assert await receive(seq=9, starts_at=now) == (later, "items")

@@ -1,4 +1,4 @@
-"""What either side has lawfully destroyed never comes back through a restore."""
+"""Lawfully destroyed data stays destroyed after either side restores a backup."""
 
 import json
 from datetime import timedelta
@@ -49,8 +49,8 @@ async def destroy(pair: Pair, site: Installation, kind: str | None) -> None:
     await destruction.accepted(pair)
     for side in pair:
         await destruction.without_term(side)
-        await destruction.ruled(side, "false", *(f"archive.{one}_permanent" for one in KINDS))
-        await destruction.ruled(side, "5", *(f"archive.{one}_years" for one in KINDS))
+        await destruction.ruled(side, "false", *(f"archive.{name}_permanent" for name in KINDS))
+        await destruction.ruled(side, "5", *(f"archive.{name}_years" for name in KINDS))
     asker, base = await replicated.reader_of(site)
     async with asker, await site.officer("administrator") as administrator:
         if kind:
@@ -68,13 +68,15 @@ async def destroy(pair: Pair, site: Installation, kind: str | None) -> None:
 
 
 @pytest.mark.parametrize("item", ITEMS)
-async def test_it_stays_destroyed_and_the_other_copy_stays(pair: Pair, item: str):
+async def test_destroyed_files_stay_destroyed_after_restore_and_peer_copy_remains(
+    pair: Pair, item: str
+):
     side, kind = ITEMS[item]
     site, other = pair if side == "cell" else reversed(pair)
     empty = (await backed_up(site)).rename(site.config.data_dir.with_name("empty.tar"))
     await CREATE[kind](pair)
     await settle(pair[0])
-    full, others = [await backed_up(one, timedelta(0)) for one in (site, other)]
+    full, others = [await backed_up(peer, timedelta(0)) for peer in (site, other)]
     await destroy(pair, site, kind)
     assert await files(site, kind) == []
 
@@ -90,7 +92,7 @@ async def test_it_stays_destroyed_and_the_other_copy_stays(pair: Pair, item: str
     assert await files(other, kind)
 
 
-async def test_a_cell_cannot_forge_a_destruction_by_its_committee(pair: Pair):
+async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
     await replicated.attachment(pair)
     await settle(pair[0])
     await destroy(pair, pair[1], "documents")

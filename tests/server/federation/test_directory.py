@@ -1,4 +1,4 @@
-"""The upper committee keeps each device key as it is told, and compares at the submission."""
+"""The committee records device keys during a session and compares them with the report."""
 
 import json
 from dataclasses import replace
@@ -24,7 +24,7 @@ async def keys(committee: Installation) -> list[tuple[str, str]]:
     return [(row.person, row.key_id) for row in rows]
 
 
-async def test_keys_are_kept_as_they_are_told_and_once(pair: Pair):
+async def test_committee_stores_each_reported_device_key_once(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     certified = [(p, key.key_id) for p, key in m.keys.items()]
@@ -36,7 +36,7 @@ async def test_keys_are_kept_as_they_are_told_and_once(pair: Pair):
     assert (await keys(committee))[-1] == ("p02", m.keys["p02"].key_id)
 
 
-async def test_a_key_that_is_kept_back_or_is_not_what_its_line_covers_is_refused(pair: Pair):
+async def test_withheld_or_swapped_device_key_is_refused(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     body = told(m, 0)
@@ -50,7 +50,7 @@ async def test_a_key_that_is_kept_back_or_is_not_what_its_line_covers_is_refused
     assert await keys(committee) == []
 
 
-async def test_the_officer_reads_whether_the_delivered_keys_are_those_told(pair: Pair):
+async def test_verdict_compares_report_device_keys_with_those_sent_live(pair: Pair):
     cell_side, committee = pair
     m = closed(cell_side)
     ok(await say(cell_side, committee, told(m, 0)))
@@ -58,7 +58,7 @@ async def test_the_officer_reads_whether_the_delivered_keys_are_those_told(pair:
     ok(await deliver(cell_side, committee, package_of(cell_side, m)))
     path = f"/api/officer/sessions/{SESSION}/verdict"
     async with await committee.officer() as officer:
-        sentences = [one["sentence"] for one in ok(await officer.get(path))["checks"]]
+        sentences = [check["sentence"] for check in ok(await officer.get(path))["checks"]]
         assert "6 khóa máy khớp với danh bạ khóa mà máy này đã ghi trong lúc họp." in sentences
 
         def another(conn: Connection) -> None:
@@ -66,9 +66,9 @@ async def test_the_officer_reads_whether_the_delivered_keys_are_those_told(pair:
             conn.execute(key_directory.update().where(row).values(key_id="0" * 16))
 
         await committee.services.database.write(another)
-        found = ok(await officer.get(path))
-    assert not found["intact"]
-    broken = [one["sentence"] for one in found["checks"] if one["level"] == "broken"]
+        verdict = ok(await officer.get(path))
+    assert not verdict["intact"]
+    broken = [check["sentence"] for check in verdict["checks"] if check["level"] == "broken"]
     assert len(broken) == 1
     assert "khác với khóa đã báo lên đây trong lúc họp" in broken[0]
 
@@ -97,24 +97,24 @@ def held() -> Meeting:
     return meeting().gather().open().roll_call()
 
 
-def test_a_second_key_of_a_member_is_a_finding_with_its_line(held: Meeting):
+def test_second_device_key_of_member_is_noted_in_verdict(held: Meeting):
     held.certify("p03")
-    said = compared(held)
-    assert said[0].startswith("ok: ")
-    assert said[1].startswith("note: 1 đảng viên dùng thêm khóa máy mới")
-    assert "Đảng viên 03" not in said[1]
-    assert f"(dòng {held.state.seq})" in said[1]
+    findings = compared(held)
+    assert findings[0].startswith("ok: ")
+    assert findings[1].startswith("note: 1 đảng viên dùng thêm khóa máy mới")
+    assert "Đảng viên 03" not in findings[1]
+    assert f"(dòng {held.state.seq})" in findings[1]
 
 
-def test_a_key_told_but_not_in_the_log_and_one_in_the_log_but_not_told(held: Meeting):
+def test_device_key_mismatch_between_log_and_directory_is_reported(held: Meeting):
     extra = DeviceKeyEvent(2, "device-certified", "p01", "f" * 16, "")
     assert "broken: Khóa máy ở dòng 2 khác" in compared(held, lambda known: [*known, extra])[0]
-    said = compared(held, lambda known: known[1:])
-    assert [one.partition(":")[0] for one in said] == ["ok", "note"]
+    findings = compared(held, lambda known: known[1:])
+    assert [finding.partition(":")[0] for finding in findings] == ["ok", "note"]
     assert compared(held, lambda known: [])[0].startswith("note: 6 khóa máy chỉ biết khi nhận")
 
 
-def test_a_key_of_two_members_or_of_another_session(held: Meeting):
+def test_device_key_shared_by_members_or_sessions_is_reported(held: Meeting):
     key = held.keys["p02"]
     assert "đã từng dùng ở buổi họp khác" in compared(held, None, frozenset({key.key_id}))[0]
     certified = next(x.logged().event for x in held.entries if x.type == "device-certified")

@@ -1,4 +1,4 @@
-"""Two installations come to trust each other's keys, by a code and by people who compare."""
+"""Pairing two installations with a one-time code and a comparison of fingerprints."""
 
 import json
 import socket
@@ -33,35 +33,37 @@ from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, to_base64url
 
 
-async def test_both_administrators_confirm_before_anything_is_taken(
+async def test_peer_requests_are_refused_until_pairing_is_confirmed(
     cell_side: Installation, committee: Installation
 ):
-    here = await cell_side.officer("administrator")
-    there = await committee.officer("administrator")
-    async with here, there:
-        code = ok(await there.post("/api/admin/peers/code"))["code"]
-        added = ok(await here.post("/api/admin/peers", json={"url": committee.url, "code": code}))
+    cell_admin = await cell_side.officer("administrator")
+    upper_admin = await committee.officer("administrator")
+    async with cell_admin, upper_admin:
+        code = ok(await upper_admin.post("/api/admin/peers/code"))["code"]
+        added = ok(
+            await cell_admin.post("/api/admin/peers", json={"url": committee.url, "code": code})
+        )
         assert not added["confirmed"]
         refused = await signed_post(cell_side, committee, "/api/peer/schedule", b"{}")
         assert (refused.status_code, refused.json()["code"]) == (401, "peer_unknown")
-        again = await here.post("/api/admin/peers", json={"url": committee.url, "code": code})
+        again = await cell_admin.post("/api/admin/peers", json={"url": committee.url, "code": code})
         assert again.json()["code"] == "peer_code"
-        theirs = ok(await there.get("/api/admin/peers"))["peers"]
-        ok(await confirm(there, theirs[0]))
+        listed = ok(await upper_admin.get("/api/admin/peers"))["peers"]
+        ok(await confirm(upper_admin, listed[0]))
         known = await signed_post(cell_side, committee, "/api/peer/schedule", b"{}")
         assert known.json()["code"] == "bad_fields"
         [line] = [
             line
-            for line in ok(await there.get("/api/admin/audit"))["lines"]
+            for line in ok(await upper_admin.get("/api/admin/audit"))["lines"]
             if line["action"] == "peer.confirm"
         ]
-        assert theirs[0]["fingerprint"] in line["subject"]
+        assert listed[0]["fingerprint"] in line["subject"]
 
 
-async def test_who_comes_with_the_next_code_is_not_confirmed_in_anothers_place(
+async def test_pairing_confirmation_is_refused_if_peer_key_changed(
     cell_side: Installation, committee: Installation
 ):
-    """The administrator's page still shows whom they have telephoned with."""
+    """The administrator's page still shows the fingerprint that was checked by phone."""
     here = await cell_side.officer("administrator")
     there = await committee.officer("administrator")
     async with here, there:
@@ -78,7 +80,7 @@ async def test_who_comes_with_the_next_code_is_not_confirmed_in_anothers_place(
         assert (now["id"], now["confirmed"]) == (shown["id"], False)
 
 
-async def test_a_pair_enrols_and_cannot_be_replaced_by_another_key(
+async def test_paired_peers_key_cannot_be_overwritten(
     cell_side: Installation, committee: Installation
 ):
     await enrol(cell_side, committee)
@@ -88,7 +90,7 @@ async def test_a_pair_enrols_and_cannot_be_replaced_by_another_key(
     assert not await committee.services.database.write(store.put_peer, values)
 
 
-async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_changed(
+async def test_report_is_delivered_after_committee_address_is_updated(
     pair: tuple[Installation, Installation],
 ):
     cell_side, committee = pair
@@ -119,7 +121,7 @@ async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_chang
     )
 
 
-async def test_an_administrator_writes_down_whom_officers_phone(
+async def test_peer_contact_is_validated_and_shown_on_officer_board(
     pair: tuple[Installation, Installation],
 ):
     cell_side, committee = pair
@@ -131,13 +133,13 @@ async def test_an_administrator_writes_down_whom_officers_phone(
             refused = await administrator.post(path, json={"name": name, "phone": phone})
             assert (refused.status_code, refused.json()["code"]) == (400, code)
         body = {"name": " Lò  Thị Hoa", "phone": "912 000 111"}
-        named = ok(await administrator.post(path, json=body))
-        assert (named["contact"], named["phone"]) == ("Lò Thị Hoa", "0912000111")
+        saved = ok(await administrator.post(path, json=body))
+        assert (saved["contact"], saved["phone"]) == ("Lò Thị Hoa", "0912000111")
     (tile,) = (await officers_board(committee.services)).tiles
     assert (tile.contact, tile.phone) == ("Lò Thị Hoa", "0912000111")
 
 
-async def test_a_code_holds_ten_minutes_and_once(cell_side: Installation):
+async def test_pairing_code_is_single_use_and_expires_in_ten_minutes(cell_side: Installation):
     database, now = cell_side.services.database, datetime.now(UTC)
     code = enrolment.new_code(b"0123456789")
     hashed = enrolment.code_hash(code)
@@ -149,7 +151,7 @@ async def test_a_code_holds_ten_minutes_and_once(cell_side: Installation):
     assert not await database.write(store.use_code, hashed, now)
 
 
-async def test_a_hello_with_a_changed_word_or_of_our_own_kind_is_refused(
+async def test_tampered_or_same_kind_pairing_request_is_refused(
     cell_side: Installation, committee: Installation
 ):
     hello = enrolment.build_hello(cell_side.services, "CODE")
@@ -163,14 +165,14 @@ async def test_a_hello_with_a_changed_word_or_of_our_own_kind_is_refused(
     assert caught.value.code == "peer_kind"
 
 
-async def test_a_failed_enrolment_names_its_cause_on_the_page_and_in_the_log(
+async def test_failed_pairing_reports_cause_to_user_and_log(
     cell_side: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     async def message(url: str, cause: str) -> str:
         with capture_logs() as logged, pytest.raises(Refused) as caught:
             await enrolment.request_enrolment(cell_side.services, url, "CODE", START)
         assert caught.value.code == "peer_away"
-        (line,) = [one for one in logged if one["event"] == "enrolment_failed"]
+        (line,) = [entry for entry in logged if entry["event"] == "enrolment_failed"]
         assert cause in line["reason"]
         return caught.value.message
 
@@ -191,10 +193,10 @@ async def test_a_failed_enrolment_names_its_cause_on_the_page_and_in_the_log(
     assert "Không tìm thấy tên miền" in await message(url, "no_name")
 
 
-async def test_a_committee_is_told_that_it_cannot_pair_with_itself(committee: Installation):
-    async with await committee.officer("administrator") as there:
-        code = ok(await there.post("/api/admin/peers/code"))["code"]
-        refused = await there.post("/api/admin/peers", json={"url": committee.url, "code": code})
+async def test_committee_cannot_pair_with_itself(committee: Installation):
+    async with await committee.officer("administrator") as admin:
+        code = ok(await admin.post("/api/admin/peers/code"))["code"]
+        refused = await admin.post("/api/admin/peers", json={"url": committee.url, "code": code})
     assert "chính máy chủ này" in refused.json()["message"]
 
 
@@ -205,28 +207,28 @@ def hello_key(installation: Installation) -> str:
 @pytest.mark.parametrize(
     "url", ["ftp://a", "https://a/path", "https://user@a", "javascript:alert(1)", "", "https://a?x"]
 )
-def test_an_address_is_scheme_host_and_port(url: str):
+def test_peer_url_allows_only_scheme_host_and_port(url: str):
     with pytest.raises(BadInput):
         enrolment.validate_peer_url(url)
     assert enrolment.validate_peer_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
 
 
-def test_reports_go_encrypted_unless_they_stay_on_this_machine():
-    for here in ("http://localhost:8001", "http://127.0.0.1:8001", "http://cap-tren.localhost"):
-        assert enrolment.validate_peer_url(here) == here
+def test_peer_url_requires_https_except_on_localhost():
+    for local in ("http://localhost:8001", "http://127.0.0.1:8001", "http://cap-tren.localhost"):
+        assert enrolment.validate_peer_url(local) == local
     for plain in ("http://cap-tren.vn", "http://10.0.0.5:8001", "http://localhost.cap-tren.vn"):
         with pytest.raises(BadInput, match="peer_url_plain"):
             enrolment.validate_peer_url(plain)
 
 
-def test_fingerprints_are_groups_of_four_to_read_aloud():
+def test_key_fingerprint_is_eight_groups_of_four_characters():
     groups = fingerprint(b"key").split(" ")
     assert len(groups) == 8
     assert all(len(group) == 4 and group == group.upper() for group in groups)
 
 
-def test_browsers_and_the_verifier_write_a_fingerprint_alike():
-    """The file that the browser's tests read too (web/tests/canonical.test.ts)."""
+def test_key_fingerprint_matches_browser_test_vector():
+    """The browser's tests (web/tests/canonical.test.ts) read the same vectors."""
     vectors = json.loads((Path(__file__).parents[2] / "voting/vectors.json").read_text())
     key = PublicKey.from_text(vectors["key"]["spki"])
     assert fingerprint(key.spki) == vectors["key"]["fingerprint"] == findings.fingerprint(key)

@@ -1,4 +1,4 @@
-"""A report that the committee cannot judge yet waits at the cell, and both sides say why."""
+"""A report in a format too new for the committee waits at the cell, and raises alarms."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -42,10 +42,12 @@ def without_type(kind: type[e.Event]) -> Formats:
 
 @asynccontextmanager
 async def without_routes(committee: Installation, *paths: str) -> AsyncIterator[None]:
-    """The committee runs a release that lacks these routes, and is upgraded afterwards."""
+    """Restarts the committee without these routes, like an older release, until exit."""
     await committee.stop()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(app, "ROUTES", [one for one in ROUTES if not one.path.startswith(paths)])
+        patch.setattr(
+            app, "ROUTES", [route for route in ROUTES if not route.path.startswith(paths)]
+        )
         await committee.start()
     yield
     await committee.stop()
@@ -56,7 +58,7 @@ async def alarms(side: Installation) -> dict[str, str]:
     async with await side.officer("administrator") as administrator:
         shown = ok(await administrator.get("/api/admin/alarms"))["alarms"]
     codes = ("committee_older", "cell_newer")
-    return {one["code"]: one["title"] for one in shown if one["code"] in codes}
+    return {alarm["code"]: alarm["title"] for alarm in shown if alarm["code"] in codes}
 
 
 async def why_it_waits(cell_side: Installation) -> str:
@@ -72,7 +74,7 @@ async def why_it_waits(cell_side: Installation) -> str:
     [without_type(e.BallotCast), ours_but(release="0.2.9", versions={"law": e.LAW, "wording": 0})],
     ids=["entry type", "wording"],
 )
-async def test_a_report_waits_for_the_committees_upgrade_and_then_goes_by_itself(
+async def test_newer_format_report_is_sent_after_committee_upgrade(
     pair: Pair, older: Formats
 ) -> None:
     cell_side, committee = pair
@@ -89,7 +91,7 @@ async def test_a_report_waits_for_the_committees_upgrade_and_then_goes_by_itself
     assert await alarms(cell_side) == await alarms(committee) == {}
 
 
-async def test_a_report_that_needs_nothing_new_goes_to_an_older_committee(
+async def test_compatible_report_is_sent_to_older_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell_side, _ = pair
@@ -101,7 +103,7 @@ async def test_a_report_that_needs_nothing_new_goes_to_an_older_committee(
 
 
 @pytest.mark.parametrize(("law", "wording"), [(1, 1), (e.LAW, e.WORDING)])
-async def test_a_committee_without_the_route_is_taken_as_release_0_2_0(
+async def test_committee_without_formats_route_counts_as_release_0_2_0(
     pair: Pair, law: int, wording: int
 ) -> None:
     cell_side, committee = pair
@@ -116,7 +118,7 @@ async def test_a_committee_without_the_route_is_taken_as_release_0_2_0(
             assert await until(lambda: cell_side.events("head-witnessed"))
 
 
-async def test_a_committee_without_chunked_upload_is_taken_as_release_0_1_0(pair: Pair) -> None:
+async def test_committee_without_chunked_upload_counts_as_release_0_1_0(pair: Pair) -> None:
     cell_side, committee = pair
     async with without_routes(committee, FORMATS, CHUNKS):
         await send_once(cell_side.services, "formats")
@@ -125,7 +127,7 @@ async def test_a_committee_without_chunked_upload_is_taken_as_release_0_1_0(pair
     assert await alarms(cell_side) == {}
 
 
-async def test_the_committee_is_told_of_a_newer_cell_until_its_own_upgrade(
+async def test_newer_cell_raises_alarm_until_committee_upgrades(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell_side, committee = pair
@@ -137,15 +139,15 @@ async def test_the_committee_is_told_of_a_newer_cell_until_its_own_upgrade(
     assert await alarms(committee) == {}
 
 
-async def test_an_older_cell_raises_no_alarm(pair: Pair) -> None:
+async def test_cell_on_older_release_raises_no_alarm(pair: Pair) -> None:
     cell_side, committee = pair
     older = without_type(e.RecessBegun).model_dump_json().encode()
     ok(await signed_post(cell_side, committee, FORMATS, older))
     assert await alarms(committee) == {}
 
 
-async def test_an_entry_of_an_unknown_type_is_witnessed(pair: Pair) -> None:
-    """A countersignature cannot be made up for later, so witnessing never waits."""
+async def test_log_entry_of_unknown_type_is_countersigned(pair: Pair) -> None:
+    """A countersignature cannot be added later, so it never waits for an upgrade."""
     cell_side, committee = pair
     m = meeting_of(cell_side)
     first = m.entries[0]
@@ -157,9 +159,9 @@ async def test_an_entry_of_an_unknown_type_is_witnessed(pair: Pair) -> None:
     assert (signed["seq"], signed["head"]) == (2, unknown.hash)
 
 
-def test_this_release_judges_all_that_release_0_2_0_writes() -> None:
+def test_current_release_supports_all_formats_of_0_2_0() -> None:
     assert own_formats().lacks(RELEASE_0_2_0) == []
 
 
-def test_a_format_that_a_peer_does_not_name_is_one_that_it_lacks() -> None:
+def test_format_not_listed_by_peer_counts_as_unsupported() -> None:
     assert own_formats().lacks(ours_but(versions={"manifest": 2})) == ["manifest 2"]

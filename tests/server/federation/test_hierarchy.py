@@ -11,12 +11,12 @@ from server.store.federation import peers
 from tests.support.installations import Installation, ok, pair_committees, signed_post
 
 
-async def test_the_committee_that_made_the_code_is_the_higher_and_gets_no_sessions(
+async def test_pairing_code_issuer_becomes_higher_committee_without_session_data(
     committee: Installation, province: Installation
 ):
     body_id = await pair_committees(committee, province)
     tree = await province.services.database.read(tree_on, datetime.now(UTC).date())
-    assert [(tree.bodies[one].level, tree.bodies[one].name) for one in tree.chain(body_id)] == [
+    assert [(tree.bodies[id_].level, tree.bodies[id_].name) for id_ in tree.chain(body_id)] == [
         ("commune", "Đảng ủy xã Thử"),
         ("province", "Tỉnh ủy Thử"),
     ]
@@ -36,7 +36,7 @@ async def test_the_committee_that_made_the_code_is_the_higher_and_gets_no_sessio
         assert "cấp ủy cấp trên tạo mã" in turned.json()["message"]
 
 
-async def test_a_committee_has_one_above_until_it_removes_it(
+async def test_committee_pairs_with_one_higher_committee_at_a_time(
     committee: Installation, province: Installation, tmp_path: Path
 ):
     await pair_committees(committee, province)
@@ -45,9 +45,9 @@ async def test_a_committee_has_one_above_until_it_removes_it(
     try:
         with pytest.raises(AssertionError, match="đã báo cáo lên Tỉnh ủy Thử"):
             await pair_committees(committee, other)
-        async with await committee.officer("administrator") as here:
+        async with await committee.officer("administrator") as admin:
             path = f"/api/admin/peers/{province.services.keys.installation_id}/removal"
-            ok(await here.post(path, json={"reason": "Sáp nhập tỉnh"}))
+            ok(await admin.post(path, json={"reason": "Sáp nhập tỉnh"}))
         await pair_committees(committee, other)
     finally:
         await other.stop()
@@ -55,11 +55,11 @@ async def test_a_committee_has_one_above_until_it_removes_it(
     assert [row.name for row in above] == ["Tỉnh ủy Mới"]
 
 
-async def test_a_committee_without_the_route_is_asked_to_upgrade(
+async def test_pairing_with_older_committee_asks_for_upgrade(
     committee: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     """Earlier releases have only the route for cells, and refuse their own kind there."""
-    released = [one for one in ROUTES if one.path != "/api/peer/enrol/committee"]
+    released = [route for route in ROUTES if route.path != "/api/peer/enrol/committee"]
     monkeypatch.setattr("server.app.ROUTES", released)
     old = Installation.prepare(tmp_path / "old", "committee", "Tỉnh ủy Cũ")
     await old.start()

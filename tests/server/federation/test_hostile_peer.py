@@ -1,4 +1,4 @@
-"""An enrolled installation lies about times and others' sessions, and says two things at once."""
+"""The committee's defences against a paired installation that lies, races or floods."""
 
 import asyncio
 import hashlib
@@ -43,7 +43,7 @@ BOARD = "/api/officer/board"
 
 
 def report(cell_side: Installation, m: Meeting, **change: str) -> bytes:
-    """Sealed by that installation; `change` is what its manifest says otherwise than the log."""
+    """Returns a report package signed by the cell, with `change` applied to its manifest."""
     key = Keyring.open(cell_side.config.keys_dir).seal
     package = build_signed_report(SESSION, m.entries, key)
     manifest = package.manifest | change
@@ -52,13 +52,13 @@ def report(cell_side: Installation, m: Meeting, **change: str) -> bytes:
 
 
 def otherwise(cell_side: Installation) -> Meeting:
-    """Another history of the same session: the vote went the other way."""
+    """Returns a conflicting history of the same session, in which the vote failed."""
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
     return m.voted(p01="disapprove", p02="disapprove", p03="disapprove").to_close()
 
 
 async def in_step(monkeypatch: pytest.MonkeyPatch, *posts: Any) -> list[Any]:
-    """The requests' answers; none goes on before all have put their file into the store."""
+    """Runs requests concurrently, pausing each until all stored a blob; returns responses."""
     arrived, put = asyncio.Barrier(len(posts)), LocalBlobs.put
 
     async def together(self: LocalBlobs, name: str, data: bytes) -> None:
@@ -71,7 +71,7 @@ async def in_step(monkeypatch: pytest.MonkeyPatch, *posts: Any) -> list[Any]:
 
 
 async def kept(committee: Installation) -> tuple[list[Any], int]:
-    """The reports of the session that stand in the inbox, and how many were taken back."""
+    """Returns the committee's inbox rows and the number of returned report versions."""
 
     def read(conn: Connection) -> list[Any]:
         return list(conn.execute(inbox.select()).mappings())
@@ -83,10 +83,10 @@ async def kept(committee: Installation) -> tuple[list[Any], int]:
     return rows, len(former)
 
 
-async def test_of_two_reports_at_once_only_one_is_received(
+async def test_only_one_of_two_concurrent_reports_is_accepted(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    """A second one, which nobody asked for, must not take the place of one that has a receipt."""
+    """An unrequested second report must not replace one that has a receipt."""
     cell_side, committee = pair
     files = [report(cell_side, m) for m in (closed(cell_side), otherwise(cell_side))]
     posts = [signed_post(cell_side, committee, "/api/peer/reports", data) for data in files]
@@ -97,7 +97,7 @@ async def test_of_two_reports_at_once_only_one_is_received(
     assert (row["sha256"], row["state"], former) == (receipt["sha256"], "received", 0)
 
 
-async def test_the_same_report_twice_at_once_has_one_receipt(
+async def test_concurrent_duplicate_reports_get_one_receipt(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell_side, committee = pair
@@ -108,34 +108,35 @@ async def test_the_same_report_twice_at_once_has_one_receipt(
     assert (set(numbers), row["number"], former) == ({"BN 0001"}, 1, 0)
 
 
-async def test_an_impossible_time_does_not_take_the_board_from_all(pair: Pair):
+async def test_far_future_session_time_is_refused_and_board_still_loads(pair: Pair):
     cell_side, committee = pair
     body = told(meeting_of(cell_side).gather().open(), 0)
     far = datetime(9999, 12, 31, 23, 59, tzinfo=UTC)
-    told_so = await say(cell_side, committee, body.model_copy(update={"starts_at": far}))
+    status = await say(cell_side, committee, body.model_copy(update={"starts_at": far}))
     data = report(cell_side, closed(cell_side), starts_at=to_text(far))
     reported = await signed_post(cell_side, committee, "/api/peer/reports", data)
     async with await committee.officer() as officer:
         assert (await officer.get(BOARD)).status_code == 200
-    assert (told_so.status_code, told_so.json()["code"]) == (400, "peer_schedule")
+    assert (status.status_code, status.json()["code"]) == (400, "peer_schedule")
     assert (reported.status_code, reported.json()["code"]) == (400, "report_unusable")
 
 
 @pytest.fixture
 async def second(pair: Pair, tmp_path: Path):
-    """Another cell's installation, enrolled with the same committee."""
-    found = Installation.prepare(tmp_path / "second", "cell", "Chi bộ Khác", "installation2")
-    await found.start()
-    await introduce(found, pair[1])
-    yield found
-    await found.stop()
+    """Another cell's installation, paired with the same committee."""
+    site = Installation.prepare(tmp_path / "second", "cell", "Chi bộ Khác", "installation2")
+    await site.start()
+    await introduce(site, pair[1])
+    yield site
+    await site.stop()
 
 
-async def test_another_installation_gets_no_signature_on_a_session_of_others(
+async def test_peer_gets_no_countersignature_for_other_peers_session(
     pair: Pair, second: Installation
 ):
-    """A countersignature names the session alone: who runs two installations could have two
-    histories of one session witnessed."""
+    """A countersignature names only the session, so the operator of two installations could
+    otherwise get two histories of it countersigned.
+    """
     cell_side, committee = pair
     ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open(), 0)))
     fork = told(otherwise(cell_side), 0)
@@ -143,10 +144,8 @@ async def test_another_installation_gets_no_signature_on_a_session_of_others(
     assert (answer.status_code, answer.json()["code"]) == (409, "session_of_another")
 
 
-async def test_another_installation_puts_no_report_before_the_true_one(
-    pair: Pair, second: Installation
-):
-    """An officer opens a dossier by its session: whoever came first would be what is shown."""
+async def test_peer_cannot_submit_report_for_other_peers_session(pair: Pair, second: Installation):
+    """Dossiers are looked up by session id, so a false first report would be shown."""
     cell_side, committee = pair
     ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open(), 0)))
     data = report(second, otherwise(second), installation="installation2")
@@ -159,15 +158,14 @@ async def test_another_installation_puts_no_report_before_the_true_one(
     assert (answer.status_code, answer.json()["code"]) == (409, "session_of_another")
 
 
-async def test_nobody_accepts_a_report_that_they_have_not_read(pair: Pair):
-    """A cell whose report is returned sends the next one while another officer still looks at the
-    first."""
+async def test_accepting_superseded_report_version_is_refused(pair: Pair):
+    """The cell sends a corrected report while another officer still views the first."""
     cell_side, committee = pair
     m = closed(cell_side)
     first = report(cell_side, m)
     seen = ok(await signed_post(cell_side, committee, "/api/peer/reports", first))["sha256"]
-    async with await committee.officer() as one, await committee.officer() as other:
-        ok(await review(one, accept=False, note="Thiếu phần giao việc"))
+    async with await committee.officer() as officer, await committee.officer() as other:
+        ok(await review(officer, accept=False, note="Thiếu phần giao việc"))
         m.append([e.ReportSealed(seen, (), "", "")], e.SYSTEM)
         reviewed = (seen, "returned", "Thiếu", "2026-12-04T01:00:00.000Z", "", "")
         m.append([e.ReportReviewed(*reviewed)], e.UPPER)
@@ -181,10 +179,10 @@ async def test_nobody_accepts_a_report_that_they_have_not_read(pair: Pair):
     assert (answer.status_code, answer.json()["code"]) == (409, "dossier_changed")
 
 
-async def test_what_one_officer_accepts_no_other_returns_at_the_same_time(
+async def test_concurrent_return_cannot_override_report_acceptance(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    """The cell is told what was accepted, and never asks again."""
+    """Acceptance is final: once the cell learns of it, it stops polling."""
     cell_side, committee = pair
     data = report(cell_side, closed(cell_side))
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
@@ -199,18 +197,18 @@ async def test_what_one_officer_accepts_no_other_returns_at_the_same_time(
         return row
 
     monkeypatch.setattr(dossiers, "access_dossier", late)
-    async with await committee.officer() as one, await committee.officer() as other:
+    async with await committee.officer() as officer, await committee.officer() as other:
         returns = asyncio.create_task(review(other, accept=False, note="Thiếu chữ ký"))
         await looking.wait()
-        assert ok(await review(one, accept=True))["state"] == "accepted"
+        assert ok(await review(officer, accept=True))["state"] == "accepted"
         accepted.set()
         answer = await returns
     (row,), _ = await kept(committee)
     assert (answer.status_code, row["state"]) == (409, "accepted")
 
 
-async def test_of_a_stranger_not_a_byte_of_a_body_is_read(pair: Pair):
-    """Else anybody could fill the memory with reports of an installation they have heard of."""
+async def test_badly_signed_request_is_refused_before_reading_content(pair: Pair):
+    """Otherwise anyone who knows a peer's id could exhaust memory with large uploads."""
     cell_side, committee = pair
     keys = Keyring.open(cell_side.config.keys_dir)
     to = Keyring.open(committee.config.keys_dir).installation_id
@@ -222,12 +220,12 @@ async def test_of_a_stranger_not_a_byte_of_a_body_is_read(pair: Pair):
     reader, writer = await asyncio.open_connection("127.0.0.1", committee.port)
     writer.write(f"POST {path} HTTP/1.1\r\n{head}\r\n".encode())
     async with asyncio.timeout(10):
-        answer = await reader.readline()  # though nothing of the body has come
+        answer = await reader.readline()  # though no request body was sent
     writer.close()
     assert answer.split()[1] == b"401"
 
 
-async def test_a_body_other_than_the_signed_one_is_refused(pair: Pair):
+async def test_request_body_differing_from_signature_is_refused(pair: Pair):
     cell_side, committee = pair
     keys = Keyring.open(cell_side.config.keys_dir)
     to = Keyring.open(committee.config.keys_dir).installation_id
@@ -238,8 +236,7 @@ async def test_a_body_other_than_the_signed_one_is_refused(pair: Pair):
     assert (answer.status_code, answer.json()["code"]) == (401, "peer_signature")
 
 
-async def test_a_peers_package_does_not_hold_up_the_event_loop(pair: Pair):
-    """While a package of the greatest size is unpacked, others are answered as ever."""
+async def test_unpacking_large_report_does_not_block_event_loop(pair: Pair):
     cell_side, committee = pair
     key = Keyring.open(cell_side.config.keys_dir).seal
     package = build_signed_report(SESSION, closed(cell_side).entries, key)
@@ -261,7 +258,7 @@ async def test_a_peers_package_does_not_hold_up_the_event_loop(pair: Pair):
     assert answered >= 10, "nobody else was answered meanwhile"
 
 
-async def test_one_installation_has_few_reports_on_the_way_at_once(pair: Pair):
+async def test_concurrent_report_uploads_are_limited_per_peer(pair: Pair):
     cell_side, committee = pair
     to = Keyring.open(committee.config.keys_dir).installation_id
     keys = Keyring.open(cell_side.config.keys_dir)
@@ -308,14 +305,13 @@ async def test_one_installation_has_few_reports_on_the_way_at_once(pair: Pair):
         ({"pages": 10**12}, {}),
     ],
 )
-async def test_a_report_that_no_officer_could_open_is_not_received(
+async def test_signed_but_malformed_report_is_refused(
     pair: Pair, names: dict[str, Any], files: dict[str, bytes]
 ):
-    """Sealed by its sender, and still not what a dossier can be drawn from."""
     cell_side, committee = pair
     key = Keyring.open(cell_side.config.keys_dir).seal
     package = build_signed_report(SESSION, closed(cell_side).entries, key)
-    kept = package.files | files
+    contents = package.files | files
     listed = [
         {
             "name": name,
@@ -323,11 +319,11 @@ async def test_a_report_that_no_officer_could_open_is_not_received(
             "size": len(data),
             "pages": names.get("pages", 1),
         }
-        for name, data in sorted(kept.items())
+        for name, data in sorted(contents.items())
     ]
     manifest = package.manifest | {k: v for k, v in names.items() if k != "pages"}
     manifest |= {"files": listed}
-    sealed = replace(package, manifest=manifest, files=kept, signature=key.sign(manifest))
+    sealed = replace(package, manifest=manifest, files=contents, signature=key.sign(manifest))
     data = pack_report(sealed, key.public.spki)
     answer = await signed_post(cell_side, committee, "/api/peer/reports", data)
     assert (answer.status_code, answer.json()["code"]) == (400, "report_unusable")
@@ -335,17 +331,17 @@ async def test_a_report_that_no_officer_could_open_is_not_received(
         assert (await officer.get(f"/api/officer/sessions/{SESSION}")).status_code == 404
 
 
-async def test_a_peer_that_asks_without_end_is_stopped_before_anything_is_written(pair: Pair):
-    """Each request that is let in leaves its nonce, through the only writer of SQLite."""
+async def test_flooding_peer_is_rate_limited_before_database_write(pair: Pair):
+    """Each admitted request stores its nonce, which occupies SQLite's single writer."""
     cell_side, committee = pair
     assert committee.services
     written = 0
     write = committee.services.database.write
 
-    async def counted(*given: Any, **more: Any) -> Any:
+    async def counted(*args: Any, **kwargs: Any) -> Any:
         nonlocal written
-        written += given[0] is remember_nonce
-        return await write(*given, **more)
+        written += args[0] is remember_nonce
+        return await write(*args, **kwargs)
 
     committee.services.database.write = counted  # type: ignore[method-assign]
     answers = [

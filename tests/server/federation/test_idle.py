@@ -9,7 +9,7 @@ from tests.support.installations import Pair
 from tests.support.waiting import until
 
 
-async def test_polls_and_timers_change_no_content(pair: Pair, monkeypatch) -> None:
+async def test_idle_workers_write_no_content_tables(pair: Pair, monkeypatch) -> None:
     written, publish = set[str](), changes.write_to_pipe
 
     def watch(url, change: changes.Change) -> None:

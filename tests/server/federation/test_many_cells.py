@@ -1,4 +1,4 @@
-"""The polls of a cells' installation stay cheap when it holds the cells of a province."""
+"""Polling the committee stays cheap for an installation with thousands of cells."""
 
 import time
 from collections.abc import AsyncIterator, Iterator
@@ -36,25 +36,23 @@ def add_cells(conn: Connection, count: int, members: int) -> None:
 
 @pytest.fixture
 async def client(cell_side: Installation) -> AsyncIterator[PeerClient]:
-    async with PeerClient(cell_side.services.keys, cell_side.services.clock) as found:
-        yield found
+    async with PeerClient(cell_side.services.keys, cell_side.services.clock) as opened:
+        yield opened
 
 
 @contextmanager
 def statements_of(side: Installation) -> Iterator[list[str]]:
-    found, engine = list[str](), side.services.database.engine
+    statements, engine = list[str](), side.services.database.engine
 
     def note(*arguments: Any) -> None:
-        found.append(arguments[2])
+        statements.append(arguments[2])
 
     event.listen(engine, "before_cursor_execute", note)
-    yield found
+    yield statements
     event.remove(engine, "before_cursor_execute", note)
 
 
-async def test_a_running_worker_builds_only_the_rosters_that_change(
-    pair: Pair, client: PeerClient
-) -> None:
+async def test_worker_rebuilds_only_changed_rosters(pair: Pair, client: PeerClient) -> None:
     below, above = (side.services for side in pair)
     await below.database.write(add_cells, 20, 2)
     outbox = Outbox(below, client, lambda: 0.0, register_kinds(below, client))
@@ -69,18 +67,18 @@ async def test_a_running_worker_builds_only_the_rosters_that_change(
     for entries, values in enumerate([*changes, *flags, {"left_at": below.clock().date()}], 2):
         await below.database.write(people.change_member, "7-1", values)
         await outbox.send_due()
-        held = await above.database.read(register.cell, "installation1", f"{7:032}")
-        assert held.entries == entries, values
+        stored = await above.database.read(register.cell, "installation1", f"{7:032}")
+        assert stored.entries == entries, values
 
 
-async def test_a_stored_digest_gives_way_to_a_new_dispatch(
+async def test_new_dispatch_invalidates_cached_digest(
     committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(dispatch_digest, "STORED_FROM", 1)
     services, ids = committee.services, []
     for kind in ("paper", "revocation"):
-        said = {"kind": kind, "receiver": "below", "cell_id": "c", "issuer": "Đảng ủy", "by": ""}
-        envelope = dispatch_envelopes.sign_dispatch(services.keys, services.clock(), **said)
+        fields = {"kind": kind, "receiver": "below", "cell_id": "c", "issuer": "Đảng ủy", "by": ""}
+        envelope = dispatch_envelopes.sign_dispatch(services.keys, services.clock(), **fields)
         await services.database.write(dispatches.put, "below", envelope, services.clock())
         ids.append(dispatch_envelopes.parse_dispatch(envelope).id)
         for _ in range(2):
@@ -93,7 +91,9 @@ async def test_a_stored_digest_gives_way_to_a_new_dispatch(
 
 
 @pytest.mark.timeout(900)
-async def test_the_polls_of_3000_cells_take_little_time(pair: Pair, client: PeerClient) -> None:
+async def test_polling_for_3000_cells_takes_under_one_second(
+    pair: Pair, client: PeerClient
+) -> None:
     below, above = (side.services for side in pair)
     await below.database.write(add_cells, 3000, 30)
     roster_list, roster, office_list, offices = register_kinds(below, client)

@@ -1,4 +1,4 @@
-"""Documents bear numbers of the cell's register: in the log, without gaps or repeats."""
+"""Documents get serial numbers without gaps or repeats, which the log records."""
 
 import json
 from datetime import UTC, date, datetime
@@ -15,13 +15,13 @@ from voting.rules import rules_at
 KINDS = ("minutes", "resolution", "report")
 
 
-async def test_numbers_run_by_cell_year_and_kind_and_are_given_once(cell_side: Installation):
+async def test_document_numbers_are_sequential_per_cell_year_and_kind(cell_side: Installation):
     database = cell_side.services.database
 
     async def give(session: str, cell: str, year: int, *kinds: str) -> list[int]:
-        found = await database.write(register.assign, session, cell, range(year, year + 1), kinds)
-        assert [kind for kind, _ in found] == list(kinds)
-        return [number for _, number in found]
+        taken = await database.write(register.assign, session, cell, range(year, year + 1), kinds)
+        assert [kind for kind, _ in taken] == list(kinds)
+        return [number for _, number in taken]
 
     assert await give("s1", "c1", 2026, *KINDS) == [1, 1, 1]
     assert await give("s2", "c1", 2026, "minutes", "report") == [2, 2]
@@ -34,7 +34,7 @@ async def test_numbers_run_by_cell_year_and_kind_and_are_given_once(cell_side: I
     assert await database.write(register.take, "s7", "c1", range(2025, 2029), "minutes") == 5
 
 
-def test_a_register_runs_for_the_term_that_the_body_has_set():
+def test_document_numbering_restarts_with_configured_term():
     def begun(year: int, month: int, day: int, **ruled: int) -> int:
         settings = {f"numbers.{key}": value for key, value in ruled.items()}
         rules = rules_at(date(year, month, day)).adjusted(settings, "01-QĐ/ĐU")
@@ -45,16 +45,16 @@ def test_a_register_runs_for_the_term_that_the_body_has_set():
     assert begun(2027, 8, 3, by_term=False) == 2027
 
 
-async def test_the_sealed_documents_bear_the_numbers_that_the_log_tells(pair: Pair, tmp_path):
+async def test_signed_documents_show_numbers_recorded_in_log(pair: Pair, tmp_path):
     cell_side, _ = pair
     years = register_years(rules_at(AN_HOUR_AGO.date()), AN_HOUR_AGO)
     await cell_side.services.database.write(register.assign, "before", "cell1", years, KINDS)
     async with cell_side.worker():
         await cell_side.hold(closed(cell_side))
         await until(lambda: cell_side.events("report-received"))
-    (told,) = await cell_side.events("documents-numbered")
-    assert (told.event.year, dict(told.event.numbers)) == (years[0], dict.fromkeys(KINDS, 2))
-    assert told.seq < (await cell_side.events("report-sealed"))[0].seq
+    (entry,) = await cell_side.events("documents-numbered")
+    assert (entry.event.year, dict(entry.event.numbers)) == (years[0], dict.fromkeys(KINDS, 2))
+    assert entry.seq < (await cell_side.events("report-sealed"))[0].seq
     blob = (await cell_side.services.database.read(store.report_message, SESSION)).blob
     path = tmp_path / "report.zip"
     path.write_bytes(await cell_side.services.blobs.get(blob))
