@@ -441,9 +441,9 @@ LAWS: Laws = {
 
 
 def decide(command: str, case: CommandContext) -> Events:
-    """The events that this command makes; none when it is already so.
+    """Validates a command and returns its events; none if it would change nothing.
 
-    Raises Unlawful, and then nothing happens. KeyError for a command that no route has.
+    Raises Unlawful if it is refused, KeyError for an unknown command.
     """
     law = LAWS[command]
     check_preconditions(law, case)
@@ -452,7 +452,7 @@ def decide(command: str, case: CommandContext) -> Events:
 
 
 def decide_once(command: str, case: CommandContext) -> Events:
-    """A device sends a command again until it is answered, perhaps to another instance."""
+    """Returns a command's events, or none if its id is already logged, as devices retry."""
     written = (case.actor, case.body.command_id) in case.state.commands
     return [] if written else decide(command, case)
 
@@ -466,11 +466,8 @@ def _has(role: RequiredRole, case: CommandContext) -> bool:
 
 
 def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> list[str]:
-    """The commands this actor may give now to some purpose, as far as can be known without a body.
-
-    Who gives another one all the same is refused in words, or changes nothing.
-    """
-    found = []
+    """Returns the commands to offer this actor: lawful now, and with something to act on."""
+    allowed = []
     roles = {role for role in RequiredRole if _has(role, case)}
     for command in commands:
         law = LAWS[command]
@@ -481,5 +478,5 @@ def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> li
         except Unlawful:
             continue
         if law.useful is None or law.useful(case):
-            found.append(command)
-    return found
+            allowed.append(command)
+    return allowed

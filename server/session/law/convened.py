@@ -16,7 +16,7 @@ from voting.rules import RuleSet, rules_of_log
 
 
 def require_convenable(convened: e.Convened, now: datetime) -> None:
-    """The law of the first event. Raises Unlawful."""
+    """Raises Unlawful unless roster, eligibility, authorisation and papers allow convening."""
     ids = [line.id for line in convened.roster]
     rules = held_under(rules_of_log(convened.rules), convened.kind, convened.mode)
     known = convened.chair in ids and (convened.deputy is None or convened.deputy in ids)
@@ -48,9 +48,9 @@ def needs_late_reason(rules: RuleSet, starts_at: datetime, uploaded_at: datetime
 
 
 def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Events:
-    """Another time or place. Once people gather it is too late: then the chair adjourns.
+    """Changes the time or place. Refused once people gather: the chair then adjourns.
 
-    What the new day asks of the cell (eligibility, authorisation, rules) is for the caller.
+    The caller checks eligibility, authorisation and rules for the new day.
     """
     require_leader(state, actor)
     if state.stage is not Stage.CONVENED:
@@ -63,7 +63,7 @@ def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Ev
 
 
 def cancel(state: State, actor: str, reason: str) -> Events:
-    """Nothing is held: the session ends without a resolution before it was opened."""
+    """Returns the event that cancels a session before its opening."""
     require_leader(state, actor)
     require_before_opening(state)
     return [e.Abandoned(reason)]
@@ -72,7 +72,7 @@ def cancel(state: State, actor: str, reason: str) -> Events:
 def add_document(
     state: State, actor: str, document: e.DocumentLine, replaces: str | None, reason: str
 ) -> Events:
-    """A further attachment, or one that replaces another."""
+    """Returns the events that add an attachment and withdraw the one it replaces, if any."""
     require_leader(state, actor)
     require_before_opening(state)
     if any(known.id == document.id for known in state.documents):
@@ -80,18 +80,18 @@ def add_document(
     added: Events = [e.DocumentAdded(document, actor)]
     if replaces is None:
         return added
-    return [*added, e.DocumentWithdrawn(_standing(state, replaces), reason, document.id)]
+    return [*added, e.DocumentWithdrawn(_document(state, replaces), reason, document.id)]
 
 
 def withdraw_document(state: State, actor: str, document_id: str, reason: str) -> Events:
     require_leader(state, actor)
     require_before_opening(state)
-    if any(one.document.id == document_id for one in state.withdrawn):
+    if any(withdrawal.document.id == document_id for withdrawal in state.withdrawn):
         return []
-    return [e.DocumentWithdrawn(_standing(state, document_id), reason, None)]
+    return [e.DocumentWithdrawn(_document(state, document_id), reason, None)]
 
 
-def _standing(state: State, document_id: str) -> e.DocumentLine:
+def _document(state: State, document_id: str) -> e.DocumentLine:
     for document in state.documents:
         if document.id == document_id:
             return document

@@ -22,14 +22,13 @@ def require_not_revoked(certificate: Certificate | None) -> None:
 
 
 def require_below_key_limit(known: Collection[Certificate]) -> None:
-    """Raises Unlawful when a member has had as many keys as anybody needs in one session: each is a
-    log entry for ever."""
+    """Raises Unlawful if a member has too many device keys, as each stays in the log."""
     if len(known) >= MAX_DEVICE_KEYS:
         raise Unlawful("device_keys_too_many", most=MAX_DEVICE_KEYS)
 
 
 def revoke_device(case: CommandContext) -> Events:
-    """By the member, for a device that was lost or lent; asked again it changes nothing."""
+    """Revokes the key of the actor's own lost or lent device. Idempotent."""
     body: RevokeDevice = case.body
     if case.state.members[case.actor].certificate(body.key_id) is None:
         raise Unlawful("device_not_certified")
@@ -39,7 +38,7 @@ def revoke_device(case: CommandContext) -> Events:
 def revocations(
     state: State, person: str, keys: Collection[str], by: Literal["member", "reset"]
 ) -> Events:
-    """One event for each of these keys that still counts."""
+    """Returns a revocation event for each of these device keys that is not yet revoked."""
     return [
         e.DeviceKeyRevoked(person, c.key_id, by)
         for c in state.members[person].certificates

@@ -1,4 +1,4 @@
-"""Session law for amendments to a draft resolution: proposing, taking in and setting aside."""
+"""Session law for proposing, accepting and setting aside amendments to a draft resolution."""
 
 from dataclasses import replace
 
@@ -40,7 +40,7 @@ def propose_amendment(case: CommandContext) -> Events:
     _require_part_as_seen(draft, body)
     if body.action != "delete" and not body.text:
         raise Unlawful("text_missing")
-    number = sum(len(one.amendments) for one in state.drafts.values()) + 1
+    number = sum(len(other.amendments) for other in state.drafts.values()) + 1
     if number > MAX_IN_SESSION:
         raise Unlawful("amendments_full", most=MAX_IN_SESSION)
     event = e.AmendmentProposed(
@@ -56,11 +56,11 @@ def propose_amendment(case: CommandContext) -> Events:
     if amendment.new == amendment.old:
         raise Unlawful("amendment_changes_nothing")
     require_fit_text(draft.amended(amendment))
-    theirs = [one for one in draft.amendments if one.person == person]
-    waiting = [one for one in theirs if one.fate == "open"]
+    own = [other for other in draft.amendments if other.person == person]
+    waiting = [other for other in own if other.fate == "open"]
     if _content(amendment) in map(_content, waiting):
         return []  # the member and the session secretary both entered it
-    if len(theirs) >= MAX_PROPOSED:
+    if len(own) >= MAX_PROPOSED:
         raise Unlawful("amendments_too_many", most=MAX_PROPOSED, name=state.name(person))
     if len(waiting) >= MAX_OPEN:
         raise Unlawful("amendments_waiting", most=MAX_OPEN, name=state.name(person))
@@ -68,7 +68,7 @@ def propose_amendment(case: CommandContext) -> Events:
 
 
 def _require_part_as_seen(draft: Draft, body: ProposeAmendment) -> None:
-    """Other parts may have changed while the member typed."""
+    """Raises Unlawful if the part to amend has changed since the version the member saw."""
     if not 1 <= body.version <= draft.current.number:
         raise Unlawful("draft_part_changed")
     if body.action == "add" and body.part is None:
@@ -84,7 +84,7 @@ def _content(amendment: DraftAmendment) -> tuple[object, ...]:
 
 
 def withdraw_amendment(case: CommandContext) -> Events:
-    """Only its proposer may; or, for a member without a device, whoever entered it."""
+    """Withdraws an amendment. Only its proposer may, or whoever entered it for them."""
     body: AmendmentCommand = case.body
     state = case.state
     draft, amendment = amendment_of(state, body.amendment)
@@ -106,12 +106,12 @@ def take_amendment(case: CommandContext) -> Events:
         return []
     changeable_draft(case.state, draft.item)
     require_applicable(draft, amendment)
-    made = checked_revision(case.state, draft.item, draft.amended(amendment), "amended")
-    return [replace(made, asked_by=amendment.person, amendment=amendment.id)]
+    event = checked_revision(case.state, draft.item, draft.amended(amendment), "amended")
+    return [replace(event, asked_by=amendment.person, amendment=amendment.id)]
 
 
 def require_applicable(draft: Draft, amendment: DraftAmendment) -> None:
-    """One that was set aside may still be taken in or voted on."""
+    """Raises Unlawful unless the amendment is open or set aside, and still fits the draft."""
     if amendment.fate != "set_aside":
         require_open(amendment)
     if not draft.applies(amendment):
@@ -168,5 +168,5 @@ def any_amendment(case: CommandContext) -> bool:
 
 
 def any_of_mine(case: CommandContext) -> bool:
-    waiting = (one for draft in case.state.drafts.values() for one in draft.open_amendments)
-    return any(case.actor in (one.person, one.entered_by) for one in waiting) and may_amend(case)
+    waiting = (own for draft in case.state.drafts.values() for own in draft.open_amendments)
+    return any(case.actor in (own.person, own.entered_by) for own in waiting) and may_amend(case)

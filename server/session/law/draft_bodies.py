@@ -43,18 +43,18 @@ class DraftTextBody(Model):
     tasks: list[DraftTaskBody] = Field(default_factory=list)
 
     def to_text(self) -> ResolutionText:
-        """Without the rows that were added and left empty."""
-        parts = (Part(one.id, one.kind, one.text) for one in self.parts if one.text)
+        """Converts the request to a ResolutionText, dropping empty rows."""
+        parts = (Part(part.id, part.kind, part.text) for part in self.parts if part.text)
         tasks = (
-            DraftTask(one.id, one.person or None, one.text, str(one.due) if one.due else None)
-            for one in self.tasks
-            if one.text or one.person or one.due
+            DraftTask(task.id, task.person or None, task.text, str(task.due) if task.due else None)
+            for task in self.tasks
+            if task.text or task.person or task.due
         )
         return ResolutionText(self.title, tuple(parts), tuple(tasks))
 
 
 class DraftCommand(ItemCommand):
-    """`version` is the one that the sender has on the screen."""
+    """A command about a draft resolution; `version` is the one on the sender's screen."""
 
     version: int = Field(ge=0)
 
@@ -89,7 +89,7 @@ class AmendmentCommand(Command):
 
 
 class Put(VoteOpening):
-    """Without `open` it is only proposed, so that the cell can ask for a secret ballot."""
+    """Puts a question to the vote; without `open` only proposes it, to allow a secret ballot."""
 
     open: bool = True
 

@@ -1,4 +1,4 @@
-"""What a motion about a draft resolution needs before its vote, and what its result writes."""
+"""Preconditions and resulting events of a vote on a draft resolution."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -14,7 +14,7 @@ from server.session.log.state import Motion, State
 
 
 def require_askable(state: State, motion: Motion, now: datetime) -> None:
-    """When its vote opens, which may be some time after it was proposed."""
+    """Raises Unlawful if a draft's motion is outdated, or amendments or tasks block its vote."""
     if motion.draft is None:
         return
     draft = state.drafts[motion.item]
@@ -23,13 +23,15 @@ def require_askable(state: State, motion: Motion, now: datetime) -> None:
     if not motion.draft.whole:
         return
     if waiting := draft.open_amendments:
-        names = abbreviate_names(list(dict.fromkeys(state.name(one.person) for one in waiting)))
+        names = abbreviate_names(
+            list(dict.fromkeys(state.name(change.person) for change in waiting))
+        )
         raise Unlawful("amendments_open", count=len(waiting), names=names)
     draft_text.require_givable_tasks(state, draft.current.text, now)
 
 
 def wording_warning(state: State, item: str, question: e.DraftQuestion) -> Unlawful | None:
-    """About the words that the vote would put into the draft, keep in it, or adopt."""
+    """Returns a warning if the draft text under vote needs a stricter kind of decision."""
     draft = state.drafts[item]
     text = draft.text_of(question.version)
     if not question.whole:
@@ -40,7 +42,7 @@ def wording_warning(state: State, item: str, question: e.DraftQuestion) -> Unlaw
 
 
 def result_events(state: State, motion: Motion, passed: bool) -> Events:
-    """Written beside the announcement: the adopted tasks, or the text as the vote left it."""
+    """Returns the events that follow a vote on a draft: adopted tasks, or the revised text."""
     if (question := motion.draft) is None:
         return []
     if question.whole:
@@ -52,8 +54,8 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
     if amendment is None:
         text = text if passed else without_part(text, question.part or "")
     elif passed and not draft.contains(amendment):
-        made = revision(state, draft.item, draft.amended(amendment), "voted")
-        return [replace(made, asked_by=amendment.person, amendment=amendment.id)]
+        event = revision(state, draft.item, draft.amended(amendment), "voted")
+        return [replace(event, asked_by=amendment.person, amendment=amendment.id)]
     elif not passed and draft.contains(amendment) and amendment.taken_in:
         text = draft.restored(amendment.part, amendment.taken_in - 1)
     return [] if text == draft.current.text else [revision(state, draft.item, text, "voted")]

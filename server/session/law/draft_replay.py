@@ -41,7 +41,7 @@ def about_drafts(
 
 
 def _secret(last: e.Event) -> bool:
-    """A void secret vote is opened again by `repeat-vote` only."""
+    """Whether the event starts a secret vote, which for a draft only `repeat-vote` does."""
     return isinstance(last, e.BoxRequested | e.VoteOpened) and last.slip is not None
 
 
@@ -62,7 +62,7 @@ def _put(
 
 
 def unlawful_circulation(state: State, line: e.LoggedEvent) -> str:
-    """What the law has against a version, or its withdrawal, that no member's command made."""
+    """Returns why a draft version or withdrawal logged without a command is unlawful, or ""."""
     event, by_command = line.event, line.command is not None and line.actor in state.members
     if by_command or not isinstance(event, e.DraftRevised | e.DraftWithdrawn):
         return ""
@@ -70,10 +70,10 @@ def unlawful_circulation(state: State, line: e.LoggedEvent) -> str:
         return say("session.replay.no_command")
     text = _text(state, event) if isinstance(event, e.DraftRevised) else None
     try:
-        made = circulate(state, line.actor, event.item, text)
+        expected = circulate(state, line.actor, event.item, text)
     except Unlawful as refused:
         return refused.reason
-    return "" if made == [event] else say("session.replay.differs")
+    return "" if expected == [event] else say("session.replay.differs")
 
 
 def _text(state: State, event: e.DraftRevised) -> ResolutionText:

@@ -23,30 +23,30 @@ def require_fit_text(text: ResolutionText) -> None:
     """Raises Unlawful with the first limit that the text does not keep."""
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
-    for found, most, code in (
+    for count, limit, code in (
         (len(text.parts), r.MAX_PARTS, "draft_parts_too_many"),
         (len(text.tasks), r.MAX_TASKS, "draft_tasks_too_many"),
         (text.characters, r.MAX_CHARACTERS, "draft_too_long"),
     ):
-        if found > most:
-            raise Unlawful(code, found=found, most=most)
-    for words, most in (
+        if count > limit:
+            raise Unlawful(code, found=count, most=limit)
+    for words, limit in (
         (text.title, r.MAX_TITLE),
         *((part.text, r.MAX_PART) for part in text.parts),
         *((task.text, r.MAX_TASK) for task in text.tasks),
     ):
         if not words:
             raise Unlawful("draft_row_empty")
-        if len(words) > most:
-            raise Unlawful("draft_row_too_long", words=shorten(words, QUOTED), most=most)
+        if len(words) > limit:
+            raise Unlawful("draft_row_too_long", words=shorten(words, QUOTED), most=limit)
     for ids in ([part.id for part in text.parts], [task.id for task in text.tasks]):
         if len(set(ids)) < len(ids):
             raise Unlawful("draft_ids_repeated")
 
 
 def cell_tasks(text: ResolutionText) -> list[tuple[str, str, str]]:
-    """Member, words and deadline of the rows that become tasks of the cell."""
-    return [(one.person, one.text, one.due) for one in text.tasks if one.person and one.due]
+    """Returns (assignee, text, deadline) of the draft's tasks that have all three."""
+    return [(task.person, task.text, task.due) for task in text.tasks if task.person and task.due]
 
 
 def require_summoned(state: State, tasks: Sequence[DraftTask]) -> None:
@@ -56,7 +56,7 @@ def require_summoned(state: State, tasks: Sequence[DraftTask]) -> None:
 
 
 def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> None:
-    """Before the vote, because the roster and the day may have changed since they were written."""
+    """Raises Unlawful unless the draft's tasks still have valid assignees and deadlines."""
     require_summoned(state, text.tasks)
     tasks = cell_tasks(text)
     if state.work.tasks_given + len(tasks) > MAX_ENTERED:
@@ -77,23 +77,23 @@ def wording_warning(state: State, text: ResolutionText) -> Unlawful | None:
     """
     if not state.rules.flag("vote.wording_checked"):
         return None
-    found = _gravest(text, tuple(member.line.name for member in state.members.values()))
-    if found is None:
+    match = _gravest(text, tuple(member.line.name for member in state.members.values()))
+    if match is None:
         return None
-    code = "wording_sanctions" if found.kind in ON_PAPER and found.person else "wording_other_kind"
-    kind = say(f"ballots.kind.{found.kind}")
-    return Unlawful(code, words=found.words, person=found.person, kind=kind)
+    code = "wording_sanctions" if match.kind in ON_PAPER and match.person else "wording_other_kind"
+    kind = say(f"ballots.kind.{match.kind}")
+    return Unlawful(code, words=match.words, person=match.person, kind=kind)
 
 
 @lru_cache(maxsize=64)  # the chair's next step asks at every entry of the log
 def _gravest(text: ResolutionText, names: tuple[str, ...]) -> Reading | None:
-    readings = ((one, read(one, names)) for one in _passages(text) if read(one).kind)
-    found = [seen for one, seen in readings if seen.person or one.startswith(seen.words)]
-    return max(found, key=lambda seen: (seen.kind in ON_PAPER, bool(seen.person)), default=None)
+    readings = ((line, read(line, names)) for line in _passages(text) if read(line).kind)
+    matches = [seen for line, seen in readings if seen.person or line.startswith(seen.words)]
+    return max(matches, key=lambda seen: (seen.kind in ON_PAPER, bool(seen.person)), default=None)
 
 
 def _passages(text: ResolutionText) -> Iterator[str]:
-    """What introduces a list is read together with the list's first entry."""
+    """Yields the draft's passages, joining a heading or list introduction to the next part."""
     yield text.title
     for part, following in zip_longest(text.parts, text.parts[1:]):
         introduces = following and (part.kind == "section" or part.text.endswith(":"))

@@ -39,7 +39,7 @@ def _whole_proposal(state: State, draft: Draft) -> e.MotionProposed:
 
 
 def put_point(case: CommandContext) -> Events:
-    """A part that does not get a majority of its own is struck out."""
+    """Puts one part of the draft to a separate vote; it is deleted if it fails."""
     body: PutPoint = case.body
     draft = _draft_at_hand(case.state, body.item)
     require_version(case.state, draft, body.version)
@@ -48,12 +48,12 @@ def put_point(case: CommandContext) -> Events:
         raise Unlawful("draft_part_changed")
     if not without_part(text, part.id).parts:
         raise Unlawful("draft_only_part")
-    asked = say("drafts.motion.point", place=place_of(text, part.id), text=part.text)
-    return _put(case, _proposal(case.state, draft, asked, part=part.id))
+    question = say("drafts.motion.point", place=place_of(text, part.id), text=part.text)
+    return _put(case, _proposal(case.state, draft, question, part=part.id))
 
 
 def put_amendment(case: CommandContext) -> Events:
-    """Also one that was taken in and is contested: it is taken out again if it fails."""
+    """Puts an amendment to the vote. If it was already accepted and fails, it is reverted."""
     body: PutAmendment = case.body
     holder, amendment = amendment_of(case.state, body.amendment)
     draft = _draft_at_hand(case.state, holder.item)
@@ -70,8 +70,8 @@ def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -
     part = amendment.new or amendment.old
     assert part is not None
     place = place_of(after if amendment.new else before, part.id)
-    asked = say(f"drafts.motion.{amendment.action}", place=place, text=part.text)
-    return _proposal(state, draft, asked, amendment=amendment.id)
+    question = say(f"drafts.motion.{amendment.action}", place=place, text=part.text)
+    return _proposal(state, draft, question, amendment=amendment.id)
 
 
 def _draft_at_hand(state: State, item: str) -> Draft:
@@ -85,22 +85,22 @@ def _draft_at_hand(state: State, item: str) -> Draft:
 def _proposal(
     state: State, draft: Draft, text: str, amendment: str | None = None, part: str | None = None
 ) -> e.MotionProposed:
-    """It takes the place of the same question, if that was proposed or voided and not put since."""
+    """Builds the motion on a draft, replacing an undecided motion on the same question."""
     question = e.DraftQuestion(draft.current.number, draft.current.hash, amendment, part)
     kind = DecisionKind.RESOLUTION if question.whole else DecisionKind.ORDINARY
-    made = proposal(state, draft.item, text, kind.value)
+    event = proposal(state, draft.item, text, kind.value)
     for before in state.motions_on(draft.item):
         if before.draft == question and before.result is None and before.repeated_by is None:
             attempt = before.attempt + (before.stage is MotionStage.VOID)
-            made = replace(
-                made, attempt=attempt, repeats=before.id, why_ordinary=before.why_ordinary
+            event = replace(
+                event, attempt=attempt, repeats=before.id, why_ordinary=before.why_ordinary
             )
     digest = hashlib.sha256(f"{text}\n{question.hash}".encode()).hexdigest()
-    return replace(made, hash=digest, draft=question)
+    return replace(event, hash=digest, draft=question)
 
 
 def _put(case: CommandContext, proposed: e.MotionProposed) -> Events:
-    """One that is voted on paper is only proposed: its counting board may have to be elected."""
+    """Proposes the motion and opens its vote if asked; a secret vote may need a board first."""
     body: Put = case.body
     motion = proposed_motion(case.state, proposed)
     if not body.open or motion.slip is not None:

@@ -1,4 +1,4 @@
-"""Session law for the versions of a draft resolution: circulating, editing and withdrawing it."""
+"""Session law for a draft resolution's versions, made by editing or by the result of a vote."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -22,9 +22,9 @@ MAX_VERSIONS = 200  # of one item's draft
 
 
 def circulate(state: State, actor: str, item: str, text: ResolutionText | None) -> Events:
-    """A version for members to read before the opening; None withdraws the draft.
+    """Publishes a draft version to members before the opening; `text=None` withdraws it.
 
-    Nothing if that is already so. Raises Unlawful.
+    Returns no events if nothing changes. Raises Unlawful.
     """
     require_leader(state, actor)
     require_before_opening(state)
@@ -56,8 +56,8 @@ def edit_draft(case: CommandContext) -> Events:
         if holder is not draft:
             raise Unlawful("amendment_unknown")
         asked_by = amendment.person
-    made = checked_revision(state, body.item, text, "edited")
-    return [replace(made, asked_by=asked_by or None, reason=body.reason, amendment=body.amendment)]
+    event = checked_revision(state, body.item, text, "edited")
+    return [replace(event, asked_by=asked_by or None, reason=body.reason, amendment=body.amendment)]
 
 
 def withdraw_draft(case: CommandContext) -> Events:
@@ -66,14 +66,14 @@ def withdraw_draft(case: CommandContext) -> Events:
 
 
 def require_draftable(state: State, item: str) -> None:
-    """Whether a resolution may be drafted under this item."""
-    found = item_of(state, item)
-    number = found.line.number
-    if found.line.secret:
+    """Raises Unlawful unless this agenda item may have a draft resolution."""
+    target = item_of(state, item)
+    number = target.line.number
+    if target.line.secret:
         raise Unlawful("secret_words", number=number)
-    if found.line.decision not in PLAIN:
+    if target.line.decision not in PLAIN:
         raise Unlawful("draft_item_unfit", number=number)
-    if found.stage is ItemStage.DONE:
+    if target.stage is ItemStage.DONE:
         raise Unlawful("draft_item_done", number=number)
     require_competent(state, DecisionKind.RESOLUTION)
 
@@ -87,7 +87,7 @@ def any_draftable(case: CommandContext) -> bool:
 
 
 def changeable_draft(state: State, item: str) -> Draft:
-    """The item's draft, unless a vote on it is pending or has passed it."""
+    """Returns the item's draft. Raises Unlawful if it is missing, under vote or adopted."""
     require_draftable(state, item)
     if (draft := state.draft_of(item)) is None:
         raise Unlawful("draft_missing", number=state.items[item].line.number)
@@ -109,7 +109,7 @@ def any_changeable(case: CommandContext) -> bool:
 
 
 def require_version(state: State, draft: Draft, seen: int) -> None:
-    """Nobody overwrites, or puts to the vote, a version that they have not seen."""
+    """Raises Unlawful unless the sender saw the draft's current version."""
     if seen != (current := draft.current).number:
         name = state.name(current.by) or state.name(state.chair)
         raise Unlawful("draft_stale", version=current.number, name=name)
@@ -130,13 +130,13 @@ def require_open(amendment: DraftAmendment) -> None:
 def checked_revision(
     state: State, item: str, text: ResolutionText, cause: e.RevisionCause
 ) -> e.DraftRevised:
-    """A version that somebody makes without a vote."""
+    """Validates an edit made without a vote and returns its DraftRevised event."""
     require_revisable(state.drafts.get(item), text)
     return revision(state, item, text, cause)
 
 
 def require_revisable(draft: Draft | None, text: ResolutionText) -> None:
-    """Only a vote changes a part that a vote has settled, or brings in what a vote has rejected."""
+    """Raises Unlawful if an edit exceeds a limit or overturns what a vote has settled."""
     require_fit_text(text)
     if draft is None:
         return
@@ -147,9 +147,9 @@ def require_revisable(draft: Draft | None, text: ResolutionText) -> None:
         if text.part(part) != before.part(part):
             place = place_of(before if before.part(part) else text, part)
             raise Unlawful("draft_part_settled", place=place)
-    for one in draft.amendments:
-        if one.fate == "rejected" and _reads_as(one, text) and not _reads_as(one, before):
-            raise Unlawful("draft_part_settled", place=place_at(one.position))
+    for change in draft.amendments:
+        if change.fate == "rejected" and _reads_as(change, text) and not _reads_as(change, before):
+            raise Unlawful("draft_part_settled", place=place_at(change.position))
 
 
 def _reads_as(amendment: DraftAmendment, text: ResolutionText) -> bool:

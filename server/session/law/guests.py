@@ -22,15 +22,15 @@ def stage_of(state: State, guest: str) -> str:
     return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
 
 
-def request_admission(state: State, asked: e.GuestAsked) -> Events:
-    if stage_of(state, asked.guest) != "out":
+def request_admission(state: State, request: e.GuestAsked) -> Events:
+    if stage_of(state, request.guest) != "out":
         return []
     if state.convened.one_room:
         raise Unlawful("guest_one_room")
-    askings = sum(one.asked for one in state.guests.values())
-    if state.stage not in RUNNING or state.minutes_agreed or askings >= MAX_ADMISSION_REQUESTS:
+    count = sum(guest.asked for guest in state.guests.values())
+    if state.stage not in RUNNING or state.minutes_agreed or count >= MAX_ADMISSION_REQUESTS:
         raise Unlawful("guests_no_more")
-    return [asked]
+    return [request]
 
 
 def leave(state: State, guest: str) -> Events:
@@ -41,15 +41,15 @@ def timeout_events(state: State, polling: Collection[str], now: datetime) -> Eve
     """Ends the requests of waiting guests whose page is no longer open."""
     return [
         e.GuestLeft(guest)
-        for guest, one in state.guests.items()
+        for guest, visit in state.guests.items()
         if stage_of(state, guest) == "asking"
         and guest not in polling
-        and now - (one.asked_at or now) >= WAITING_TIMEOUT
+        and now - (visit.asked_at or now) >= WAITING_TIMEOUT
     ]
 
 
 def any_guest_there(case: CommandContext) -> bool:
-    return any(one.stage != "out" for one in case.state.guests.values())
+    return any(guest.stage != "out" for guest in case.state.guests.values())
 
 
 def answer_guest(case: CommandContext) -> Events:
@@ -59,6 +59,6 @@ def answer_guest(case: CommandContext) -> Events:
         raise Unlawful("guest_gone")
     if body.admitted and stage == "in":
         return []
-    if body.admitted and case.state.minutes_agreed:  # they would not stand in them
+    if body.admitted and case.state.minutes_agreed:  # the minutes would not name the guest
         raise Unlawful("guests_no_more")
     return [e.GuestAnswered(body.guest, body.admitted)]

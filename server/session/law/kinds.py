@@ -16,7 +16,7 @@ from voting.ruleset import RuleSet
 
 
 def content_bars(mode: str, contents: Iterable[str], rules: RuleSet) -> tuple[OnlineBar, ...]:
-    """Why what was declared may not even be discussed in a session of that mode."""
+    """Returns the rules that bar the declared contents from a session in this mode."""
     return bars_in(mode, DecisionKind.ORDINARY, [Content(name) for name in contents], rules)
 
 

@@ -26,7 +26,7 @@ from voting.errors import RuleMissing
 
 @dataclass(frozen=True, slots=True)
 class LeaderlessDeadlines:
-    """Since when nobody entitled is here, when the secretary may end it, when it ends itself."""
+    """When a session became leaderless, when its secretary may end it, and when it times out."""
 
     since: datetime
     secretary_at: datetime
@@ -34,7 +34,7 @@ class LeaderlessDeadlines:
 
 
 def entitled_to_chair(state: State) -> tuple[str, ...]:
-    """Who presides or may take the chair: the chair, the deputy, and who was convened to."""
+    """Returns who may preside: the current chair, the deputy and the chair first named."""
     people = dict.fromkeys((state.chair, state.deputy, state.convened.chair))
     return tuple(
         person for person in people if person is not None and not state.members[person].is_excluded
@@ -42,9 +42,9 @@ def entitled_to_chair(state: State) -> tuple[str, ...]:
 
 
 def leaderless_since(state: State) -> datetime | None:
-    """Since when nobody entitled is here; None while somebody is, or nobody gathers yet.
+    """Returns since when nobody entitled to chair has been present, or None.
 
-    Connected is not enough once the chair was asked: then only who has done something is here.
+    Once the chair has been asked, a connected person counts only after doing something.
     """
     heard = state.question.heard if state.question else frozenset[str]()
     unanswered = answer_due(state)
@@ -64,7 +64,7 @@ def leaderless_since(state: State) -> datetime | None:
 def leaderless_deadlines(
     state: State, reachable_since: datetime | None = None
 ) -> LeaderlessDeadlines | None:
-    """The clocks that run now. `reachable_since`: before that nobody could have come back."""
+    """Returns a leaderless session's deadlines; its timeout ignores server downtime."""
     since = leaderless_since(state)
     if since is None:
         return None
@@ -96,7 +96,7 @@ def ready_to_end_leaderless(case: CommandContext) -> None:
 
 
 def end_leaderless(case: CommandContext) -> Events:
-    """The session secretary's: no chair's decision is needed, and none is taken."""
+    """Lets the session secretary end a session that has nobody to chair it."""
     body: Reason = case.body
     since = leaderless_since(case.state)
     assert since is not None  # `ready` holds
@@ -104,7 +104,7 @@ def end_leaderless(case: CommandContext) -> Events:
 
 
 def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:
-    """The end that the application writes when the second clock has run out; else nothing."""
+    """Returns the events that end a leaderless session once its timeout has passed."""
     if state.stage not in RUNNING | {Stage.WAITING}:
         return []
     lapse = leaderless_deadlines(state, reachable_since)
@@ -122,7 +122,7 @@ def _end(state: State, reason: str, since: datetime) -> Events:
 
 
 def leaderless_notice(state: State, reachable_since: datetime | None, now: datetime) -> str:
-    """Who may end it from when, for everybody's screen; empty while somebody entitled is here."""
+    """Returns the on-screen notice of when a leaderless session ends, or "" if it is led."""
     lapse = leaderless_deadlines(state, reachable_since)
     if lapse is None or now < lapse.since:
         return ""
@@ -137,6 +137,6 @@ def leaderless_notice(state: State, reachable_since: datetime | None, now: datet
 
 
 def _moment(time: datetime, lapse: LeaderlessDeadlines) -> str:
-    """The hour, and the day when it is not that of the beginning."""
+    """Formats a time, with the date if it is not the day the session became leaderless."""
     day = date_vi(time)
     return clock_vi(time) if day == date_vi(lapse.since) else f"{clock_vi(time)} ngày {day}"

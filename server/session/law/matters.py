@@ -102,15 +102,15 @@ def _replaced_proposal(state: State, matter: Matter) -> Motion | None:
 
 
 def _list_voted_on(state: State, election: Motion) -> bool:
-    """Also under an earlier proposal, or proposing twice would undo what the body decided."""
+    """Whether a vote has decided on this election's candidate list, or an earlier proposal's."""
     changes = standing_matters(state, Purpose.NOMINATE, Purpose.WITHDRAW)
     if any(motion.result and change.of == election.id for motion, change in changes):
         return True
-    before = (one for one in state.motions.values() if one.repeated_by == election.id)
-    return any(_list_voted_on(state, one) for one in before)
+    before = (old for old in state.motions.values() if old.repeated_by == election.id)
+    return any(_list_voted_on(state, old) for old in before)
 
 
-def _proposal(state: State, item: str, matter: Matter, mends: str | None) -> e.MotionProposed:
+def _proposal(state: State, item: str, matter: Matter, replaces: str | None) -> e.MotionProposed:
     about = state.motions[matter.of].text if matter.of else ""
     numbered = state.convened.under_law(2)
     names = ", ".join(listed_name(state, p) if numbered else state.name(p) for p in matter.names)
@@ -118,8 +118,8 @@ def _proposal(state: State, item: str, matter: Matter, mends: str | None) -> e.M
     text = say(f"ballots.motion.{key}", names=names, seats=matter.seats, about=about)
     if matter.of and matter.purpose not in PROCEDURE:
         text = say("ballots.motion.round", text=text, n=_round(state, matter))
-    made = proposal(state, item, text, KINDS[matter.purpose].value, repeats=mends)
-    return replace(made, matter=matter)
+    event = proposal(state, item, text, KINDS[matter.purpose].value, repeats=replaces)
+    return replace(event, matter=matter)
 
 
 def _round(state: State, matter: Matter | None) -> int:
@@ -135,7 +135,7 @@ def name_count_limits(purpose: Purpose) -> tuple[int, int]:
 
 
 def require_lawful(state: State, matter: Matter) -> None:
-    """When it is proposed, and again when its vote opens: people come and go meanwhile."""
+    """Raises Unlawful unless a motion's names and seats are valid; checked again at its vote."""
     require_in_order(state, matter)
     fewest, most = name_count_limits(matter.purpose)
     if len(matter.names) < fewest:
@@ -163,7 +163,7 @@ def who_may_be_named(state: State, matter: Matter) -> str:
 
 
 def _next_secret(state: State) -> Motion | None:
-    return next((one for one in reversed(waiting_motions(state)) if one.slip), None)
+    return next((motion for motion in reversed(waiting_motions(state)) if motion.slip), None)
 
 
 def _board_may_be_afar(state: State) -> bool:
@@ -181,7 +181,7 @@ def _require_undecided(state: State, matter: Matter) -> None:
 
 
 def require_settled(state: State, motion: Motion) -> None:
-    """When its vote opens: until then names are added and withdrawn."""
+    """Raises Unlawful unless the motion's list of names is final and of a valid size."""
     for other in waiting_motions(state):
         if other.matter and other.matter.of == motion.id:
             raise Unlawful("list_unsettled", text=other.text)
@@ -198,7 +198,7 @@ def require_settled(state: State, motion: Motion) -> None:
 
 
 def require_in_order(state: State, matter: Matter) -> None:
-    """Whether such a thing can be decided here and now, whomever it names."""
+    """Raises Unlawful unless this kind of matter can be decided now, whomever it names."""
     purpose = matter.purpose
     require_votable(state, KINDS[purpose])
     # Who cannot elect a counting board cannot vote in secret.
@@ -229,13 +229,15 @@ def require_in_order(state: State, matter: Matter) -> None:
         if due and not (elected(state, Purpose.COMMITTEE) and all(m.result for m in rounds)):
             raise Unlawful("committee_first")
         # Electing a leader ends the committee's election, and that is for the body to say.
-        asked = {ask.of for one, ask in standing_matters(state, Purpose.SECOND_ROUND) if one.result}
-        if any(one.id not in asked and next_round(state, one) for one in rounds):
+        asked = {
+            ask.of for vote, ask in standing_matters(state, Purpose.SECOND_ROUND) if vote.result
+        }
+        if any(vote.id not in asked and next_round(state, vote) for vote in rounds):
             raise Unlawful("committee_incomplete")
 
 
 def _official(state: State) -> int:
-    return official_members((one.standing for one in state.members.values()), state.rules)
+    return official_members((member.standing for member in state.members.values()), state.rules)
 
 
 def procedure_applies(state: State, procedure: Purpose, motion: Motion) -> bool:
@@ -254,7 +256,7 @@ def procedure_applies(state: State, procedure: Purpose, motion: Motion) -> bool:
 
 
 def next_round(state: State, motion: Motion) -> Slip | None:
-    """What this vote left open and no later round has taken up."""
+    """Returns the ballot for a further round if this vote left seats or names undecided."""
     if not isinstance(motion.result, PaperResult) or motion.matter is None:
         return None
     purpose = motion.matter.purpose
@@ -287,15 +289,14 @@ def question_waiting(state: State) -> Motion | None:
 
 
 def next_to_put(state: State) -> Motion | None:
-    """The newest first: an amended text is put before the one that it amends, if that one at all,
-    and what prepares a vote before that vote."""
+    """Returns the next motion to vote on: the newest, so amendments and procedure go first."""
     left = waiting_motions(state)
-    first = [one for one in left if one.stage is MotionStage.PROPOSED or one.matter]
+    first = [motion for motion in left if motion.stage is MotionStage.PROPOSED or motion.matter]
     return first[-1] if first else next(iter(left), None)
 
 
 def round_to_ask(state: State) -> Motion | None:
-    """A vote of the current item that left something open, until the body was asked about it."""
+    """Returns an inconclusive vote of the current item for which no second round was proposed."""
     asked = {matter.of for _, matter in standing_matters(state, Purpose.SECOND_ROUND)}
     motions = state.motions_on(state.current or "")
     return next((m for m in motions if m.id not in asked and next_round(state, m)), None)
@@ -353,7 +354,7 @@ def _electable(state: State, office: Purpose) -> list[str]:
 
 
 def consequence_events(state: State, motion: Motion) -> Events:
-    """What is written beside the announcement that this motion has passed."""
+    """Returns the events that follow a passed motion: a new secretary or a second round."""
     match motion.matter:
         case Matter(Purpose.SCRIBE, (person,)) as matter:
             if person != state.secretary and person in nameable_members(state, matter):

@@ -41,7 +41,7 @@ def devices_allowed(state: State, kind: DecisionKind, item: str | None) -> bool:
 
 
 def needs_names(item: AgendaLine, decision: str) -> bool:
-    """Of a state secret not even names are kept: its question is put on paper without any."""
+    """Whether this kind of decision must name people. A state secret's question names none."""
     rows = decision in (DecisionKind.CLASSIFY_MEMBER, DecisionKind.ELECT_COMMITTEE)
     return decision in ON_PAPER and (rows or not item.secret)
 
@@ -50,26 +50,26 @@ def wording_warning(state: State, item: str, text: str, kind: DecisionKind) -> U
     """A warning if the text suggests a graver kind of decision than the one chosen."""
     if not state.rules.flag("vote.wording_checked"):
         return None
-    found = read(text, (member.line.name for member in state.members.values()))
+    match = read(text, (member.line.name for member in state.members.values()))
     plain = kind in PLAIN
-    if found.kind is not None and (found.kind in ON_PAPER or plain):
-        grave = found.kind in ON_PAPER and found.person
+    if match.kind is not None and (match.kind in ON_PAPER or plain):
+        grave = match.kind in ON_PAPER and match.person
         code = "wording_sanctions" if grave else "wording_other_kind"
-        named = say(f"ballots.kind.{found.kind}")
-        return Unlawful(code, words=found.words, person=found.person, kind=named)
+        label = say(f"ballots.kind.{match.kind}")
+        return Unlawful(code, words=match.words, person=match.person, kind=label)
     convened = state.items[item].line.decision
     if plain and convened not in PLAIN:
         return Unlawful("wording_other_item", kind=say(f"ballots.kind.{convened}"))
-    if kind is DecisionKind.ORDINARY and found.person:
-        return Unlawful("wording_names", person=found.person)
+    if kind is DecisionKind.ORDINARY and match.person:
+        return Unlawful("wording_names", person=match.person)
     return None
 
 
-def wording_override_reason(doubted: Unlawful | None, given: str | None) -> str:
-    """The chair's reason as it is to stand in the log."""
-    if doubted is None or (given is None and doubted.code != "wording_sanctions"):
+def wording_override_reason(warning: Unlawful | None, reason: str | None) -> str:
+    """Returns the chair's reason for ignoring a wording warning; raises it if one is lacking."""
+    if warning is None or (reason is None and warning.code != "wording_sanctions"):
         return ""
-    return _reason(given or "", doubted)
+    return _reason(reason or "", warning)
 
 
 def queued_speaker_names(state: State) -> str:
@@ -77,14 +77,14 @@ def queued_speaker_names(state: State) -> str:
     return ", ".join(map(state.name, state.queue)) if state.rules.flag("vote.hears_queue") else ""
 
 
-def queue_override_reason(state: State, given: str | None) -> str:
+def queue_override_reason(state: State, reason: str | None) -> str:
     names = queued_speaker_names(state)
-    if not names or given is None:
+    if not names or reason is None:
         return ""
-    return _reason(given, Unlawful("queue_unheard", names=names))
+    return _reason(reason, Unlawful("queue_unheard", names=names))
 
 
-def _reason(given: str, without: Unlawful) -> str:
-    if len(given.strip()) < SHORTEST_REASON:
-        raise without
-    return given.strip()
+def _reason(reason: str, refusal: Unlawful) -> str:
+    if len(reason.strip()) < SHORTEST_REASON:
+        raise refusal
+    return reason.strip()

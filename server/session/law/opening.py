@@ -40,7 +40,7 @@ def waiting_opens_at(state: State) -> datetime:
 
 
 def may_open_at(state: State) -> datetime:
-    """Nobody who comes at the hour of the summons must find that things were decided before.
+    """Returns the earliest opening time, so that punctual members miss no decision.
 
     A log from before the rule was written down lets the opening follow the waiting room.
     """
@@ -108,7 +108,7 @@ def start_roll_call(case: CommandContext) -> Events:
 
 
 def require_may_attend(member: Member) -> None:
-    """Who is suspended or prosecuted takes no part."""
+    """Raises Unlawful if the member is suspended or prosecuted."""
     if member.barred:
         raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
@@ -124,49 +124,49 @@ def check_in(case: CommandContext) -> Events:
     return [e.CheckedIn(case.actor, "remote", "device", statement, body.signature, sso=sso)]
 
 
-def _goes_remote(member: Member, said: CheckInStatement) -> bool:
-    """Whether who was counted in the meeting room has left it and attends remotely now.
+def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
+    """Whether this check-in moves a member from the meeting room to remote attendance.
 
-    Only their own device says so, and knowing of the check-in at the room: one that was on its
-    way when the secretary called the roll in the room says nothing about it.
+    The device must have seen the in-room check-in: a request that was already in flight does not
+    count.
     """
-    return member.place is Place.IN_ROOM and said.seen_seq >= member.arrivals[-1].seq
+    return member.place is Place.IN_ROOM and statement.seen_seq >= member.arrivals[-1].seq
 
 
 def _check_statement(
-    case: CommandContext, member: Member, said: CheckInStatement, signature: str
+    case: CommandContext, member: Member, signed: CheckInStatement, signature: str
 ) -> None:
     state = case.state
-    if said.session != state.session or said.installation != state.convened.installation:
+    if signed.session != state.session or signed.installation != state.convened.installation:
         raise Unlawful("check_in_of_another_session")
-    certificate = member.certificate(said.device)
-    if said.member != case.actor or certificate is None:
+    certificate = member.certificate(signed.device)
+    if signed.member != case.actor or certificate is None:
         raise Unlawful("device_not_certified")
     require_not_revoked(certificate)
-    if not PublicKey(certificate.spki).verify(said.model_dump(), signature):
+    if not PublicKey(certificate.spki).verify(signed.model_dump(), signature):
         raise Unlawful("signature_invalid")
-    if state.ledger.head_hash(said.seen_seq) != said.seen_head:
+    if state.ledger.head_hash(signed.seen_seq) != signed.seen_head:
         raise Unlawful("history_differs")
-    if said.seen_seq < state.roll_seq:
+    if signed.seen_seq < state.roll_seq:
         raise Unlawful("check_in_too_early")
-    if said.counter <= member.counters.get(said.device, 0):
+    if signed.counter <= member.counters.get(signed.device, 0):
         raise Unlawful("check_in_repeated")
 
 
 def require_factor(case: CommandContext, member: Member) -> None:
-    """The second factor proven on this device recently, or chair and secretary who vouched."""
+    """Raises Unlawful without a recent second factor, unless chair and secretary vouched."""
     if len(set(member.vouched_by)) >= 2:
         return
     minutes = case.state.rules.number("factor.fresh_minutes")
-    given, sso = case.facts.factor_at, case.facts.sso
+    factor_at, sso = case.facts.factor_at, case.facts.sso
     if sso and sso.factor == "provider" and logged_sso(case) is None:
-        given = None  # the entry would read as a factor checked here
-    if given is None or case.now - given > timedelta(minutes=minutes):
+        factor_at = None  # the entry would read as a factor checked here
+    if factor_at is None or case.now - factor_at > timedelta(minutes=minutes):
         raise Unlawful("factor_stale", minutes=minutes)
 
 
 def logged_sso(case: CommandContext) -> e.SingleSignOn | None:
-    """The entries of earlier laws have no field for it."""
+    """Returns the single sign-on details to log; None before law 2, which has no such field."""
     return case.facts.sso if case.state.convened.under_law(2) else None
 
 
@@ -225,7 +225,7 @@ def mark_absent(case: CommandContext) -> Events:
 
 
 def strike_check_in(case: CommandContext) -> Events:
-    """Takes back that somebody was entered in the meeting room who is not there."""
+    """Undoes a mistaken check-in of a member who is not in the meeting room."""
     body: PersonCommand = case.body
     state = case.state
     member = member_of(state, body.person)
@@ -246,7 +246,7 @@ def strike_check_in(case: CommandContext) -> Events:
 
 
 def _require_idle_since(state: State, member: Member) -> None:
-    """Who voted or spoke since that entry was there. A vote that was voided counts for nothing."""
+    """Raises Unlawful if the member has spoken, or voted in a valid vote, since checking in."""
     person, entered = member.line.id, member.arrivals[-1]
     standing = [m for m in state.motions.values() if m.stage is not MotionStage.VOID]
     casts = (motion.cast_of(person) for motion in standing)
@@ -303,7 +303,7 @@ def abbreviate_names(names: list[str]) -> str:
 
 
 def require_half(state: State) -> None:
-    """Enough are here for the roll to be finished, and for the attendance floor if one is set."""
+    """Raises Unlawful unless enough are present for the roll call and any attendance floor."""
     count = quorum_now(state)
     needed = max(needed_for_roll(state, count.base), count.floor_needed or 0)
     if count.present < needed:
@@ -329,11 +329,7 @@ def finish_roll_call(case: CommandContext) -> Events:
 
 
 def _absence(member: Member, excuse: str) -> e.MarkedAbsent:
-    """Who has not been heard of is absent without reason, unless not expected to come at all.
-
-    Who answered the summons with a reason has been heard of; the secretary may have judged the
-    reason before, by marking the absence.
-    """
+    """Builds a member's absence event: excused if they gave a reason or were not expected."""
     why = not_expected(member.standing)
     if why is not None:
         return e.MarkedAbsent(member.line.id, True, why.text_vi)
