@@ -47,6 +47,7 @@ help:
 	echo 'make packages   install, upgrade and roll back on a bare Debian'
 	echo 'make pdfa       check each kind of document with veraPDF'
 	echo 'make words      transcription with real models and without a network'
+	echo 'make docs       generate the tables of commands, settings, routes and log entries'
 	echo 'make guide      take the pictures of the guide again'
 	echo 'make picture    take the picture of the README again'
 	echo 'make audit      look up the pinned libraries in the databases of advisories'
@@ -212,6 +213,10 @@ ahead: system .venv/installed-dev native
 	for later in +40d +395d; do
 		faketime -f $$later $(PYTEST) --numprocesses 2 --dist loadfile tests/voting tests/server
 	done
+
+.PHONY: docs
+docs: .venv/installed-dev
+	$(BIN)/python -m tests.support.doc_tables
 
 # The guide's pictures, from the real screens.
 .PHONY: guide picture

@@ -213,7 +213,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
 
 
 def _manual_folder() -> Path:
-    """Where a checkout has it, or else where the wheel puts it."""
+    """Returns the folder of the Vietnamese manual, in a checkout or an installed wheel."""
     checkout, manual = Path(__file__).resolve().parents[1], "docs/operating/vi"
     root = checkout if (checkout / manual).is_dir() else Path(sys.prefix, "share/doc/chibo")
     return root / manual
@@ -224,6 +224,7 @@ def settings(*, at_work: bool = True) -> Config:
 
 
 def app(_options: argparse.Namespace) -> int:
+    """Runs the application: HTTP API, live WebSocket and web pages."""
     from server.app_process import run_app
     from server.base.logs import configure
     from server.base.priority import raise_priority
@@ -238,6 +239,7 @@ def app(_options: argparse.Namespace) -> int:
 
 
 def media(_options: argparse.Namespace) -> int:
+    """Runs the media engine."""
     from server.base.logs import configure
     from server.base.priority import raise_priority
     from signaling.config import MediaConfig
@@ -251,6 +253,7 @@ def media(_options: argparse.Namespace) -> int:
 
 
 def recorder(_options: argparse.Namespace) -> int:
+    """Runs the recorder."""
     from recording.config import RecorderConfig
     from recording.service import run
     from server.base.logs import configure
@@ -264,6 +267,7 @@ def recorder(_options: argparse.Namespace) -> int:
 
 
 def scribe(_options: argparse.Namespace) -> int:
+    """Runs the speech recogniser."""
     from server.base.priority import use_idle_scheduling
 
     use_idle_scheduling()  # before anything else is loaded: the others are starting too
@@ -276,6 +280,7 @@ def scribe(_options: argparse.Namespace) -> int:
 
 
 def fetch_model(options: argparse.Namespace) -> int:
+    """Downloads a speech model and puts it in use."""
     from server.ops.speech_model.fetch import fetch_command
 
     fetch_command(options.name, os.environ)
@@ -283,6 +288,7 @@ def fetch_model(options: argparse.Namespace) -> int:
 
 
 def fetch_voice(options: argparse.Namespace) -> int:
+    """Downloads the voice that reads attachments aloud."""
     from server.ops.speech_model.fetch_voice import fetch_voice_command
 
     fetch_voice_command(options.name, os.environ)
@@ -290,6 +296,7 @@ def fetch_voice(options: argparse.Namespace) -> int:
 
 
 def worker(_options: argparse.Namespace) -> int:
+    """Runs the background jobs."""
     from server.base.logs import configure
     from server.ops.monitoring.liveness import sending_heartbeats
     from server.worker import run
@@ -302,6 +309,7 @@ def worker(_options: argparse.Namespace) -> int:
 
 
 def serve(options: argparse.Namespace) -> int:
+    """Starts and supervises all processes of an installation."""
     from server.base.logs import configure
     from server.ops.launch import announce as tell
     from server.ops.launch import run_until_stopped
@@ -317,7 +325,7 @@ def serve(options: argparse.Namespace) -> int:
 
 
 def announce(_options: argparse.Namespace) -> int:
-    """Runs the echo test for `serve` until it succeeds."""
+    """Repeats the media engine's echo test until it succeeds. Only `serve` starts it."""
     from server.ops.setup.media_check import retry_until_success
 
     asyncio.run(retry_until_success(settings()))
@@ -325,12 +333,14 @@ def announce(_options: argparse.Namespace) -> int:
 
 
 def setup(options: argparse.Namespace) -> int:
+    """Writes the settings file and checks the machine. Exits with 1 if something needs fixing."""
     from server.ops.setup.command import set_up
 
     return set_up(options)
 
 
 def check(options: argparse.Namespace) -> int:
+    """Checks settings, machine, database, peers and services. Exits with 1 if one needs fixing."""
     from server.ops.setup.command import check as look
     from server.ops.setup.command import send
 
@@ -340,6 +350,7 @@ def check(options: argparse.Namespace) -> int:
 
 
 def demo(options: argparse.Namespace) -> int:
+    """Runs a demonstration with fictional people."""
     from dataclasses import fields
 
     from server.demo.run import Options, run_demo
@@ -348,6 +359,7 @@ def demo(options: argparse.Namespace) -> int:
 
 
 def migrate(options: argparse.Namespace) -> int:
+    """Upgrades the database to this release's schema."""
     from server.ops.upgrade import require_idle, roll_back_upgrade, upgrade_database
     from server.store.database import Database
     from server.store.schema import current, head
@@ -371,12 +383,14 @@ def migrate(options: argparse.Namespace) -> int:
 
 
 def pair(options: argparse.Namespace) -> int:
+    """Pairs installations and shows their health."""
     from server.ops.fleet.command import run
 
     return run(settings(at_work=False), options)
 
 
 def rotate_key(_options: argparse.Namespace) -> int:
+    """Replaces the installation's signing key."""
     from datetime import UTC, datetime
 
     from server.ops.key_rotation import rotate_key as change
@@ -386,6 +400,7 @@ def rotate_key(_options: argparse.Namespace) -> int:
 
 
 def rotate_recording_key(_options: argparse.Namespace) -> int:
+    """Replaces the key that decrypts this installation's recordings."""
     from contextlib import closing
 
     from server.recordings.keys.rotation import rotate
@@ -405,6 +420,7 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
 
 
 def replace_lost_keys(_options: argparse.Namespace) -> int:
+    """Creates new keys when the key files are lost for good."""
     from datetime import UTC, datetime
 
     from server.ops.lost_keys import replace_lost_keys as replace
@@ -414,7 +430,7 @@ def replace_lost_keys(_options: argparse.Namespace) -> int:
 
 
 def recording_key(options: argparse.Namespace) -> int:
-    """Writes the private key where nobody has one yet; prints what the recorder is to know."""
+    """Writes a new age key, and prints the settings that encrypt all recordings to it."""
     from pyrage import x25519
 
     from server.base.keys import write_secret
@@ -428,18 +444,21 @@ def recording_key(options: argparse.Namespace) -> int:
 
 
 def import_list(options: argparse.Namespace) -> int:
+    """Checks an organisation's list. With `--apply`, imports it, all or nothing."""
     from server.ops.onboarding.commands import import_command
 
     return import_command(settings(at_work=False), options)
 
 
 def invite(options: argparse.Namespace) -> int:
+    """Counts the people to invite. With `--apply`, invites those without a working link."""
     from server.ops.onboarding.commands import invite_command
 
     return invite_command(settings(at_work=False), options)
 
 
 def openapi(_options: argparse.Namespace) -> int:
+    """Prints the OpenAPI 3.1 description of the HTTP API."""
     from server.http.openapi import document
     from server.routes import ROUTES
 
@@ -449,6 +468,7 @@ def openapi(_options: argparse.Namespace) -> int:
 
 
 def verify(options: argparse.Namespace) -> int:
+    """Verifies each dossier, export, sealed report or bare log."""
     from datetime import UTC, datetime
     from functools import partial
 
@@ -459,23 +479,26 @@ def verify(options: argparse.Namespace) -> int:
     if options.trust and not options.trust.is_dir():
         raise ConfigError([f"Không có thư mục {options.trust}. Xin xem lại --trust."])
     signatures = partial(verify_dossier_document, now=datetime.now(UTC), trust_dir=options.trust)
-    known = [f"--known={one}" for one in options.known]
+    known = [f"--known={value}" for value in options.known]
     return verify_main([*known, "--", *map(str, options.paths)], replay_findings, signatures)
 
 
 def recount(options: argparse.Namespace) -> int:
+    """Counts every announced result again, with a second implementation."""
     from server.verify.recount import main as recount_main
 
     return recount_main(options.path, options.sheets)
 
 
 def export_election(options: argparse.Namespace) -> int:
+    """Writes each counted secret vote of a dossier or export for `belenios-tool`."""
     from server.verify.election_archives import main as export_main
 
     return export_main(options.path, options.folder)
 
 
 def backup(options: argparse.Namespace) -> int:
+    """Writes a backup to a file, or runs the nightly or an interim backup now."""
     from datetime import UTC, datetime
 
     from server.ops.backup.backup import make_backup
@@ -491,6 +514,7 @@ def backup(options: argparse.Namespace) -> int:
 
 
 def restore(options: argparse.Namespace) -> int:
+    """Restores a backup into an empty data folder. `--with-keys` names the passphrase file."""
     from server.ops.backup.backup import restore_backup
 
     print(restore_backup(settings(at_work=False), options.file, options.with_keys))
@@ -498,6 +522,7 @@ def restore(options: argparse.Namespace) -> int:
 
 
 def copy_blobs(options: argparse.Namespace) -> int:
+    """Copies every file from another blob store into `CHIBO_BLOB_URL`."""
     from server.ops.copy_blobs import copy_blobs as copy
 
     print(asyncio.run(copy(settings(at_work=False), options.source)))
@@ -505,6 +530,7 @@ def copy_blobs(options: argparse.Namespace) -> int:
 
 
 def take_over(options: argparse.Namespace) -> int:
+    """Lets a restored copy replace the original installation, which must be off for good."""
     from datetime import UTC, datetime
 
     from server.ops.backup.restored_copy import take_over as take

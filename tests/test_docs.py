@@ -1,4 +1,4 @@
-"""Checks of the manual: links, anchors, named paths, and the list of dependencies."""
+"""Checks of the manual: links, named paths, generated tables, peer routes and dependencies."""
 
 import json
 import re
@@ -6,6 +6,10 @@ import tomllib
 from pathlib import Path
 
 import pytest
+
+from server.http.openapi import document
+from server.routes import ROUTES
+from tests.support.doc_tables import generated_pages
 
 ROOT = Path(__file__).parent.parent
 READMES = ("README.md", "README.vi.md", "bench/README.md", "web/README.md")
@@ -42,6 +46,21 @@ def test_links_lead_to_a_heading(page: Path) -> None:
         if anchor and target.suffix == ".md" and anchor not in _anchors(target):
             wrong.append(f"{path}#{anchor}")
     assert not wrong
+
+
+def test_generated_tables_are_up_to_date() -> None:
+    stale = [page for page, text in generated_pages() if page.read_text("utf-8") != text]
+    assert not stale, "run: make docs"
+
+
+def test_federation_specifies_every_peer_route() -> None:
+    page = (ROOT / "docs/specifications/federation.md").read_text("utf-8")
+    assert set(re.findall(r"^\| `([A-Z]+) (/api/peer/[^`]+)` \|", page, re.M)) == {
+        (method.upper(), path)
+        for path, operations in document(ROUTES, "chibo", "1")["paths"].items()
+        for method in operations
+        if path.startswith("/api/peer/")
+    }
 
 
 def test_every_direct_dependency_has_a_row() -> None:

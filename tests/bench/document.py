@@ -27,6 +27,7 @@ from tests.bench import (
 )
 from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
 from tests.faults import table
+from tests.support.manual import fill_section
 
 DOCUMENT = ROOT / "bench/README.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
@@ -60,12 +61,9 @@ def filled_in(text: str) -> str:
     for name, as_table in TABLES.items():
         if not (RESULTS / f"{name}.json").exists():
             continue
-        found, begin, end = kept(name), f"<!-- {name} -->\n", f"<!-- /{name} -->"
-        head, _, rest = text.partition(begin)
-        assert rest, f"no place for {name} in {DOCUMENT}"
-        tail = rest.partition(end)[2]
-        circumstances = describe_circumstances(found["measured"])
-        text = f"{head}{begin}{as_table(found)}\n\n{circumstances}\n{end}{tail}"
+        results = kept(name)
+        circumstances = describe_circumstances(results["measured"])
+        text = fill_section(text, name, f"{as_table(results)}\n\n{circumstances}")
     return text
 
 

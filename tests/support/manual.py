@@ -18,3 +18,11 @@ def install_commands() -> list[str]:
     """The commands that install a server, without their `sudo`."""
     section = page("en", "install.md").partition("\n## Install on a server\n")[2]
     return [line.removeprefix("sudo ") for line in CODE_BLOCK.findall(section)[0].splitlines()]
+
+
+def fill_section(text: str, name: str, content: str) -> str:
+    """Replaces what stands between `<!-- name -->` and `<!-- /name -->`."""
+    head, begin, rest = text.partition(f"<!-- {name} -->\n")
+    _, end, tail = rest.partition(f"<!-- /{name} -->")
+    assert end, f"the page has no section {name}"
+    return f"{head}{begin}{content}\n{end}{tail}"

@@ -1,14 +1,11 @@
-"""Every setting that the source reads stands in the operating manual, and no other."""
+"""Every setting that the source reads is declared."""
 
 import ast
 import re
 from collections.abc import Iterator
 from pathlib import Path
 
-import pytest
-
-from server.ops.setting_names import INTERNAL, NAMES, SECRETS, closest_setting, is_known_setting
-from tests.support.manual import LANGUAGES, page
+from server.ops.setting_names import INTERNAL, closest_setting, is_known_setting
 
 ROOT = Path(__file__).parents[4]
 NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")
@@ -25,30 +22,11 @@ def read_by_the_source() -> Iterator[str]:
                     yield str(node.value)
 
 
-def documented(language: str) -> tuple[set[str], set[str]]:
-    """All names in the first column, and those marked as secrets."""
-    names, marked = set(), set()
-    for line in page(language, "settings.md").splitlines():
-        if line.startswith("| `"):
-            first = line.split("|")[1]
-            found = set(NAME.findall(first))
-            names |= found
-            marked |= found if first.rstrip().endswith("*") else set()
-    return names, marked
-
-
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_the_table_lists_the_settings_that_exist(language: str) -> None:
-    names, marked = documented(language)
-    assert names == NAMES, "settings.md and server/ops/setting_names.py differ"
-    assert marked == SECRETS
-
-
 def test_the_source_reads_no_other_setting() -> None:
     read = set(read_by_the_source())
     assert len(read) > 40
     new = [name for name in read if not is_known_setting(name) and name not in INTERNAL]
-    assert not new, "they belong into server/ops/setting_names.py and the manual's settings.md"
+    assert not new, "declare them in server/ops/settings.toml"
 
 
 def test_a_mistyped_name_finds_the_one_that_was_meant() -> None:
