@@ -38,7 +38,7 @@ from tests.support.waiting import until
 
 
 class Rig:
-    """An outbox with a clock of its own, whose messages are real requests to the committee."""
+    """An outbox under test, with a manual clock, that sends real requests to the committee."""
 
     def __init__(self, cell: Installation, client: PeerClient) -> None:
         self.cell, self.client, self.now = cell, client, datetime.now(UTC)
@@ -62,7 +62,7 @@ class Rig:
         return Outbox(services, self.client, lambda: 0.5, kinds or [self.kind])
 
     async def run(self, after: float = 0) -> float | None:
-        """A new worker's pass, so many seconds later. Returns the seconds until the next."""
+        """Advances the clock, runs a fresh outbox once, and returns the seconds until it is due."""
         self.now += timedelta(seconds=after)
         due = await self.outbox().send_due()
         return due and (due - self.now).total_seconds()
@@ -81,13 +81,13 @@ async def shown(cell: Installation) -> dict[str, Any]:
     return peer | {"alarms": [alarm["code"] for alarm in alarms]}
 
 
-def test_retries_double_from_one_second_to_five_minutes():
+def test_retry_delay_doubles_from_one_second_to_five_minutes():
     assert [backoff_delay(n, 0.5) for n in range(4)] == [FIRST_DELAY, 2, 4, 8]
     assert backoff_delay(50, 0.5) == LONGEST_DELAY
     assert backoff_delay(0, 0.0) < backoff_delay(0, 1.0)
 
 
-async def test_a_report_whose_file_is_missing_blocks_no_later_report(pair: Pair):
+async def test_report_with_missing_file_does_not_block_later_reports(pair: Pair):
     cell, committee = pair
     await cell.hold(closed(cell))
     now, digest = cell.services.clock(), hashlib.sha256(b"lost").hexdigest()
@@ -120,7 +120,7 @@ async def test_a_report_whose_file_is_missing_blocks_no_later_report(pair: Pair)
     ],
     ids=repr,
 )
-async def test_a_failing_message_backs_off_alone(rig: Rig, error: Exception):
+async def test_failing_message_backs_off_without_delaying_others(rig: Rig, error: Exception):
     rig.pending, rig.errors = ["bad", "good"], {"bad": error}
     await rig.run()
     assert rig.pending == ["bad"]
@@ -129,7 +129,7 @@ async def test_a_failing_message_backs_off_alone(rig: Rig, error: Exception):
     await rig.run()
     assert rig.tried == ["bad", "good", "bad", "bad", "bad", "later"]
     peer = await shown(rig.cell)
-    assert [one["attempts"] for one in peer["outbox"]] == [4]
+    assert [row["attempts"] for row in peer["outbox"]] == [4]
     assert ("outbox_fault" in peer["alarms"]) == isinstance(error, KeyError)
     rig.errors.clear()
     await rig.run(8)
@@ -138,14 +138,14 @@ async def test_a_failing_message_backs_off_alone(rig: Rig, error: Exception):
     assert "outbox_fault" not in peer["alarms"]
 
 
-async def test_messages_to_a_peer_that_is_down_wait_together_across_restarts(rig: Rig, pair: Pair):
+async def test_backoff_for_unreachable_peer_is_shared_and_survives_restart(rig: Rig, pair: Pair):
     await pair[1].stop()
     rig.pending = ["a", "b", "c"]
     assert [await rig.run(after) for after in (0, 1, 2, 3, 1)] == [1, 2, 4, 1, 8]
     assert rig.tried == ["a"]  # after that, only the probe was sent
     peer = await shown(rig.cell)
     assert peer["unreachable_since"]
-    assert ["chưa trả lời" in one["why"] for one in peer["outbox"]] == [True] * 3
+    assert ["chưa trả lời" in row["why"] for row in peer["outbox"]] == [True] * 3
     await pair[1].start()
     await rig.run(7)
     assert rig.pending == ["a", "b", "c"]
@@ -154,7 +154,7 @@ async def test_messages_to_a_peer_that_is_down_wait_together_across_restarts(rig
     assert (rig.pending, peer["outbox"], peer["unreachable_since"]) == ([], [], None)
 
 
-async def test_a_new_report_does_not_wait_for_the_backoff_of_a_long_outage(rig: Rig, pair: Pair):
+async def test_new_report_skips_backoff_after_long_outage(rig: Rig, pair: Pair):
     cell, committee = pair
     await committee.stop()
     rig.pending, wait = ["a"], 0.0
@@ -167,7 +167,7 @@ async def test_a_new_report_does_not_wait_for_the_backoff_of_a_long_outage(rig: 
     assert (await shown(cell))["unreachable_since"] is None
 
 
-async def test_a_new_report_ends_a_backoff_that_a_new_document_waits_for(rig: Rig, pair: Pair):
+async def test_new_report_ends_peer_backoff_but_new_document_does_not(rig: Rig, pair: Pair):
     peer_id, retry_at = pair[1].services.keys.installation_id, rig.now + timedelta(seconds=200)
     backoff = PeerBackoffRow(peer_id, 9, rig.now, retry_at)
     await rig.cell.services.database.write(store.set_backoff, backoff)
@@ -178,40 +178,40 @@ async def test_a_new_report_ends_a_backoff_that_a_new_document_waits_for(rig: Ri
     assert (rig.tried, rig.pending) == (["report"], [])
 
 
-async def test_a_message_can_wait_with_its_own_reason_and_delay(rig: Rig):
+async def test_message_can_set_own_retry_delay_and_reason(rig: Rig):
     rig.pending, rig.errors = ["a"], {"a": RetryLater("Chờ nâng cấp.", timedelta(hours=1))}
     rig.kind = replace(rig.kind, longest_delay=timedelta(hours=1))
     assert (await rig.run(), await rig.run(600), rig.tried) == (3600, 3000, ["a"])
-    assert [one["why"] for one in (await shown(rig.cell))["outbox"]] == ["Chờ nâng cấp."]
+    assert [row["why"] for row in (await shown(rig.cell))["outbox"]] == ["Chờ nâng cấp."]
     rig.pending.clear()  # it was withdrawn, or destroyed
     assert await rig.run() is None
     assert (await shown(rig.cell))["outbox"] == []
 
 
-async def test_a_poll_repeats_at_its_interval_and_a_failing_one_no_later(rig: Rig):
-    asked: list[float] = []
+async def test_poll_repeats_at_interval_which_also_caps_backoff(rig: Rig):
+    polls: list[float] = []
     start = rig.now
 
     async def ask(_to: Peer) -> None:
-        asked.append((rig.now - start).total_seconds())
-        if len(asked) > 2:
+        polls.append((rig.now - start).total_seconds())
+        if len(polls) > 2:
             raise PeerRefused(401, "peer_unknown", {})
 
     outbox = rig.outbox(poll("holdings", ask, timedelta(seconds=3)))
     for _ in range(16):
         await outbox.send_due()
         rig.now += timedelta(seconds=1)
-    assert asked == [0, 3, 6, 7, 9, 12, 15]
+    assert polls == [0, 3, 6, 7, 9, 12, 15]
     counted = await rig.cell.services.database.read(counts.all_counts, rig.now)
     assert counted["outbox_waiting"] == 0  # a failing poll is no undelivered report or schedule
 
 
-async def test_a_clock_that_is_set_back_stalls_neither_polls_nor_a_peer(rig: Rig, pair: Pair):
-    asked: list[datetime] = []
+async def test_clock_set_back_does_not_stall_polls_or_peer_backoff(rig: Rig, pair: Pair):
+    polls: list[datetime] = []
 
     async def ask(to: Peer) -> None:
         await rig.client.get(address(to), "/api/peer/holdings", Holdings)
-        asked.append(rig.now)
+        polls.append(rig.now)
 
     outbox = rig.outbox(poll("holdings", ask, timedelta(seconds=10)))
     await outbox.send_due()
@@ -222,10 +222,10 @@ async def test_a_clock_that_is_set_back_stalls_neither_polls_nor_a_peer(rig: Rig
     rig.now -= timedelta(hours=7)
     await outbox.send_due()
     await rig.run()
-    assert (len(asked), rig.pending) == (2, [])
+    assert (len(polls), rig.pending) == (2, [])
 
 
-async def test_a_clock_that_is_set_back_stalls_no_message_that_has_failed(rig: Rig):
+async def test_clock_set_back_does_not_stall_message_retry(rig: Rig):
     rig.pending, rig.errors = ["a"], {"a": PeerRefused(401, "peer_clock", {})}
     await rig.run()
     rig.errors.clear()
@@ -233,7 +233,7 @@ async def test_a_clock_that_is_set_back_stalls_no_message_that_has_failed(rig: R
     assert rig.pending == []
 
 
-async def test_a_proxy_that_refuses_the_probe_does_not_cut_the_peer_off(rig: Rig, pair: Pair):
+async def test_delivery_resumes_when_proxy_refuses_health_probe(rig: Rig, pair: Pair):
     async def proxy(response: httpx.Response) -> None:
         if not response.request.url.path.startswith("/api/peer/"):
             response.status_code = 403
@@ -247,7 +247,7 @@ async def test_a_proxy_that_refuses_the_probe_does_not_cut_the_peer_off(rig: Rig
     assert rig.pending == []
 
 
-async def test_a_countersignature_ends_the_backoff_of_the_committee(rig: Rig, pair: Pair):
+async def test_successful_countersignature_ends_peer_backoff(rig: Rig, pair: Pair):
     cell, committee = pair
     await committee.stop()
     rig.pending, wait = ["a"], 0.0
@@ -262,7 +262,7 @@ async def test_a_countersignature_ends_the_backoff_of_the_committee(rig: Rig, pa
     assert rig.pending == []
 
 
-async def test_a_kind_whose_query_fails_blocks_no_other_kind(rig: Rig):
+async def test_failing_query_of_one_message_kind_blocks_no_other(rig: Rig):
     def broken(_conn: Connection, _to: Peer) -> list[Message[str]]:
         raise KeyError("a bug")
 
@@ -272,7 +272,7 @@ async def test_a_kind_whose_query_fails_blocks_no_other_kind(rig: Rig):
     assert rig.pending == []
 
 
-async def test_a_backlog_of_bulk_messages_lets_the_rest_of_its_lane_through(rig: Rig):
+async def test_bulk_upload_backlog_does_not_starve_other_messages(rig: Rig):
     files = ["x", "y", "z"]
 
     async def upload(_to: Peer, name: str) -> None:
@@ -282,14 +282,14 @@ async def test_a_backlog_of_bulk_messages_lets_the_rest_of_its_lane_through(rig:
         if name == "x":
             rig.pending.append("signed meanwhile")
 
-    bulk = Kind("attachment", lambda *_: [Message(one, one) for one in files], upload, bulk=True)
+    bulk = Kind("attachment", lambda *_: [Message(file, file) for file in files], upload, bulk=True)
     outbox = rig.outbox(rig.kind, bulk)
     while (due := await outbox.send_due()) and due <= rig.now:
         pass
     assert rig.tried == ["x", "signed meanwhile", "y", "z"]
 
 
-async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
+async def test_bulk_messages_wait_while_session_runs(rig: Rig):
     meeting = meeting_of(rig.cell).gather().open()
     await rig.cell.hold(meeting)
     rig.pending, rig.kind = ["a"], replace(rig.kind, bulk=True)
@@ -301,7 +301,7 @@ async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
     assert rig.pending == []
 
 
-async def test_every_kind_has_a_name_for_the_administrator(rig: Rig):
+async def test_every_outbox_message_kind_has_display_name(rig: Rig):
     services = rig.cell.services
     app = AppClient(services.config, services.keys)
     names = [kind.name for kinds in lanes(services, rig.client, app).values() for kind in kinds]

@@ -33,7 +33,7 @@ from tests.support.installations import (
 
 @asynccontextmanager
 async def queue_of(committee: Installation, length: int) -> AsyncIterator[None]:
-    """So many transactions wait in the committee's database."""
+    """Keeps `length` write transactions queued in the committee's database until exit."""
     done, write = threading.Event(), committee.services.database.write
     waiting = [asyncio.create_task(write(lambda _conn: done.wait(30))) for _ in range(length)]
     await asyncio.sleep(0)
@@ -45,7 +45,7 @@ async def queue_of(committee: Installation, length: int) -> AsyncIterator[None]:
 
 
 class Sender:
-    """The parts of a cell's worker, with a clock that the test moves."""
+    """A cell worker's clients and services, with a manual clock and a log of requests."""
 
     def __init__(self, cell: Installation) -> None:
         self.now, self.asked = datetime.now(UTC), []
@@ -65,7 +65,7 @@ class Sender:
         await self.app.close()
 
 
-async def test_a_report_waits_as_long_as_asked_and_is_then_sent_whole(pair: Pair) -> None:
+async def test_report_to_overloaded_committee_honours_retry_after(pair: Pair) -> None:
     cell, committee = pair
     await cell.hold(closed(cell))
     async with Sender(cell) as sender:
@@ -85,7 +85,7 @@ async def test_a_report_waits_as_long_as_asked_and_is_then_sent_whole(pair: Pair
     assert await committee.services.database.read(peers.received, SESSION)
 
 
-async def test_a_running_session_is_refused_last_and_catches_up(pair: Pair) -> None:
+async def test_overloaded_committee_sheds_live_session_requests_last(pair: Pair) -> None:
     cell, committee = pair
     meeting = meeting_of(cell).gather().open().roll_call()
     await cell.hold(meeting)
@@ -94,16 +94,16 @@ async def test_a_running_session_is_refused_last_and_catches_up(pair: Pair) -> N
         assert (await signed_post(*pair, "/api/peer/running", b"", **stranger)).status_code == 401
         assert (await signed_post(*pair, "/api/peer/schedule", b"", **stranger)).status_code == 429
     async with Sender(cell) as sender:
-        witness = LogHeadSender(sender.services, sender.app, sender.client)
+        head_sender = LogHeadSender(sender.services, sender.app, sender.client)
         async with queue_of(committee, MAX_BACKLOG_IF_URGENT):
-            due = await witness.send_due()
+            due = await head_sender.send_due()
         assert due >= sender.now + timedelta(seconds=RETRY_SECONDS)
         sender.now = due
-        await witness.send_due()
+        await head_sender.send_due()
     assert (await cell.events("head-witnessed"))[0].event.seq >= meeting.state.seq
 
 
-async def test_only_a_report_with_a_new_decision_is_asked_about(pair: Pair) -> None:
+async def test_cell_polls_report_status_only_after_new_decision(pair: Pair) -> None:
     cell, committee = pair
     await cell.hold(closed(cell))
     await report_delivered(cell)
@@ -123,10 +123,10 @@ async def test_only_a_report_with_a_new_decision_is_asked_about(pair: Pair) -> N
         ok(await review(officer, accept=False, note="Thiếu phần giao việc"))
         assert await next_poll() == ["comparisons", f"reports/{SESSION}"]
         assert await next_poll() == ["comparisons"]
-    assert [one.event.state for one in await cell.events("report-reviewed")] == ["returned"]
+    assert [row.event.state for row in await cell.events("report-reviewed")] == ["returned"]
 
 
-async def test_a_nonce_is_forgotten_only_when_its_request_is_too_old(committee: Installation):
+async def test_nonce_is_kept_until_its_request_expires(committee: Installation):
     def remember(conn: Connection) -> list[bool]:
         ages = {"recent": timedelta(minutes=11), "old": timedelta(minutes=16)}
         return [remember_nonce(conn, "p", n, datetime.now(UTC) - age) for n, age in ages.items()]

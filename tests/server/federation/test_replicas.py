@@ -18,14 +18,14 @@ RESTORES = [
 ]
 
 
-async def test_every_kind_of_message_has_a_restore_test(cell_side):
+async def test_every_peer_message_kind_has_restore_test(cell_side):
     async with outbox_of(cell_side.services) as outbox:
         names = sorted(kind.name for kind in outbox.kinds)
     assert names == sorted([*CASES, *TESTED_ELSEWHERE, *COPY_NOTHING_DURABLE])
 
 
 @pytest.mark.parametrize(("case", "side", "older"), RESTORES)
-async def test_a_restored_side_gets_it_back(
+async def test_restored_installation_recovers_lost_data_from_peer(
     pair: Pair, province, case: Case, side: str, older: bool
 ):
     if case.between_committees:

@@ -71,7 +71,7 @@ async def rows(site: Installation, table: str) -> list[Any]:
 
 
 async def exchange(cell: Installation) -> None:
-    """The roster is tried first, as by a worker whose check has failed."""
+    """Syncs rosters and revocations, trying the roster first as after a failed access check."""
     for peer in await rows(cell, "peer"):
         await cell.services.database.write(outbox.end_backoff, peer.id, now())
     roster = "roster_list", "roster"
@@ -81,7 +81,7 @@ async def exchange(cell: Installation) -> None:
 
 @dataclass
 class Person:
-    """Has a password, an authenticator and one browser. `id` is the account's and the member's."""
+    """A test user with password, authenticator and browser. `id` is account and member id."""
 
     site: Installation
     id: str
@@ -113,7 +113,7 @@ class Person:
         return answer
 
     async def sign_in(self, password: str = PASSWORD, **code: str) -> str:
-        """Returns `in`, or the refusal's code."""
+        """Signs in; returns "in" on success, otherwise the error code."""
         await run(self.site, factor.update().values(counter=-1))  # spares waiting for a new code
         code = code or {"kind": "totp", "code": pyotp.TOTP(self.secret).now()}
         answer = await self(
@@ -157,8 +157,8 @@ class Cell:
 
     async def reset_deputy(self) -> str:
         assert (await self.secretary.sign_in(), await self.admin.sign_in()) == ("in", "in")
-        asked = ok(await self.secretary("POST", "members/men/reset", reason="Mất điện thoại"))
-        return str(ok(await self.admin("POST", f"admin/resets/{asked['id']}/approve"))["link"])
+        reset = ok(await self.secretary("POST", "members/men/reset", reason="Mất điện thoại"))
+        return str(ok(await self.admin("POST", f"admin/resets/{reset['id']}/approve"))["link"])
 
     async def member_reads(self) -> bool:
         assert await self.member.sign_in() == "in"
@@ -171,18 +171,18 @@ class Cell:
 
 @pytest.fixture
 async def cell(pair: Pair) -> Cell:
-    made = Cell(pair)
-    await made.site.hold(meeting_of(made.site))
-    await made.site.services.database.write(made.create)
-    await exchange(made.site)
-    return made
+    created = Cell(pair)
+    await created.site.hold(meeting_of(created.site))
+    await created.site.services.database.write(created.create)
+    await exchange(created.site)
+    return created
 
 
-def test_every_kind_of_revocation_can_be_applied_again() -> None:
+def test_every_revocation_kind_can_be_reapplied_after_restore() -> None:
     assert set(REAPPLY) == set(get_args(RevocationKind))
 
 
-async def test_an_expelled_member_and_a_lost_phone_stay_out(cell: Cell, monkeypatch) -> None:
+async def test_expulsion_and_account_reset_survive_restore(cell: Cell, monkeypatch) -> None:
     monkeypatch.setattr(revocations, "BATCH", 1)
     phone = cell.deputy
     assert (await cell.member_reads(), await phone.sign_in()) == (True, "in")
@@ -205,9 +205,9 @@ async def test_an_expelled_member_and_a_lost_phone_stay_out(cell: Cell, monkeypa
         assert await rows(cell.committee, "register_entry") == entries
 
     await cell.secretary.sign_in()
-    told = (await cell.secretary("GET", "me/notices")).text
-    assert "Đã thôi sinh hoạt: Quàng Văn Thịnh" in told
-    assert "cấp lại mật khẩu: Hà Thị Mến" in told
+    notices = (await cell.secretary("GET", "me/notices")).text
+    assert "Đã thôi sinh hoạt: Quàng Văn Thịnh" in notices
+    assert "cấp lại mật khẩu: Hà Thị Mến" in notices
     assert (await cell.secretary("POST", "members/men/invitation")).status_code == 409
     await phone.use_link(await cell.reset_deputy())
     assert await phone.sign_in(NEW_PASSWORD) == "wrong_code"
@@ -222,7 +222,7 @@ async def test_an_expelled_member_and_a_lost_phone_stay_out(cell: Cell, monkeypa
 
 
 @pytest.mark.parametrize("reset_again", [False, True])
-async def test_a_late_answer_ends_what_the_lost_phone_did_but_not_a_new_reset(
+async def test_late_reapplied_reset_revokes_credentials_unless_reset_again(
     cell: Cell, reset_again: bool
 ) -> None:
     phone, backup = cell.deputy, await backed_up(cell.site)
@@ -244,7 +244,7 @@ async def test_a_late_answer_ends_what_the_lost_phone_did_but_not_a_new_reset(
     assert await phone.sign_in(NEW_PASSWORD) == ("in" if reset_again else "wrong_password")
 
 
-async def test_replaced_credentials_stay_ended_after_both_sides_were_restored(cell: Cell) -> None:
+async def test_replaced_credentials_stay_revoked_after_both_sides_restore(cell: Cell) -> None:
     admin, services, code = cell.admin, cell.site.services, {"kind": "recovery", "code": "abcd2345"}
     write = services.database.write
     await write(add_recovery, services.keys, "chung", "codes", [("c", code["code"])], now())
@@ -272,7 +272,7 @@ async def test_replaced_credentials_stay_ended_after_both_sides_were_restored(ce
     assert ok(await admin("GET", "admin/resets"))["resets"] == []
 
 
-async def test_what_an_imported_list_ended_stays_ended(cell: Cell) -> None:
+async def test_departures_and_role_ends_from_import_survive_restore(cell: Cell) -> None:
     backup, writes = await backed_up(cell.site), RosterWrites()
     writes.changed_members["thinh"] = {"left_at": vietnam_day(now()), "left_reason": "died"}
     writes.ended_roles.add("men")
@@ -286,7 +286,7 @@ async def test_what_an_imported_list_ended_stays_ended(cell: Cell) -> None:
 
 
 @pytest.mark.parametrize("older", [False, True])
-async def test_the_register_tells_of_a_departure_without_a_revocation(
+async def test_restored_cell_learns_departure_from_committee_register(
     cell: Cell, older: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if older:
@@ -305,7 +305,7 @@ async def test_the_register_tells_of_a_departure_without_a_revocation(
     assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
 
 
-async def test_a_restored_committee_gets_its_revocations_back_from_a_cell(pair: Pair, tmp_path):
+async def test_restored_committee_recovers_revocations_from_cells(pair: Pair, tmp_path):
     site, committee = pair
     others = [Installation.prepare(tmp_path / name, "cell", name, name) for name in ("gone", "off")]
     for other in others:
@@ -357,7 +357,7 @@ async def test_a_restored_committee_gets_its_revocations_back_from_a_cell(pair: 
     assert all(r.used_at or r.revoked_at for r in await rows(committee, "enrolment_invitation"))
 
 
-async def test_the_worker_ends_the_wait_of_either_side(cell: Cell) -> None:
+async def test_worker_reopens_sign_in_after_restore_of_either_side(cell: Cell) -> None:
     async def is_open(site: Installation) -> bool:
         return not await site.services.database.read(restore_waits.sign_in_waits, now())
 

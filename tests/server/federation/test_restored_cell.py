@@ -45,7 +45,7 @@ YEARS = range(2000, 3000)
 
 
 async def prepare(cell: Installation) -> None:
-    """What the worker does for the reports of ended sessions, without its waiting."""
+    """Prepares and sends the reports of ended sessions at once, as the worker would."""
     client = AppClient(cell.config, cell.services.keys)
     preparer = ReportPreparer(cell.services, client)
     await preparer.advance_all()
@@ -59,17 +59,17 @@ async def next_number(cell: Installation, kind: str = "minutes") -> int:
 
 
 def intact_grounds(verdict: dict) -> dict[str, dict]:
-    return {one["code"]: one for one in verdict["answers"]["intact"]["grounds"]}
+    return {ground["code"]: ground for ground in verdict["answers"]["intact"]["grounds"]}
 
 
 async def declare(pair: Pair, backup: datetime, at: datetime, key: PrivateKey | None = None):
-    said = SignedRestore(backup=to_text(backup), restored=to_text(at), signature="")
-    signature = (key or pair[0].services.keys.seal).sign(said.statement("installation1"))
-    body = Restores(restores=[said.model_copy(update={"signature": signature})])
+    restore = SignedRestore(backup=to_text(backup), restored=to_text(at), signature="")
+    signature = (key or pair[0].services.keys.seal).sign(restore.statement("installation1"))
+    body = Restores(restores=[restore.model_copy(update={"signature": signature})])
     return await signed_post(*pair, "/api/peer/restores", body.model_dump_json().encode())
 
 
-async def test_the_pictures_that_a_restore_lost_are_a_note_that_names_them(pair: Pair):
+async def test_video_lost_in_restore_is_only_noted_in_verdict(pair: Pair):
     cell, committee = pair
     backup = await backed_up(cell)
     await reported(pair, SILENT)
@@ -85,7 +85,7 @@ async def test_the_pictures_that_a_restore_lost_are_a_note_that_names_them(pair:
     assert verdict["answers"]["intact"]["tone"] == "good"
 
 
-async def test_a_statement_excuses_nothing_before_its_backup_and_no_other_content(pair: Pair):
+async def test_declared_restore_does_not_excuse_older_or_altered_files(pair: Pair):
     cell, committee = pair
     await reported(pair, SILENT)
     folder, now = cell.config.recording_dir / SESSION, datetime.now(UTC)
@@ -106,7 +106,7 @@ async def test_a_statement_excuses_nothing_before_its_backup_and_no_other_conten
     assert (again["tone"], "3 lần" in again["sentence"]) == ("doubt", True)
 
 
-async def test_a_statement_does_not_excuse_what_the_cell_still_had_after_it(pair: Pair):
+async def test_declared_restore_does_not_excuse_later_file_loss(pair: Pair):
     cell, committee = pair
     await reported(pair, SILENT)
     now = datetime.now(UTC)
@@ -116,7 +116,7 @@ async def test_a_statement_does_not_excuse_what_the_cell_still_had_after_it(pair
     assert "không còn bản ghi" in sentences(await get_verdict(committee), "broken")
 
 
-async def test_the_next_session_waits_for_the_last_numbers_and_continues_them(pair: Pair):
+async def test_restored_cell_recovers_document_numbers_before_next_report(pair: Pair):
     cell, committee = pair
     lost, following = simulate_sessions(
         cell.services.keys, datetime.now(UTC), 2, cell.services.web_bundle
@@ -141,7 +141,7 @@ async def test_the_next_session_waits_for_the_last_numbers_and_continues_them(pa
     await prepare(cell)
     async with await committee.officer() as officer:
         path = f"/api/officer/sessions/{following.id}"
-        numbers = {one["number"] for one in ok(await officer.get(path))["documents"]}
+        numbers = {doc["number"] for doc in ok(await officer.get(path))["documents"]}
         verdict = ok(await officer.get(f"{path}/verdict"))
     assert {"Số 02-BB/CB", "Số 02-BC/CB"} <= numbers
     assert sentences(verdict, "broken") == ""
@@ -149,7 +149,7 @@ async def test_the_next_session_waits_for_the_last_numbers_and_continues_them(pa
     assert (message.state, json.loads(message.receipt)["number"]) == ("acknowledged", "BN 0001")
 
 
-async def test_a_session_that_ran_at_the_backup_comes_back_with_its_documents(pair: Pair):
+async def test_session_running_at_backup_time_is_recovered_with_documents(pair: Pair):
     cell, committee = pair
     meeting = meeting_of(cell).gather().open().roll_call()
     chair, _, scribe, member = await people_of(cell, meeting)
@@ -198,14 +198,14 @@ async def test_a_session_that_ran_at_the_backup_comes_back_with_its_documents(pa
     await signed_in_again(cell)
     await send_once(cell.services, "restore")
     await prepare(cell)
-    assert [one.event.number for one in await cell.events("report-received")] == [
+    assert [entry.event.number for entry in await cell.events("report-received")] == [
         "BN 0001",
         "BN 0002",
     ]
     assert "2 lần" in intact_grounds(await get_verdict(committee))["restored_again"]["sentence"]
 
 
-async def test_a_report_that_we_did_not_seal_is_not_taken_back(pair: Pair):
+async def test_restored_cell_refuses_tampered_report_from_committee(pair: Pair):
     cell, committee = pair
     meeting = meeting_of(cell)
     chair, *_ = await people_of(cell, meeting)
@@ -227,13 +227,15 @@ async def test_a_report_that_we_did_not_seal_is_not_taken_back(pair: Pair):
     assert await cell.events("closed") == []
 
 
-async def test_an_older_committee_lets_numbers_wait_until_some_are_skipped(pair: Pair, monkeypatch):
+async def test_restore_with_older_committee_blocks_numbering_until_numbers_are_skipped(
+    pair: Pair, monkeypatch
+):
     cell, committee = pair
     meeting = meeting_of(cell)
     await people_of(cell, meeting)
     chair, backup = Person(cell, "p01"), await backed_up(cell)
     await committee.stop()
-    monkeypatch.setattr(app, "ROUTES", [one for one in ROUTES if "restores" not in one.path])
+    monkeypatch.setattr(app, "ROUTES", [route for route in ROUTES if "restores" not in route.path])
     await committee.start()
     await restored(cell, backup)
     await signed_in_again(cell)

@@ -1,5 +1,4 @@
-"""An installation changes its key: what follows by itself, what waits for an administrator, and
-what nobody can smuggle in."""
+"""Rotation of an installation's key: signed rotations, manual acceptance and forgeries."""
 
 import asyncio
 import contextlib
@@ -38,15 +37,15 @@ from voting.succession import Rotation, successors
 NOW = datetime(2026, 11, 22, 12, tzinfo=UTC)
 
 
-async def known_key(at: Installation, of: Installation) -> str:
-    assert at.services
-    row = await at.services.database.read(store.peer_by_id, keys(of).installation_id)
+async def known_key(site: Installation, peer: Installation) -> str:
+    assert site.services
+    row = await site.services.database.read(store.peer_by_id, keys(peer).installation_id)
     assert row is not None
     return str(row.key_id)
 
 
 async def change_key(side: Installation) -> None:
-    """As an administrator does it: stop, `chibo rotate-key`, start."""
+    """Rotates a key as an administrator does: stop, `chibo rotate-key`, start."""
     await side.stop()
     assert "Mã đối chiếu mới" in rotate_key(side.config, datetime.now(UTC))
     await side.start()
@@ -67,7 +66,7 @@ async def actions(side: Installation) -> list[str]:
     return [line.action for line in await side.services.database.read(people.audit_lines, 50)]
 
 
-async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(
+async def test_signed_key_rotation_is_accepted_automatically_and_notified(
     cell_side: Installation, committee: Installation
 ):
     await introduce(cell_side, committee)
@@ -82,7 +81,7 @@ async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(
 
         await until(follows)
         known = await signed_post(cell_side, committee, "/api/peer/schedule", b"{}")
-        assert known.json()["code"] == "bad_fields"  # let in, and only then found wanting
+        assert known.json()["code"] == "bad_fields"  # authenticated, then refused as invalid
         [notice] = ok(await administrator.get("/api/me/notices"))["notices"]
         assert fingerprint(keys(cell_side).seal.public.spki) in notice["text"]
     to = keys(committee).installation_id
@@ -92,7 +91,7 @@ async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(
     assert (late.status_code, late.json()["code"]) == (401, "peer_unknown")
     assert (await actions(committee))[0] == "peer.key.rotate"
 
-    async def told() -> bool:
+    async def peers_informed() -> bool:
         assert cell_side.services
         untold = await cell_side.services.database.read(
             peer_keys.peers_unaware_of_key, keys(cell_side).seal.key_id
@@ -100,15 +99,15 @@ async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(
         return not untold
 
     async with cell_side.worker():
-        await until(told)
+        await until(peers_informed)
     again = await tell(committee, keys(cell_side).installation_id, *keys(cell_side).rotations)
     assert again.is_success
 
 
-async def test_members_devices_are_told_how_both_keys_were_followed(
+async def test_devices_receive_rotation_chains_of_cell_and_committee_keys(
     cell_side: Installation, committee: Installation
 ):
-    """A device trusts the keys it saw first, and what leads on from them by their signatures."""
+    """A device trusts the keys that it saw first, and their signed successors."""
     await introduce(cell_side, committee)
     first, above = keys(cell_side).seal.public, keys(committee).seal.public
     upper = keys(committee).installation_id
@@ -119,17 +118,17 @@ async def test_members_devices_are_told_how_both_keys_were_followed(
         changes = list(keys(committee).rotations)
     ok(await tell(cell_side, upper, *changes))
     async with httpx.AsyncClient() as http:
-        told = ok(await http.get(cell_side.url + "/api/installation"))
-    for key, was, whose, now in (
-        (told["seal"], first, keys(cell_side).installation_id, keys(cell_side).seal),
-        (told["witness"], above, upper, keys(committee).seal),
+        published = ok(await http.get(cell_side.url + "/api/installation"))
+    for key, old, owner, new in (
+        (published["seal"], first, keys(cell_side).installation_id, keys(cell_side).seal),
+        (published["witness"], above, upper, keys(committee).seal),
     ):
-        assert key["key_id"] == now.key_id
-        way = successors(was, whose, [Rotation(**one) for one in key["rotations"]])
-        assert way[-1] == now.public
+        assert key["key_id"] == new.key_id
+        chain = successors(old, owner, [Rotation(**row) for row in key["rotations"]])
+        assert chain[-1] == new.public
 
 
-async def test_no_key_is_smuggled_in(cell_side: Installation, committee: Installation):
+async def test_forged_key_rotations_are_refused(cell_side: Installation, committee: Installation):
     await introduce(cell_side, committee)
     cell, stranger = keys(cell_side), PrivateKey.generate()
     name, ours, new = cell.installation_id, keys(committee).seal, PrivateKey.generate()
@@ -156,7 +155,7 @@ async def test_no_key_is_smuggled_in(cell_side: Installation, committee: Install
     assert await actions(committee) == []
 
 
-async def test_an_old_change_told_again_takes_nobody_back(
+async def test_replayed_rotation_cannot_restore_old_key(
     cell_side: Installation, committee: Installation
 ):
     await introduce(cell_side, committee)
@@ -171,7 +170,7 @@ async def test_an_old_change_told_again_takes_nobody_back(
     assert await everything(committee) == before
 
 
-async def test_an_unsigned_key_waits_for_its_fingerprint_typed_by_an_administrator(
+async def test_unsigned_replacement_key_needs_administrator_to_enter_fingerprint(
     cell_side: Installation, committee: Installation
 ):
     await introduce(cell_side, committee)
@@ -206,7 +205,7 @@ async def test_an_unsigned_key_waits_for_its_fingerprint_typed_by_an_administrat
     assert done[-2:] == ["peer.key.propose", "peer.code"]
 
 
-async def test_a_refused_key_is_gone_and_the_old_one_stands(
+async def test_rejected_replacement_key_is_discarded_and_old_key_kept(
     cell_side: Installation, committee: Installation
 ):
     await introduce(cell_side, committee)
@@ -225,7 +224,7 @@ async def test_a_refused_key_is_gone_and_the_old_one_stands(
         assert (await there.post(path, json=typed)).status_code == 404
 
 
-async def test_no_key_changes_while_a_log_names_it_or_chibo_runs(cell_side: Installation):
+async def test_key_rotation_is_refused_during_session_or_while_running(cell_side: Installation):
     assert cell_side.services
     database, before = cell_side.services.database, keys(cell_side).seal.key_id
     for role in ("app", "worker"):
@@ -243,8 +242,8 @@ async def test_no_key_changes_while_a_log_names_it_or_chibo_runs(cell_side: Inst
     assert keys(cell_side).seal.key_id == before
 
 
-async def test_no_key_changes_while_the_application_alone_runs(tmp_path: Path):
-    """It signs with the key that it read at its start."""
+async def test_key_rotation_is_refused_while_app_process_runs(tmp_path: Path):
+    """The app would keep signing with the key that it read at startup."""
     installation = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ")
     database = Database(installation.config.database_url)
     process = await started(installation, "app")
@@ -267,7 +266,7 @@ async def test_no_key_changes_while_the_application_alone_runs(tmp_path: Path):
         database.close()
 
 
-def test_a_change_broken_off_halfway_is_noticed_and_goes_on(
+def test_interrupted_key_rotation_is_detected_and_can_be_resumed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     first, replace_file = Keyring.open(tmp_path), os.replace
@@ -298,9 +297,7 @@ def alter(path: Path, altered: Path, file: str, old: bytes, new: bytes) -> None:
             target.writestr(name, data.replace(old, new) if name == file else data)
 
 
-async def test_an_old_session_still_verifies_after_the_change(
-    cell_side: Installation, tmp_path: Path
-):
+async def test_old_session_verifies_after_key_rotation(cell_side: Installation, tmp_path: Path):
     assert cell_side.services
     meeting = at_vote_of(cell_side)
     meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
@@ -312,7 +309,7 @@ async def test_an_old_session_still_verifies_after_the_change(
         path.write_bytes(file.read())
     findings = verify(path)
     assert findings.first_break is None
-    assert any("đã đổi khóa 1 lần" in one.sentence for one in findings.found)
+    assert any("đã đổi khóa 1 lần" in finding.sentence for finding in findings.found)
     altered = tmp_path / "altered.zip"
     alter(path, altered, "keys.json", b'"time":"', b'"time":"1')
     path.unlink()
@@ -321,10 +318,10 @@ async def test_an_old_session_still_verifies_after_the_change(
     assert "không có chữ ký của khóa trước" in broken.sentence
 
 
-async def test_a_report_sealed_after_the_change_is_known_for_the_same_installations(
+async def test_report_signed_after_key_rotation_verifies(
     cell_side: Installation, committee: Installation, tmp_path: Path
 ):
-    """The session ended under the old key; what seals its report is the new one."""
+    """The session ended under the old key, and the new key signs its report."""
     await introduce(cell_side, committee)
     meeting = at_vote_of(cell_side)
     meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
@@ -354,21 +351,21 @@ def at_vote_of(side: Installation) -> Meeting:
 
 
 def countersigned(by: PrivateKey, seal: PrivateKey) -> tuple[Any, Any, Any]:
-    """A session's first line and head as `seal` signs it, and a countersignature of it."""
+    """Returns a one-entry log, its head signed by `seal`, and a countersignature by `by`."""
     line = {"seq": 1, "prev": "0" * 64, "type": "convened", "actor": "p01", "payload_hash": "00"}
     line["time"] = time = "2026-11-22T12:00:00.000Z"
     line["hash"] = digest = statement_hash({"session": "session1"} | line)
-    said = {"session": "session1", "seq": 1, "hash": digest, "time": time}
-    head = said | {"key_id": seal.key_id, "signature": seal.sign(said)}
-    word = {"seq": 1, "head": digest, "received_at": time}
-    signed = by.sign({"purpose": "countersignature", "session": "session1"} | word)
-    return [line], head, word | {"key_id": by.key_id, "signature": signed}
+    statement = {"session": "session1", "seq": 1, "hash": digest, "time": time}
+    head = statement | {"key_id": seal.key_id, "signature": seal.sign(statement)}
+    fields = {"seq": 1, "head": digest, "received_at": time}
+    signed = by.sign({"purpose": "countersignature", "session": "session1"} | fields)
+    return [line], head, fields | {"key_id": by.key_id, "signature": signed}
 
 
-async def test_a_committees_key_taken_by_its_fingerprint_is_told_with_who_took_it(
+async def test_device_trusts_manually_accepted_committee_key_only_after_confirmation(
     cell_side: Installation, committee: Installation
 ):
-    """To devices that knew the old key it is neither forged nor simply believed."""
+    """Until then, a device that knew the old key treats it as neither forged nor trusted."""
     await introduce(cell_side, committee)
     async with httpx.AsyncClient() as http:
         before = ok(await http.get(cell_side.url + "/api/installation"))
@@ -386,24 +383,27 @@ async def test_a_committees_key_taken_by_its_fingerprint_is_told_with_who_took_i
         [peer] = ok(await here.get("/api/admin/peers"))["peers"]
         path, typed = f"/api/admin/peers/{peer['id']}/key", fingerprint(new.public.spki)
         ok(await here.post(path, json={"fingerprint": typed}))
-        told = ok(await here.get("/api/installation"))
-    [word] = told["witness"]["acceptances"]
-    assert (word["by"], word["former"]) == ("administrator", to_base64url(old.public.spki))
+        published = ok(await here.get("/api/installation"))
+    [acceptance] = published["witness"]["acceptances"]
+    assert (acceptance["by"], acceptance["former"]) == (
+        "administrator",
+        to_base64url(old.public.spki),
+    )
     assert not device.knows_key(new.key_id)
-    device.update_keys(told)
+    device.update_keys(published)
     assert device.knows_key(new.key_id)
-    assert (device.witness, device.accepted) == (old.public, word)
-    ours = keys(cell_side).seal
-    by_new = countersigned(new, ours)
+    assert (device.witness, device.accepted) == (old.public, acceptance)
+    cell_key = keys(cell_side).seal
+    by_new = countersigned(new, cell_key)
     device.verify_update(*by_new)  # not called forged
     assert not device.confirm(fingerprint(old.public.spki))
     assert device.witness == old.public
     assert device.confirm(typed.lower())
     assert (device.witness, device.accepted) == (new.public, None)
     device.verify_update(*by_new)
-    device.verify_update(*countersigned(old, ours))  # what it signed stands
-    for name, value in (("by", "Khác"), ("former", word["spki"]), ("signature", "A" * 86)):
-        forged = copy.deepcopy(told)
+    device.verify_update(*countersigned(old, cell_key))  # what it signed stands
+    for name, value in (("by", "Khác"), ("former", acceptance["spki"]), ("signature", "A" * 86)):
+        forged = copy.deepcopy(published)
         forged["witness"]["acceptances"][0][name] = value
         other = LogVerifier.for_session("session1", before)
         other.update_keys(forged)
@@ -412,24 +412,24 @@ async def test_a_committees_key_taken_by_its_fingerprint_is_told_with_who_took_i
             other.verify_update(*by_new)
 
 
-def test_a_headless_device_follows_a_committees_signed_changes():
+def test_simulated_device_follows_signed_committee_key_rotations():
     seal, first, second, third = (PrivateKey.generate() for _ in range(4))
     changes = [Rotation.make("upper", *pair, "t") for pair in pairwise((first, second, third))]
 
-    def told(witness: PrivateKey, *rotations: Rotation) -> dict[str, Any]:
+    def published(witness: PrivateKey, *rotations: Rotation) -> dict[str, Any]:
         key = {"key_id": witness.key_id, "spki": to_base64url(witness.public.spki)}
         own = {"spki": to_base64url(seal.public.spki), "rotations": []}
-        return {"seal": own, "witness": key | {"rotations": [asdict(one) for one in rotations]}}
+        return {"seal": own, "witness": key | {"rotations": [asdict(step) for step in rotations]}}
 
-    device = LogVerifier.for_session("session1", told(second, changes[0]))
+    device = LogVerifier.for_session("session1", published(second, changes[0]))
     device.verify_update(*countersigned(first, seal))
     with pytest.raises(HistoryChanged):
         device.verify_update(*countersigned(third, seal))
-    device.update_keys(told(third, *changes))
+    device.update_keys(published(third, *changes))
     assert device.witness == third.public
     for key in (first, second, third):
         device.verify_update(*countersigned(key, seal))
     stolen = replace(changes[1], signature=changes[0].signature)
-    device = LogVerifier.for_session("session1", told(second, changes[0]))
-    device.update_keys(told(third, changes[0], stolen))
+    device = LogVerifier.for_session("session1", published(second, changes[0]))
+    device.update_keys(published(third, changes[0], stolen))
     assert (device.witness, device.knows_key(third.key_id)) == (second.public, False)

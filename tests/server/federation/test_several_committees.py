@@ -1,4 +1,4 @@
-"""One cells' installation whose two communes report to committees on different installations."""
+"""One installation with cells of two communes, each reporting to its own committee."""
 
 import asyncio
 import io
@@ -47,7 +47,7 @@ OF_HILL = ("cellofthehill", "bản Đèo", "Giàng A Đèo", "hillperson", "0977
 
 @dataclass
 class Province:
-    """The hill's committee was paired first, so the valley's gets nothing by default."""
+    """A cells' installation and two committees, `hill` (paired first) and `valley`."""
 
     cells: Installation
     hill: Installation
@@ -68,17 +68,17 @@ class Province:
         await self.cells.services.database.write(notify_committee, actor, meeting.state)
         return meeting
 
-    async def dispatch(self, sender: Installation, kind: str, **said: Any) -> None:
-        """Signs it for the valley's cell, as a committee could whatever its pages allow."""
+    async def dispatch(self, sender: Installation, kind: str, **fields: Any) -> None:
+        """Stores a signed dispatch to the valley's cell, bypassing the committee's API checks."""
         services, now = sender.services, datetime.now(UTC)
-        said |= {"receiver": "installation1", "cell_id": "cell1", "issuer": "Đảng ủy", "by": "Ai"}
-        envelope = dispatch_envelopes.sign_dispatch(services.keys, now, kind=kind, **said)
+        fields |= {"receiver": "installation1", "cell_id": "cell1", "issuer": "Đảng ủy", "by": "Ai"}
+        envelope = dispatch_envelopes.sign_dispatch(services.keys, now, kind=kind, **fields)
         await services.database.write(dispatches.put, "installation1", envelope, now)
 
     async def titles_received(self) -> set[str]:
         await exchange(self.cells)
-        found = await self.cells.services.database.read(dispatches.find, cell_id="cell1")
-        return {dispatch_envelopes.parse_dispatch(one).title for one in found} - {""}
+        rows = await self.cells.services.database.read(dispatches.find, cell_id="cell1")
+        return {dispatch_envelopes.parse_dispatch(row).title for row in rows} - {""}
 
     def hill_meeting(self) -> Meeting:
         first = meeting_of(self.cells).state.convened
@@ -86,8 +86,8 @@ class Province:
             replace(line, member_id=f"hillperson{n}", name=f"Giàng A Đèo {n}")
             for n, line in enumerate(first.roster, 1)
         )
-        named = {"cell_id": "cellofthehill", "cell_name": "Chi bộ bản Đèo", "roster": roster}
-        return Meeting(replace(first, **named), HILL_SESSION)
+        fields = {"cell_id": "cellofthehill", "cell_name": "Chi bộ bản Đèo", "roster": roster}
+        return Meeting(replace(first, **fields), HILL_SESSION)
 
 
 def id_of(side: Installation | None) -> str:
@@ -131,11 +131,11 @@ async def chosen(unchosen: Province) -> Province:
 
 
 async def everything_stored(side: Installation) -> bytes:
-    """Every row of its database and every file, with archives unpacked."""
+    """Returns an installation's database rows, file names and ZIP contents as one blob."""
 
     def rows(conn: Connection) -> bytes:
-        found = [conn.execute(table.select()).all() for table in metadata.tables.values()]
-        return repr(found).replace("'", '"').encode()
+        tables = [conn.execute(table.select()).all() for table in metadata.tables.values()]
+        return repr(tables).replace("'", '"').encode()
 
     parts = [await side.services.database.read(rows)]
     for path in side.config.data_dir.rglob("*"):
@@ -153,7 +153,7 @@ def found_in(data: bytes, words: tuple[str, ...]) -> set[str]:
 
 
 def called_off(meeting: Meeting) -> Meeting:
-    """Its end is witnessed, and it needs no report."""
+    """Abandons a session before it opens, so that it is countersigned but needs no report."""
     return meeting.give("p01", "abandon", reason="Mưa lũ, không đi lại được.")
 
 
@@ -162,7 +162,7 @@ async def is_reported(province: Province, session_id: str) -> bool:
     return {e.HeadWitnessed.TYPE, e.ReportReceived.TYPE} <= {entry.type for entry in log}
 
 
-async def test_each_committee_gets_all_of_its_own_cell_and_nothing_of_the_other(
+async def test_each_committee_receives_only_its_own_cells_data(
     chosen: Province, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cells, hill, valley = chosen.cells, chosen.hill, chosen.valley
@@ -213,7 +213,9 @@ async def test_each_committee_gets_all_of_its_own_cell_and_nothing_of_the_other(
         await manifest(hill)
 
 
-async def test_a_commune_without_a_choice_is_flagged_and_sends_nothing(unchosen: Province) -> None:
+async def test_commune_without_chosen_committee_raises_alarm_and_sends_nothing(
+    unchosen: Province,
+) -> None:
     cells = unchosen.cells
     await synchronise(cells)
     for side in (unchosen.hill, unchosen.valley):
@@ -223,13 +225,13 @@ async def test_a_commune_without_a_choice_is_flagged_and_sends_nothing(unchosen:
         await of_cell(cells, "secretary") as secretary,
     ):
         alarms = ok(await administrator.get("/api/admin/alarms"))["alarms"]
-        assert "2 chi bộ" in next(one for one in alarms if one["code"] == "cells_unclear")["title"]
+        assert "2 chi bộ" in next(row for row in alarms if row["code"] == "cells_unclear")["title"]
         assert ok(await secretary.get("/api/me"))["installation"]["witness"] is None
         assert (await unchosen.choose("valley", cells)).json()["code"] == "committee_not_paired"
 
         root, *communes = ok(await unchosen.choose("valley", unchosen.valley))["bodies"]
         assert (root["cells"], root["unclear"]) == (2, 1)
-        assert [one["id"] for one in communes if one["unclear"]] == ["hill"]
+        assert [commune["id"] for commune in communes if commune["unclear"]] == ["hill"]
         for reader in (secretary, administrator):
             (notice,) = ok(await reader.get("/api/me/notices"))["notices"]
             assert "Đảng ủy xã Thung" in notice["text"]
@@ -239,7 +241,7 @@ async def test_a_commune_without_a_choice_is_flagged_and_sends_nothing(unchosen:
         assert (await unchosen.choose("valley", None)).json()["code"] == "committee_needed"
 
 
-async def test_after_a_move_a_committee_keeps_its_session_and_loses_the_cell(
+async def test_moved_cell_reports_already_convened_session_to_former_committee(
     chosen: Province,
 ) -> None:
     cells, hill, valley = chosen.cells, chosen.hill, chosen.valley
@@ -279,7 +281,7 @@ async def test_after_a_move_a_committee_keeps_its_session_and_loses_the_cell(
     assert of_the_session["other_witnesses"] == [hills]
 
 
-async def test_a_committee_that_hangs_delays_no_other(chosen: Province) -> None:
+async def test_hanging_committee_does_not_delay_messages_to_another(chosen: Province) -> None:
     cells, waiting = chosen.cells, list[asyncio.StreamWriter]()
     silent = await asyncio.start_server(lambda _, writer: waiting.append(writer), "127.0.0.1", 0)
     url = f"http://127.0.0.1:{silent.sockets[0].getsockname()[1]}"
@@ -307,7 +309,9 @@ async def test_a_committee_that_hangs_delays_no_other(chosen: Province) -> None:
         writer.close()
 
 
-async def test_after_a_restore_only_the_cells_of_a_silent_committee_wait(chosen: Province) -> None:
+async def test_restore_blocks_numbering_only_for_cells_of_unreachable_committee(
+    chosen: Province,
+) -> None:
     cells, now = chosen.cells, datetime.now(UTC)
     database = cells.services.database
     await chosen.convene(chosen.hill_meeting())

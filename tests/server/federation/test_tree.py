@@ -1,4 +1,4 @@
-"""The tree and its binding rulings between a province, a commune and the cells' installation."""
+"""Syncing the tree of Party bodies and binding rulings from province to commune to cells."""
 
 import json
 from collections.abc import AsyncIterator
@@ -86,16 +86,16 @@ class Site:
 
     async def listed(self, body_id: str, key: str = LENGTH) -> Any:
         rules = ok(await self.http.get(f"/api/admin/bodies/{body_id}/rules"))["rules"]
-        return next(one for one in rules if one["key"] == key)
+        return next(rule for rule in rules if rule["key"] == key)
 
     async def body_of(self, cell_id: str, of: "Site | None" = None) -> str:
         cell = of.root if of else "", cell_id
         return await self.read(store.body_of_cell, cell, vietnam_day(datetime.now(UTC)))
 
     async def names_above(self, cell_id: str) -> list[str]:
-        """From the cell's body upwards, without the root."""
+        """Returns the names of the Party bodies above a cell, nearest first, without the root."""
         tree = await self.read(store.tree_on, vietnam_day(datetime.now(UTC)))
-        return [tree.bodies[one].name for one in tree.chain(await self.body_of(cell_id))[:-1]]
+        return [tree.bodies[id_].name for id_ in tree.chain(await self.body_of(cell_id))[:-1]]
 
     async def poll(self, *more: str) -> None:
         await send_once(self.installation.services, "tree", *more)
@@ -110,24 +110,24 @@ async def site_of(installation: Installation) -> AsyncIterator[Site]:
 
 @pytest.fixture
 async def cells(cell_side: Installation) -> AsyncIterator[Site]:
-    async for one in site_of(cell_side):
-        yield one
+    async for site in site_of(cell_side):
+        yield site
 
 
 @pytest.fixture
 async def commune(cell_side: Installation, committee: Installation) -> AsyncIterator[Site]:
     await introduce(cell_side, committee)
-    async for one in site_of(committee):
-        yield one
+    async for site in site_of(committee):
+        yield site
 
 
 @pytest.fixture
 async def top(province: Installation) -> AsyncIterator[Site]:
-    async for one in site_of(province):
-        yield one
+    async for site in site_of(province):
+        yield site
 
 
-async def test_a_provinces_binding_ruling_reaches_a_cell_through_the_communes_installation(
+async def test_binding_province_ruling_reaches_cell_through_commune(
     cells: Site, commune: Site, top: Site
 ) -> None:
     paired = await pair_committees(commune.installation, top.installation)
@@ -171,7 +171,7 @@ async def test_a_provinces_binding_ruling_reaches_a_cell_through_the_communes_in
     assert "Ghi nhầm" in (await cells.read(people.audit_lines, 1))[0].subject
 
 
-async def test_cells_are_placed_once_and_then_follow_the_committee(
+async def test_committee_controls_cell_placement_in_tree_after_first_sync(
     cells: Site, commune: Site
 ) -> None:
     school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
@@ -180,12 +180,12 @@ async def test_cells_are_placed_once_and_then_follow_the_committee(
     by_code = await cells.add(cells.root, "base", "ĐU Trường", "TH")
     by_name = await cells.add(cells.root, "base", "Đảng ủy y tế Hoà Bình")
     unknown = await cells.add(cells.root, "base", "Đảng ủy Nông trường")
-    one, two, three = [
+    first, second, third = [
         await cells.add_cell(at, f"Chi bộ {n}") for n, at in enumerate((by_code, by_name, unknown))
     ]
     ok(await commune.rule(police, LENGTH, "150", binding=True))
     await cells.poll("cell_names")
-    assert [await commune.body_of(cell, cells) for cell in (one, two, three)] == [
+    assert [await commune.body_of(cell, cells) for cell in (first, second, third)] == [
         school,
         clinic,
         commune.root,
@@ -195,19 +195,19 @@ async def test_cells_are_placed_once_and_then_follow_the_committee(
     assert len(ok(await commune.http.get("/api/admin/bodies"))["bodies"]) == 4
     assert "Công an" not in (await cells.http.get("/api/admin/bodies")).text
 
-    await cells.change(by_name, "cells", cells=[{"cell_id": one}])
+    await cells.change(by_name, "cells", cells=[{"cell_id": first}])
     await cells.poll()
-    assert await commune.body_of(one, cells) == school
-    assert await cells.names_above(one) == ["Đảng ủy Trường học"]
+    assert await commune.body_of(first, cells) == school
+    assert await cells.names_above(first) == ["Đảng ủy Trường học"]
 
-    await commune.change(police, "cells", cells=[{"peer_id": cells.root, "cell_id": three}])
+    await commune.change(police, "cells", cells=[{"peer_id": cells.root, "cell_id": third}])
     await commune.change(clinic, "merge", successor_id=school)
     await cells.poll()
-    assert await cells.names_above(three) == ["Đảng ủy Công an"]
-    assert (await cells.read(people.cell_by_id, three)).committee == "Đảng ủy Công an"
-    assert (await cells.listed(await cells.body_of(three)))["value"] == "150"
+    assert await cells.names_above(third) == ["Đảng ủy Công an"]
+    assert (await cells.read(people.cell_by_id, third)).committee == "Đảng ủy Công an"
+    assert (await cells.listed(await cells.body_of(third)))["value"] == "150"
     assert (await cells.listed(by_code))["value"] == "90"
-    assert await cells.body_of(two) == by_code
+    assert await cells.body_of(second) == by_code
     listed = ok(await cells.http.get("/api/admin/bodies"))["bodies"]
     assert [(body["id"], body["successor_id"]) for body in listed if body["until"]] == [
         (by_name, by_code)
@@ -215,9 +215,7 @@ async def test_cells_are_placed_once_and_then_follow_the_committee(
     assert not ok(await commune.http.get("/api/admin/unmatched-bodies"))["bodies"]
 
 
-async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_others(
-    cells: Site, commune: Site
-) -> None:
+async def test_peer_can_place_cells_only_within_own_subtree(cells: Site, commune: Site) -> None:
     await commune.make_province()
     ours = await commune.add(commune.root, "commune", "Đảng ủy xã Ta", "TA")
     other = await commune.add(commune.root, "commune", "Đảng ủy xã Bên", "BEN")
@@ -227,7 +225,7 @@ async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_ot
     )
 
     async def claim(**body: str) -> httpx.Response:
-        named = {
+        defaults = {
             "id": "b",
             "parent": "",
             "level": "commune",
@@ -235,11 +233,11 @@ async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_ot
             "code": "",
             "known_as": "",
         }
-        claimed = {"bodies": [named | body], "cells": {"c": "b"}}
-        asked = json.dumps({"nonce": "n", "digest": "", "version": "", "claim": claimed})
+        claimed = {"bodies": [defaults | body], "cells": {"c": "b"}}
+        request = json.dumps({"nonce": "n", "digest": "", "version": "", "claim": claimed})
         sites = cells.installation, commune.installation
         return await signed_post(
-            *sites, m.PATH, asked.encode(), **{"content-type": "application/json"}
+            *sites, m.PATH, request.encode(), **{"content-type": "application/json"}
         )
 
     for naming in ({"code": "BEN"}, {"name": "Đảng ủy xã Bên"}, {"known_as": other}):
@@ -260,17 +258,17 @@ async def test_a_peer_places_cells_only_within_its_body_and_learns_nothing_of_ot
     }
 
 
-async def test_an_unchanged_tree_is_not_sent_and_an_unknown_rule_breaks_nothing(
+async def test_tree_sync_skips_unchanged_tree_and_ignores_unknown_rules(
     cells: Site, commune: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
     own, answers = committee_tree.binding_rulings, []
 
     def of_a_later_release(*args: Any) -> list[m.BindingRuling]:
-        answers.append(found := own(*args))
+        answers.append(rulings := own(*args))
         later = [("a", "later.rule", 1), ("b", "floor.seconds", {"least": 1.5}), ("c", SECRET, "x")]
-        return found + [
-            found[0].model_copy(update={"id": n, "key": key, "value": value})
+        return rulings + [
+            rulings[0].model_copy(update={"id": n, "key": key, "value": value})
             for n, key, value in later
         ]
 
@@ -282,7 +280,7 @@ async def test_an_unchanged_tree_is_not_sent_and_an_unknown_rule_breaks_nothing(
     assert (await cells.listed(cells.root, SECRET))["rulings"] == []
 
 
-async def test_an_answer_that_the_committee_has_not_signed_changes_nothing(
+async def test_tampered_tree_sync_response_is_ignored(
     cells: Site, commune: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
@@ -293,18 +291,18 @@ async def test_an_answer_that_the_committee_has_not_signed_changes_nothing(
 
 
 class Altered(m.TreeAnswer):
-    """As a proxy between the two might change it."""
+    """A tree sync response whose ruling value was changed after signing, as by a proxy."""
 
     def __init__(self, **fields: Any) -> None:
         super().__init__(**fields | {"body": fields["body"].replace('"value":100', '"value":10')})
 
 
-async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
+async def test_body_tree_resyncs_after_restore_of_either_side(cells: Site, commune: Site) -> None:
     school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
     cell = await cells.add_cell(
         ours := await cells.add(cells.root, "base", "Trường", "TH"), "Chi bộ Một"
     )
-    sites = [(one, await backed_up(one.installation)) for one in (cells, commune)]
+    sites = [(side, await backed_up(side.installation)) for side in (cells, commune)]
     ok(await commune.rule(school, LENGTH, "100", binding=True))
     await cells.poll()
     for (site, backup), minutes in zip(sites, ("100", "90"), strict=True):
@@ -316,7 +314,7 @@ async def test_either_side_may_be_restored(cells: Site, commune: Site) -> None:
 
 
 @pytest.mark.parametrize("first", ["roster", "head"])
-async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
+async def test_cell_is_placed_in_tree_before_its_data_is_sent(
     cells: Site, commune: Site, first: str
 ) -> None:
     school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
@@ -342,7 +340,7 @@ async def test_a_cell_is_placed_before_the_committee_gets_anything_of_it(
     assert await commune.read(store.body_of_cell, (cells.root, cell), ALWAYS) == school
 
 
-async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_cells_body(
+async def test_secret_ballot_ruling_is_inherited_and_local_only_ruling_alarms(
     cells: Site, commune: Site
 ) -> None:
     async def alarmed() -> bool:
@@ -355,7 +353,7 @@ async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_ce
     await cells.add_cell(cells.root, "Chi bộ Hai")
     ok(await commune.rule(school, SECRET, "true", binding=True))
     await cells.poll()
-    assert [(await cells.listed(one, SECRET))["value"] for one in (ours, cells.root)] == [
+    assert [(await cells.listed(body, SECRET))["value"] for body in (ours, cells.root)] == [
         "true",
         "false",
     ]
@@ -366,7 +364,7 @@ async def test_secret_ballots_need_no_second_entry_and_the_alarm_goes_by_each_ce
     assert await alarmed()
 
 
-async def test_a_commune_keeps_its_own_moves_and_takes_over_the_provinces_merger(
+async def test_tree_sync_keeps_commune_moves_and_applies_province_merger(
     cells: Site, commune: Site, top: Site
 ) -> None:
     paired = await pair_committees(commune.installation, top.installation)
