@@ -14,9 +14,9 @@ RETRY_DELAY = timedelta(days=1)
 
 
 async def recheck_next_document(services: CoreServices) -> datetime | None:
-    """Handles one document per call, because each takes a second of CPU time.
+    """Verifies one received document, or renews the time stamp of one of ours.
 
-    After a document it is due again at once, since there may be more.
+    Each takes a second of CPU time, so the job handles one and is due again at once.
     """
     now = services.clock()
     row = await services.database.read(store.next_due_for_check, now)
@@ -34,7 +34,7 @@ async def recheck_next_document(services: CoreServices) -> datetime | None:
 def _notify_administrators(conn: Connection, now: datetime) -> None:
     notice = {"code": "stamps_ending", "params": {}, "created_at": now}
     ids = {
-        sha256_of(f"stamps/{one}".encode())[:40]: one for one in accounts.administrator_ids(conn)
+        sha256_of(f"stamps/{id_}".encode())[:40]: id_ for id_ in accounts.administrator_ids(conn)
     }
-    notices = [{"id": key, "account_id": one, **notice} for key, one in ids.items()]
+    notices = [{"id": key, "account_id": admin, **notice} for key, admin in ids.items()]
     store.replace_notices(conn, list(ids), notices)

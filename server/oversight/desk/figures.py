@@ -17,24 +17,24 @@ from voting.rules import RuleSet
 
 
 class Kept(Model):
-    """The figures, and what anomalies are reckoned from."""
+    """A session's stored statistics, with the data from which anomalies are detected."""
 
     figures: SessionFigures
     opened_at: datetime
     roll_at: datetime | None
     ended_at: datetime
-    least_minutes: int  # by the session's own rules, as the next
+    least_minutes: int  # this and the next come from the session's own rules
     least_lead_hours: int
     roll: Roll | None = None  # for the calendar
-    whole_cell: bool = True  # was summoned: only such sessions are compared
+    whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
     unexcused: list[str] = Field(default=[])  # members, by their id at the cell
-    left: list[datetime] = Field(default=[])  # when each went who did not come back
+    left: list[datetime] = Field(default=[])  # times at which members left for good
     gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
     undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
 
     def measured_by(self, rules: RuleSet) -> Self:
-        """With the least length and lead time of these rules in place of the log's."""
+        """Returns a copy with the minimum duration and attachment lead time of these rules."""
         try:
             minutes = least_minutes(self.roll.kind, rules) if self.roll else self.least_minutes
             lead = rules.number("materials.lead_days") * 24
@@ -44,14 +44,14 @@ class Kept(Model):
 
 
 def compute_figures(state: State) -> Kept:
-    """Of a session that was opened and has ended."""
+    """Computes the statistics of a session that was opened and has ended."""
     opened, ended = state.opened_at, state.ended_at
     assert opened is not None
     assert ended is not None
     own = [member for member in state.members.values() if _is_expected(member)]
     came = {member.line.id for member in own if member.attended}
-    paused = sum(((one.end or ended) - one.start for one in state.recesses), timedelta())
-    last_upload = max((from_text(one.uploaded_at) for one in state.documents), default=None)
+    paused = sum(((pause.end or ended) - pause.start for pause in state.recesses), timedelta())
+    last_upload = max((from_text(paper.uploaded_at) for paper in state.documents), default=None)
     figures = SessionFigures(
         expected=len(own),
         attended=len(came),
@@ -70,28 +70,28 @@ def compute_figures(state: State) -> Kept:
         whole_cell=state.convened.kind not in PARTIAL,
         recorded=not state.convened.one_room,
         least_lead_hours=state.rules.number("materials.lead_days") * 24,
-        unexcused=[one.line.member_id for one in own if one.attendance is Attendance.ABSENT],
-        left=sorted(one.since for one in own if one.attendance is Attendance.LEFT and one.since),
+        unexcused=[row.line.member_id for row in own if row.attendance is Attendance.ABSENT],
+        left=sorted(row.since for row in own if row.attendance is Attendance.LEFT and row.since),
         gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
         undiscussed=_undiscussed(state),
     )
 
 
 def _outcome(state: State, ended: datetime) -> dict[str, int]:
-    """The score is reckoned from the log at its end; what only people can judge stays theirs."""
-    claim, found = state.work.score, dict[str, int]()
+    """Returns the claimed and recomputed score and task counts. Judged points stay as claimed."""
+    claim, figures = state.work.score, dict[str, int]()
     lines = (
         score_sheet(state, ended, claim.points if claim else {})
         if claim or state.convened.tasks
         else ()
     )
     if claim:
-        reckoned = sum(min(line.points, line.most) for line in lines)
-        found |= {"score_claimed": claim.total, "score_reckoned": reckoned}
+        computed = sum(min(line.points, line.most) for line in lines)
+        figures |= {"score_claimed": claim.total, "score_reckoned": computed}
     for line in lines:
         if line.key == "tasks" and line.whole:
-            found |= {"tasks_due": line.whole, "tasks_done": line.part}
-    return found
+            figures |= {"tasks_due": line.whole, "tasks_done": line.part}
+    return figures
 
 
 def _is_expected(member: Member) -> bool:
@@ -101,20 +101,20 @@ def _is_expected(member: Member) -> bool:
 
 
 def _contributions(state: State) -> list[tuple[str | None, datetime]]:
-    """In a meeting room people speak without asking for the floor; the secretary writes it down."""
-    noted = [(one.person, one.at) for one in state.notes if one.kind not in ("task", "conclusion")]
+    """Lists who spoke and when, from speaking turns and the secretary's notes of the room."""
+    noted = [(row.person, row.at) for row in state.notes if row.kind not in ("task", "conclusion")]
     return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
 
 
 def _undiscussed(state: State) -> list[tuple[datetime, int, int]]:
-    """Votes before anybody had spoken: a matter is often discussed under an item before its own."""
+    """Lists the votes that were opened before anybody had spoken, on any agenda item."""
     first = min((at for _, at in _contributions(state)), default=None)
-    found = []
+    votes = []
     for motion in state.motions.values():
         item, at = state.items.get(motion.item), motion.opened_at
         if item and at and motion.result and (first is None or at < first):
-            found.append((at, item.line.number, _seconds(item.started_at or at, at)))
-    return found
+            votes.append((at, item.line.number, _seconds(item.started_at or at, at)))
+    return votes
 
 
 def _seconds(begin: datetime, end: datetime) -> int:

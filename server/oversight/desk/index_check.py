@@ -47,7 +47,10 @@ _cache: OrderedDict[bytes, _Expected] = OrderedDict()
 
 
 async def check_index(services: CoreServices, session_id: str) -> list[store.Part]:
-    """Returns what it repaired. Without a sound report it checks nothing, as the verdict says."""
+    """Checks and repairs a session's figures and search index; returns the repaired parts.
+
+    Checks nothing if the report is missing or invalid, which the verdict shows.
+    """
     database = services.database
     row = await database.read(peers.received, session_id)
     if row is None:
@@ -74,8 +77,8 @@ async def check_index(services: CoreServices, session_id: str) -> list[store.Par
         )
         if entry is None or stored is None or not parts:
             return []
-        named = {name: getattr(stored, name) for name in UnsummarisedSession.__dataclass_fields__}
-        store_index_entry(conn, UnsummarisedSession(**named | {"version": row.number}), entry)
+        kwargs = {name: getattr(stored, name) for name in UnsummarisedSession.__dataclass_fields__}
+        store_index_entry(conn, UnsummarisedSession(**kwargs | {"version": row.number}), entry)
         if (stored.version, stored.reckoning) != (row.number, INDEX_VERSION):
             return []  # the worker was about to replace it
         for part in parts:
@@ -88,7 +91,7 @@ async def check_index(services: CoreServices, session_id: str) -> list[store.Par
 def _sources(conn: Connection, row: InboxRow) -> _Sources:
     newest = peers.inbox_row(conn, row.peer_id, row.session_id) or row
     documents = issuing.versions(conn, row.peer_id, row.session_id)
-    return newest.sha256, *(one.sealed for one in documents)
+    return newest.sha256, *(document.sealed for document in documents)
 
 
 async def _index_signed_report(services: CoreServices, row: InboxRow) -> IndexEntry | None:
@@ -104,7 +107,7 @@ async def _index_signed_report(services: CoreServices, row: InboxRow) -> IndexEn
 
 
 def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
-    records = [Record.from_signed_json(one) for one in sources[1:]]
+    records = [Record.from_signed_json(sealed) for sealed in sources[1:]]
     # A document that came while the report was unreadable was indexed without the log.
     issued = (*document_passages(records, entry.course), *document_passages(records, None))
     logged, issued_rows = map(search_index.row_of, entry.passages), map(search_index.row_of, issued)
@@ -112,7 +115,7 @@ def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
 
 
 def _digests(rows: Iterable[Mapping[str, Any]]) -> frozenset[int]:
-    """Python's string hash has a secret seed, and these never leave the process."""
+    """Hashes search rows for comparison in this process, where `hash` has a secret seed."""
     return frozenset(
         hash((row["kind"], row["name"], row["text"], row["words"], to_text(row["at"])))
         for row in rows
@@ -122,15 +125,15 @@ def _digests(rows: Iterable[Mapping[str, Any]]) -> frozenset[int]:
 def _differences(
     conn: Connection, row: InboxRow, sources: _Sources, expected: _Expected
 ) -> list[store.Part]:
-    """None before the session is indexed, or if a report or document has arrived meanwhile."""
+    """Lists the index parts that differ. Empty if not yet indexed, or if the sources changed."""
     stored, passages = (
         store.summary_of(conn, row.session_id),
         store.passages_of(conn, row.session_id),
     )
     if stored is None or sources != _sources(conn, row) or sources[0] != row.sha256:
         return []
-    logged = _digests(asdict(one) for one in passages if one.kind != "document")
-    issued = _digests(asdict(one) for one in passages if one.kind == "document")
+    logged = _digests(asdict(passage) for passage in passages if passage.kind != "document")
+    issued = _digests(asdict(passage) for passage in passages if passage.kind == "document")
     same: dict[store.Part, bool] = {
         "figures": stored.figures == expected.figures,
         "passages": logged == expected.logged and issued <= expected.issued,

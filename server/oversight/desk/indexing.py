@@ -38,8 +38,8 @@ from server.store.meeting import events
 from server.store.oversight import summaries
 from server.store.oversight.rows import UnsummarisedSession
 
-INDEX_VERSION = 4  # raised when figures or passages are made otherwise: all are then made again
-BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
+INDEX_VERSION = 4  # increase when the computation changes, to reindex every session
+BATCH_SIZE = 20  # sessions per run, so that other jobs are not starved
 RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was unavailable is retried
 RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end
 log = structlog.get_logger()
@@ -61,9 +61,9 @@ class Indexer:
         self._summonses_indexed = False
 
     async def run(self) -> datetime | None:
-        """Indexes a batch, and is due again at once while there may be more.
+        """Indexes a batch of sessions and returns `now` while more may be left.
 
-        It waits while a chair waits for a receipt: both would fold the log on one processor.
+        Pauses while a chair waits for a report's receipt, so as not to compete for the CPU.
         """
         now = self.services.clock()
         awaited = await self.services.database.read(report_store.unreported, now - RECEIPT_PRIORITY)
@@ -78,8 +78,8 @@ class Indexer:
         own = await database.read(summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
         for row in own:
             entries = await database.read(events.entries_after, row.session_id, 0)
-            found = await in_thread_pool(_build_index_entry, row.session_id, entries)
-            await database.write(store_index_entry, row, found)
+            entry = await in_thread_pool(_build_index_entry, row.session_id, entries)
+            await database.write(store_index_entry, row, entry)
         if self.services.clock() - self._since > RETRY_DELAY:
             self._after, self._since = 0, self.services.clock()
         last = await database.read(peers.next_number) - 1
@@ -95,28 +95,28 @@ class Indexer:
             except (BlobMissing, PackageUnusable, Unavailable):
                 log.warning("report_not_indexed", session=row.session_id)
                 continue
-            found = await in_thread_pool(index_report, row.session_id, package)
-            await database.write(store_index_entry, row, found)
+            entry = await in_thread_pool(index_report, row.session_id, package)
+            await database.write(store_index_entry, row, entry)
         if not rows:
             self._after = last
         return bool(own or rows)
 
     async def _index_summonses(self) -> None:
-        """Those of sessions not held yet, which an earlier release may have indexed otherwise."""
+        """Reindexes the summonses of unopened sessions, as older releases indexed differently."""
         database = self.services.database
         for session_id in await database.read(issuing.unopened_with_documents):
             course = (await load_session_documents(self.services, session_id)).course
             await database.write(index_issued, issuing.OURS, session_id, course)
 
 
-def store_index_entry(conn: Connection, row: UnsummarisedSession, found: IndexEntry) -> None:
+def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEntry) -> None:
     session_id = row.session_id
-    summaries.put(conn, row, INDEX_VERSION, found.figures)
-    summaries.put_petitions(conn, session_id, found.petitions if row.peer_id else {})
-    search_index.put(conn, session_id, found.passages)
-    index_issued(conn, row.peer_id, session_id, found.course)
-    if row.peer_id and found.owed:
-        issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
+    summaries.put(conn, row, INDEX_VERSION, entry.figures)
+    summaries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
+    search_index.put(conn, session_id, entry.passages)
+    index_issued(conn, row.peer_id, session_id, entry.course)
+    if row.peer_id and entry.owed:
+        issuing.put_owed(conn, session_id, entry.owed.versions, entry.owed.due)
         update_signature_summary(conn, row.peer_id, session_id)
 
 
@@ -130,9 +130,9 @@ def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
         lines = [entry.logged() for entry in entries]
         history = fold_ended_log(session_id, lines)
         state, course = history.whole, SessionHistory(history.whole, history.ended, history.read)
-        asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
+        texts = {one_line(row.id)[:40]: one_line(row.text) for row in state.work.petitions.values()}
         figures, owed = compute_figures(state).model_dump(mode="json"), required_documents(course)
-        return IndexEntry(figures, passages_of(state, lines), asked, owed, course)
+        return IndexEntry(figures, passages_of(state, lines), texts, owed, course)
     except Exception as error:  # another server wrote it; oversight shows it as unreadable
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return IndexEntry()

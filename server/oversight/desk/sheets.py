@@ -22,32 +22,35 @@ FORMULA_PREFIXES = tuple("=+-@＝＋－＠")
 
 def rows_of(sessions: Sequence[SessionSummary], marks: Sequence[StoredMarks]) -> Rows:
     names = ("cell", "day", "title", *FIGURES, "anomalies", *QUESTIONS, "checked")
-    stored = {(one.peer_id, one.session_id): one for one in marks}
+    stored = {(row.peer_id, row.session_id): row for row in marks}
     rows = (
-        [*_row(one), *_answers(stored.get((one.peer_id, one.session_id)), one.readable)]
-        for one in sessions
+        [
+            *_row(session),
+            *_answers(stored.get((session.peer_id, session.session_id)), session.readable),
+        ]
+        for session in sessions
     )
     return [[say(f"desk.column.{name}") for name in names], *rows]
 
 
 def _answers(stored: StoredMarks | None, readable: bool) -> list[Value]:
-    """An answer's sentence may name members, so it is only for those who may read the dossier."""
+    """Returns a verdict's spreadsheet cells. Sentences may name members, so need `readable`."""
     if stored is None:
         return [*(say("desk.unchecked") for _ in QUESTIONS), None]
     answers = (
-        one_line(f"{one['headline']}. {one['sentence']}" if readable else one["headline"])
-        for one in stored.marks
+        one_line(f"{mark['headline']}. {mark['sentence']}" if readable else mark["headline"])
+        for mark in stored.marks
     )
     return [*answers, stamp_vi(stored.checked_at)]
 
 
-def _row(one: SessionSummary) -> list[Value]:
+def _row(row: SessionSummary) -> list[Value]:
     return [
-        one_line(f"{one.cell_name}, {one.body_name}" if one.body_name else one.cell_name),
-        one.starts_at.astimezone(VIETNAM).date(),
-        one_line(one.title),
-        *(getattr(one.figures, name, None) for name in FIGURES),
-        " ".join(found.sentence for found in one.anomalies),
+        one_line(f"{row.cell_name}, {row.body_name}" if row.body_name else row.cell_name),
+        row.starts_at.astimezone(VIETNAM).date(),
+        one_line(row.title),
+        *(getattr(row.figures, name, None) for name in FIGURES),
+        " ".join(anomaly.sentence for anomaly in row.anomalies),
     ]
 
 
@@ -71,7 +74,7 @@ def _escape_formula(value: Value) -> Value:
 
 
 class Sheet(NamedTuple):
-    """The first row is the head."""
+    """One worksheet of a workbook. Its first row is the header."""
 
     name: str
     rows: Rows

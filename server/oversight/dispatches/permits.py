@@ -17,10 +17,10 @@ REASON_MIN = 3  # characters
 
 
 def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, Any]) -> None:
-    """Raises Conflict if a revocation stands against it at any of the cells."""
+    """Issues a permit to meet online. Raises Conflict if a revocation bars it for any cell."""
     number, today = fields["number"], sender.call.actor.today
     for cell, earlier in permits_by_cell(conn, to).items():
-        if any(one.revoked and same_number(one.issued.number, number) for one in earlier):
+        if any(permit.revoked and same_number(permit.issued.number, number) for permit in earlier):
             raise Conflict("permit_number_revoked", number=number)
         if (barring := _barring(sender, earlier, to[cell], today)) is not None:
             raise Conflict(
@@ -34,15 +34,17 @@ def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, 
 
 
 def _barring(sender: Sender, earlier: Sequence[Permit], body_id: str, today: date) -> Permit | None:
-    """A higher body's revocation bars the bodies below it from issuing another permit, until the
-    revoked one would have expired or that body, or one above it, issues a new one."""
-    for one in earlier:
-        lasts = one.issued.until is not None and today <= one.issued.until
-        if one.revoked and lasts and sender.is_above(one.revoked_by, body_id):
-            upper = sender.tree.chain(sender.tree.heir(one.revoked_by))
-            later = (new for new in earlier if not new.revoked and new.issued.at >= one.revoked.at)
+    """Returns the permit, if any, whose revocation from above bars issuing a new one.
+
+    The bar lasts until that permit's expiry, or until the revoking level or a higher one reissues.
+    """
+    for old in earlier:
+        lasts = old.issued.until is not None and today <= old.issued.until
+        if old.revoked and lasts and sender.is_above(old.revoked_by, body_id):
+            upper = sender.tree.chain(sender.tree.heir(old.revoked_by))
+            later = (new for new in earlier if not new.revoked and new.issued.at >= old.revoked.at)
             if not any(sender.tree.heir(new.issued_by) in upper for new in later):
-                return one
+                return old
     return None
 
 
@@ -52,27 +54,27 @@ def require_reason(reason: str) -> None:
 
 
 def revoke(conn: Connection, sender: Sender, to: Addressed, number: str, reason: str) -> None:
-    """At those of the cells that hold a permit with this number. Raises Refused."""
+    """Revokes the permit with this number at the addressed cells that hold it. Raises Refused."""
     require_reason(reason)
-    held = {}
+    holders = {}
     for cell, issued in permits_by_cell(conn, to).items():
-        for one in issued:
-            if not one.revoked and same_number(one.issued.number, number):
-                if sender.is_above(one.issued_by, to[cell]):
-                    raise Forbidden("permit_from_above", body=one.issued.issuer)
-                held[cell] = {"about": one.issued.id, "number": one.issued.number}
-    if not held:
+        for permit in issued:
+            if not permit.revoked and same_number(permit.issued.number, number):
+                if sender.is_above(permit.issued_by, to[cell]):
+                    raise Forbidden("permit_from_above", body=permit.issued.issuer)
+                holders[cell] = {"about": permit.issued.id, "number": permit.issued.number}
+    if not holders:
         raise Conflict("permit_not_held", number=number)
-    said = {"kind": "revocation", "title": say("register.permit_title", number=number)}
-    new = sender.send({cell: to[cell] for cell in held}, held, text=reason, **said)
-    verdicts.mark_undecided_stale_in(conn, held)
+    fields = {"kind": "revocation", "title": say("register.permit_title", number=number)}
+    new = sender.send({cell: to[cell] for cell in holders}, holders, text=reason, **fields)
+    verdicts.mark_undecided_stale_in(conn, holders)
     _audit(conn, sender, "permit.revoke", new, number)
 
 
 def _audit(
     conn: Connection, sender: Sender, action: str, cells: Collection[Cell], number: str
 ) -> None:
-    """One line for each of the officer's own cells, and one for each body below."""
+    """Writes one audit entry per cell of the officer, and one per lower Party body."""
     own = [cell for cell in cells if sender.scope.in_own_body(cell)]
     bodies = {sender.branch_of(cell) for cell in cells if not sender.scope.in_own_body(cell)}
     names = [*assignments.cell_names(conn, own).values(), *map(sender.name_of, bodies)]

@@ -17,29 +17,29 @@ from voting.signing import to_base64url
 
 def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
     host = passkey_checks.host_of(page_origin(call))
-    held = factors.passkeys(conn, call.principal.account_id or "")
-    return [one for one in held if one.host == host]
+    passkeys = factors.passkeys(conn, call.principal.account_id or "")
+    return [passkey for passkey in passkeys if passkey.host == host]
 
 
-def _challenge(conn: Connection, call: Call, said: Mapping[str, Any]) -> bytes:
+def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
     by = audit_log.name_of(conn, call.principal.account_id or "")
-    return challenge_of({**said, "by": by, "sender": call.services.keys.installation_id}, call.now)
+    return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
 
 
-def question(conn: Connection, call: Call, said: Mapping[str, Any]) -> SigningQuestion:
-    if not (held := [one.credential_id for one in _passkeys(conn, call)]):
+def question(conn: Connection, call: Call, fields: Mapping[str, Any]) -> SigningQuestion:
+    if not (ids := [passkey.credential_id for passkey in _passkeys(conn, call)]):
         return SigningQuestion(options=None)
-    challenge = _challenge(conn, call, said)
+    challenge = _challenge(conn, call, fields)
     return SigningQuestion(
-        options=passkey_checks.request_options(page_origin(call), challenge, held)
+        options=passkey_checks.request_options(page_origin(call), challenge, ids)
     )
 
 
 def signature(
-    conn: Connection, call: Call, said: Mapping[str, Any], credential: dict[str, Any]
+    conn: Connection, call: Call, fields: Mapping[str, Any], credential: dict[str, Any]
 ) -> PersonalSignature:
-    """Raises Forbidden unless one of the caller's passkeys signed exactly this, today."""
-    origin, challenge = page_origin(call), _challenge(conn, call, said)
+    """Verifies an officer's passkey signature over these fields, made today. Raises Forbidden."""
+    origin, challenge = page_origin(call), _challenge(conn, call, fields)
     for row in _passkeys(conn, call):
         if row.credential_id != credential.get("id"):
             continue
@@ -47,10 +47,10 @@ def signature(
             credential, challenge, origin, row.host, row.public_key
         )
         if used is not None and factors.advance_passkey_counter(conn, row.id, used):
-            held = factors.confirmed(conn, row.account_id)
+            own = factors.confirmed(conn, row.account_id)
             return PersonalSignature(
                 public_key=to_base64url(row.public_key),
-                key_since=next(one.created_at for one in held if one.id == row.id),
+                key_since=next(factor.created_at for factor in own if factor.id == row.id),
                 origin=origin,
                 credential=credential,
             )

@@ -1,7 +1,7 @@
-"""A petition's way up the tree, and its answer's way back to the cell.
+"""Refers petitions up the tree of committees, and routes the answers back to the cell.
 
-Within an installation a referral only changes its body. Between two installations it travels as
-a dispatch of the kind `petition`, and its answer as a `petition_answer`.
+Within an installation a referral only moves to another Party body. Between installations it is sent
+as a dispatch of the kind `petition`, and its answer as a `petition_answer`.
 """
 
 from collections.abc import Collection
@@ -32,12 +32,12 @@ MAX_STEPS = 10  # three levels need two; a body may be moved meanwhile
 
 
 def referral_id(*origin: str) -> str:
-    """The same petition always gets the same id, so it is passed up once."""
+    """Derives a referral's id from its origin, so that a petition is referred only once."""
     return digest(["/".join(origin)])[:32]
 
 
 def name_above(conn: Connection, tree: Tree, body_id: str) -> str:
-    """Of the body that this one reports to, here or on another installation; empty for none."""
+    """Returns the name of the parent Party body, local or remote, or '' at the top."""
     if body_id != tree.root:
         return tree.bodies[tree.chain(body_id)[1]].name
     return next((row.name for row in peers.higher_committees(conn)), "")
@@ -52,27 +52,27 @@ def name_of_holder(conn: Connection, tree: Tree, row: ReferralRow) -> str:
 def open_petitions(
     conn: Connection, report: InboxRow, answered: Collection[str], today: date
 ) -> list[OpenPetition]:
-    """The session's other petitions, each with where it waits or can be passed to."""
-    asked = dispatches.petitions(conn, report.session_id)
+    """Lists a session's unanswered petitions, and where each is pending or can be referred."""
+    texts = dispatches.petitions(conn, report.session_id)
     session = peers.followed_row(conn, report.peer_id, report.session_id)
-    if session is None or not asked.keys() - answered:
+    if session is None or not texts.keys() - answered:
         return []
     tree, passed = tree_on(conn, today), store.of_session(conn, report.session_id)
     body_id = tree.heir(body_of_cell(conn, (report.peer_id, session.cell_id), today))
     above = name_above(conn, tree, body_id)
     return [
-        OpenPetition(id=one, text=text, waits_at=name_of_holder(conn, tree, passed[one]))
-        if one in passed
-        else OpenPetition(id=one, text=text, above=above)
-        for one, text in asked.items()
-        if one not in answered
+        OpenPetition(id=id_, text=text, waits_at=name_of_holder(conn, tree, passed[id_]))
+        if id_ in passed
+        else OpenPetition(id=id_, text=text, above=above)
+        for id_, text in texts.items()
+        if id_ not in answered
     ]
 
 
 def pass_up(
     conn: Connection, keys: Keyring, tree: Tree, row: ReferralRow, step: ReferralStep
 ) -> None:
-    """Passes a stored referral from its body to the one above. Raises BadInput or Conflict."""
+    """Passes a referred petition to the next higher Party body. Raises BadInput or Conflict."""
     if not step.note:
         raise BadInput("referral_note")
     if not name_above(conn, tree, step.body_id) or len(row.steps) >= MAX_STEPS:
@@ -82,51 +82,51 @@ def pass_up(
     store.change(conn, row.id, {"steps": steps, "body_id": next_body, "passed_at": step.at})
     if not next_body:
         to = peers.higher_committees(conn)[0].id
-        said = {"kind": "petition", "about": row.id, "title": row.cell_name, "text": row.text}
-        said |= {"receiver": to, "cell_id": "", "issuer": step.body, "by": step.by}
-        dispatches.put(conn, to, sign_dispatch(keys, step.at, **said, steps=steps), step.at)
+        fields = {"kind": "petition", "about": row.id, "title": row.cell_name, "text": row.text}
+        fields |= {"receiver": to, "cell_id": "", "issuer": step.body, "by": step.by}
+        dispatches.put(conn, to, sign_dispatch(keys, step.at, **fields, steps=steps), step.at)
 
 
-def receive_petition(conn: Connection, one: Dispatch, now: datetime) -> None:
-    """Hands a lower committee's petition to the body above it. Raises BadInput or Conflict."""
-    sender = peers.peer_by_id(conn, one.sender)
+def receive_petition(conn: Connection, sent: Dispatch, now: datetime) -> None:
+    """Stores a lower committee's petition for its parent Party body. Raises if invalid or full."""
+    sender = peers.peer_by_id(conn, sent.sender)
     assert sender is not None
-    fits = 0 < len(one.text) <= MAX_DISPATCH_TEXT and len(one.title) <= 600
-    if not fits or not 0 < len(one.steps) <= MAX_STEPS or not one.about:
+    fits = 0 < len(sent.text) <= MAX_DISPATCH_TEXT and len(sent.title) <= 600
+    if not fits or not 0 < len(sent.steps) <= MAX_STEPS or not sent.about:
         raise BadInput("bad_fields", fields="body")
     if store.count_open(conn, sender.id) >= MAX_OPEN:
         raise Conflict("referrals_full", most=MAX_OPEN)
     tree = tree_on(conn, vietnam_day(now))
     above = [*tree.chain(tree.heir(sender.body_id)), tree.root][1]
     # The sender's ids mean nothing here, and must not name our bodies.
-    steps = [step.model_dump(mode="json") | {"body_id": ""} for step in one.steps]
-    name = referral_id(sender.id, one.id)
+    steps = [step.model_dump(mode="json") | {"body_id": ""} for step in sent.steps]
+    id_ = referral_id(sender.id, sent.id)
     store.create(
-        conn, ReferralRow(name, sender.id, "", "", one.id, one.title, one.text, steps, above, now)
+        conn, ReferralRow(id_, sender.id, "", "", sent.id, sent.title, sent.text, steps, above, now)
     )
 
 
-def receive_answer(conn: Connection, keys: Keyring, one: Dispatch, now: datetime) -> None:
-    """Takes the higher committee's answer to a petition that we sent it, and sends it on."""
-    for sent in dispatches.find(conn, id=one.about, peer_id=one.sender, kind="petition"):
+def receive_answer(conn: Connection, keys: Keyring, reply: Dispatch, now: datetime) -> None:
+    """Stores a higher committee's answer to a petition we referred, and forwards it downwards."""
+    for sent in dispatches.find(conn, id=reply.about, peer_id=reply.sender, kind="petition"):
         row = store.lock(conn, parse_dispatch(sent).about)
         if row and row.answered_at is None:
-            text = one.text[:MAX_DISPATCH_TEXT]
-            answered = replace(row, answer=text, answered_by=one.by, answered_in=one.issuer)
+            text = reply.text[:MAX_DISPATCH_TEXT]
+            answered = replace(row, answer=text, answered_by=reply.by, answered_in=reply.issuer)
             send_answer(conn, keys, answered, now)
 
 
 def send_answer(conn: Connection, keys: Keyring, row: ReferralRow, now: datetime) -> None:
     """Stores the answer in `row`, and sends it to where the petition came from."""
-    given = {"answer": row.answer, "answered_by": row.answered_by, "answered_in": row.answered_in}
-    store.change(conn, row.id, given | {"answered_at": now})
-    said = {"kind": "petition_answer", "receiver": row.peer_id, "about": row.about}
-    said |= {"cell_id": row.cell_id, "session_id": row.session_id, "title": row.text}
-    said |= {"issuer": row.answered_in, "by": row.answered_by, "text": row.answer}
+    reply = {"answer": row.answer, "answered_by": row.answered_by, "answered_in": row.answered_in}
+    store.change(conn, row.id, reply | {"answered_at": now})
+    fields = {"kind": "petition_answer", "receiver": row.peer_id, "about": row.about}
+    fields |= {"cell_id": row.cell_id, "session_id": row.session_id, "title": row.text}
+    fields |= {"issuer": row.answered_in, "by": row.answered_by, "text": row.answer}
     if row.cell_id:
         # A cell shows `issuer` as the one whose server signed. Its next session's minutes quote
         # only the text, so that names who answered.
         text = say("referral.answer", body=row.answered_in, by=row.answered_by, text=row.answer)
         by = f"{row.answered_by} ({row.answered_in})"
-        said |= {"issuer": row.steps[0]["body"], "by": by, "text": text}
-    dispatches.put(conn, row.peer_id, sign_dispatch(keys, now, **said), now)
+        fields |= {"issuer": row.steps[0]["body"], "by": by, "text": text}
+    dispatches.put(conn, row.peer_id, sign_dispatch(keys, now, **fields), now)

@@ -20,7 +20,7 @@ Addressed = Mapping[Cell, str]  # each cell, with the body in whose name it is a
 
 
 class Sender:
-    """Valid within one transaction; with `only`, for that cell alone."""
+    """An officer sending dispatches, within one transaction. `only` limits it to one cell."""
 
     def __init__(self, conn: Connection, call: Call, only: Cell | None = None) -> None:
         self._conn, self.call = conn, call
@@ -29,7 +29,7 @@ class Sender:
         self.tree = tree_on(conn, today)
 
     def followed(self, cells: Collection[Cell]) -> dict[Cell, str]:
-        """Those of the cells that the officer is assigned to. A grant does not allow sending."""
+        """Returns the names of those paired cells that the officer is assigned to, not granted."""
         own = [cell for cell in cells if self.scope.assigned_to(cell)]
         return self._paired(assignments.cell_names(self._conn, own))
 
@@ -38,13 +38,13 @@ class Sender:
         own = {cell: name for cell, name in reached.items() if self.scope.assigned_to(cell)}
         counts = Counter(self.branch_of(cell) for cell in reached if cell not in own)
         own |= self.committees()
-        cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=own[one]) for one in own]
+        cells = [m.Addressee(peer_id=key[0], cell_id=key[1], name=own[key]) for key in own]
         bodies = [
-            m.AddressedBody(id=one, name=self.name_of(one), cells=counts[one]) for one in counts
+            m.AddressedBody(id=id_, name=self.name_of(id_), cells=counts[id_]) for id_ in counts
         ]
         return m.Addressees(
-            cells=sorted(cells, key=lambda one: title_order(one.name)),
-            bodies=sorted(bodies, key=lambda one: title_order(one.name)),
+            cells=sorted(cells, key=lambda cell: title_order(cell.name)),
+            bodies=sorted(bodies, key=lambda body: title_order(body.name)),
         )
 
     def everybody(self) -> Addressed:
@@ -53,24 +53,24 @@ class Sender:
     def address(
         self, cells: Sequence[m.Addressee], bodies: Sequence[str], committees: bool = False
     ) -> Addressed:
-        """These cells, and all in and below these bodies. Raises Forbidden or BadInput."""
+        """Resolves chosen cells and Party bodies to recipients. Raises Forbidden or BadInput."""
         reached = self._reached() | (self.committees() if committees else {})
-        named = {(one.peer_id, one.cell_id) for one in cells}
-        if named - reached.keys() or not all(map(self.scope.oversees_body, bodies)):
+        chosen = {(cell.peer_id, cell.cell_id) for cell in cells}
+        if chosen - reached.keys() or not all(map(self.scope.oversees_body, bodies)):
             raise Forbidden("dispatch_cell")
         within = self.tree.subtree(map(self.tree.heir, bodies))
-        named |= {cell for cell in reached if self.scope.placements.body_of(cell) in within}
-        if not named:
+        chosen |= {cell for cell in reached if self.scope.placements.body_of(cell) in within}
+        if not chosen:
             raise BadInput("dispatch_nobody")
-        return {cell: self.body_for(cell) for cell in sorted(named)}
+        return {cell: self.body_for(cell) for cell in sorted(chosen)}
 
     def body_for(self, cell: Cell) -> str:
-        """The highest of the officer's own bodies that the cell is in or below."""
+        """Returns the highest of the officer's Party bodies that contains the cell."""
         chain = self.tree.chain(self.scope.placements.body_of(cell))
-        return next((one for one in reversed(chain) if one in self.scope.own), chain[0])
+        return next((body_id for body_id in reversed(chain) if body_id in self.scope.own), chain[0])
 
     def branch_of(self, cell: Cell) -> str:
-        """The body directly below the officer's that the cell is in or below."""
+        """Returns the child of the officer's Party body whose subtree contains the cell."""
         chain = self.tree.chain(self.scope.placements.body_of(cell))
         return chain[max(0, chain.index(self.body_for(cell)) - 1)]
 
@@ -82,19 +82,19 @@ class Sender:
         return self.call.services.config.name if is_root else self.tree.bodies[body_id].name
 
     def send(
-        self, to: Addressed, each: Mapping[Cell, Mapping[str, Any]] | None = None, /, **said: Any
+        self, to: Addressed, extra: Mapping[Cell, Mapping[str, Any]] | None = None, /, **common: Any
     ) -> list[Cell]:
         """Signs a dispatch for each cell to fetch, and returns the cells for which it is new.
 
-        `each` has the fields that differ from cell to cell.
+        `extra` has the fields that differ from cell to cell.
         """
         call = self.call
-        said["by"] = audit_log.name_of(self._conn, call.principal.account_id or "")
+        common["by"] = audit_log.name_of(self._conn, call.principal.account_id or "")
         signed = {}
         for cell, body_id in to.items():
             fields = {"receiver": cell[0], "cell_id": cell[1], "issuer": self.name_of(body_id)}
-            fields |= each[cell] if each else {}
-            signed[cell] = body_id, sign_dispatch(call.services.keys, call.now, **said | fields)
+            fields |= extra[cell] if extra else {}
+            signed[cell] = body_id, sign_dispatch(call.services.keys, call.now, **common | fields)
         return store.put_sent(self._conn, signed, call.now)
 
     def _reached(self) -> dict[Cell, str]:
@@ -106,7 +106,7 @@ class Sender:
         return self._paired(assignments.cells_where(self._conn, scope, is_reached))
 
     def committees(self) -> dict[Cell, str]:
-        """Lower committees on other installations, each as an installation without a cell id."""
+        """Returns the names of lower committees on other installations, keyed by (peer id, "")."""
         return {
             (row.id, ""): self.tree.bodies[row.body_id].name
             for row in peers.peers(self._conn)

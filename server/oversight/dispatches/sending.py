@@ -60,7 +60,7 @@ async def list_of_session(call: Call) -> m.Threads:
 
 def _session_threads(conn: Connection, row: InboxRow, today: date) -> m.Threads:
     threads = dispatch_envelopes.build_threads(store.find(conn, session_id=row.session_id))
-    answered = {one.dispatch.about for one in threads}
+    answered = {thread.dispatch.about for thread in threads}
     return m.Threads(threads=threads, petitions=open_petitions(conn, row, answered, today))
 
 
@@ -71,7 +71,7 @@ async def preview_enclosure(call: Call) -> Preview:
 
 
 async def upload_enclosure(call: Call) -> m.Enclosure:
-    """A PDF, photographs that become one, or a preview; checked as a session's attachments are."""
+    """Validates and stores a dispatch's attachment: a PDF, photographs or a confirmed preview."""
     assert isinstance(call.request, Request)
     async with parse_upload(call.request) as upload:
         pdf = (await read_paper(call, upload)).pdf
@@ -85,7 +85,7 @@ async def upload_enclosure(call: Call) -> m.Enclosure:
 
 
 async def send(call: Call[m.SendBody]) -> Done:
-    """To all of those cells, or to none."""
+    """Sends a dispatch, permit or revocation to all the chosen cells, atomically."""
     body = call.body
     await _require_complete(call, body)
     fields = body.model_dump(exclude={"cells", "bodies"})
@@ -93,7 +93,7 @@ async def send(call: Call[m.SendBody]) -> Done:
     def write(conn: Connection) -> None:
         sender = Sender(conn, call)
         on_permit = body.kind in ("permit", "revocation")
-        if on_permit and not all(one.cell_id for one in body.cells):
+        if on_permit and not all(cell.cell_id for cell in body.cells):
             raise BadInput("dispatch_committee_permit")
         to = sender.address(body.cells, body.bodies, committees=not on_permit)
         if body.kind == "permit":
@@ -126,7 +126,7 @@ async def _require_complete(call: Call, body: m.SendBody) -> None:
 
 
 async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
-    """A finding, the answer to a petition, or the conclusion; each names the report it is about."""
+    """Sends a cell a finding, petition answer or conclusion about a session's report."""
     body = call.body
     row = await dossiers.access_dossier(call)
     if body.kind == "conclusion" and body.credential is None:  # a passkey is a second factor
@@ -143,7 +143,7 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
 
 
 async def ask_signature(call: Call[m.RemarkBody]) -> m.SigningQuestion:
-    """What the officer's passkey must sign for this conclusion."""
+    """Returns the passkey challenge with which an officer signs a conclusion."""
     row = await dossiers.access_dossier(call)
 
     def read(conn: Connection) -> m.SigningQuestion:
@@ -155,7 +155,7 @@ async def ask_signature(call: Call[m.RemarkBody]) -> m.SigningQuestion:
 
 
 def _remark(conn: Connection, row: InboxRow, body: m.RemarkBody) -> dict[str, Any]:
-    """The fields of its dispatch."""
+    """Validates an officer's remark on a session and returns the fields of its dispatch."""
     if not body.text:
         raise BadInput("dispatch_empty")
     session_id = row.session_id
@@ -169,9 +169,9 @@ def _remark(conn: Connection, row: InboxRow, body: m.RemarkBody) -> dict[str, An
     if body.kind == "conclusion":
         fields["rests_on"] = _grounds(conn, session_id, body.seen)
     if body.kind == "petition_answer":
-        if (asked := store.petitions(conn, session_id).get(body.petition)) is None:
+        if (petition := store.petitions(conn, session_id).get(body.petition)) is None:
             raise NotFound
-        fields |= {"about": body.petition, "title": asked}
+        fields |= {"about": body.petition, "title": petition}
     return fields
 
 
@@ -181,17 +181,17 @@ def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, st
     Raises Conflict if the author has not seen one, such as an answer that came while they
     were writing.
     """
-    found = {
-        dispatch_envelopes.parse_dispatch(one).id: dispatch_envelopes.digest([one.body])
+    digests = {
+        dispatch_envelopes.parse_dispatch(row).id: dispatch_envelopes.digest([row.body])
         for kind in ("finding", "answer", "explanation")
-        for one in store.find(conn, session_id=session_id, kind=kind)
+        for row in store.find(conn, session_id=session_id, kind=kind)
     }
-    if found.keys() - set(seen):
+    if digests.keys() - set(seen):
         raise Conflict("dispatch_unseen")
-    return found
+    return digests
 
 
-def queue_dispatch(conn: Connection, call: Call, cell: Cell, **said: Any) -> bool:
-    """Signed in the caller's name, for the cell to fetch. False when it was sent before."""
+def queue_dispatch(conn: Connection, call: Call, cell: Cell, **fields: Any) -> bool:
+    """Queues a signed dispatch from the caller to one cell. Returns False if already sent."""
     sender = Sender(conn, call, cell)
-    return bool(sender.send({cell: sender.body_for(cell)}, **said))
+    return bool(sender.send({cell: sender.body_for(cell)}, **fields))

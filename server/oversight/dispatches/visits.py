@@ -82,7 +82,7 @@ def _guest(key: str) -> str:
 
 
 def _require_allowed(conn: Connection, call: Call, session_id: str) -> None:
-    """Each side by its own rules."""
+    """Raises Forbidden unless this installation's rules let officers attend as guests."""
     if not rules_of_session(conn, session_id, call.actor.today).flag("guest.officer_allowed"):
         raise Forbidden("guests_not_allowed")
 
@@ -115,10 +115,10 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
     A guest who was turned away must ask again explicitly.
     """
     services, guest, wish = call.services, _guest(call.body.key), call.body.wish
-    found = await services.database.read(store.find, kind="visit", about=guest)
-    if not found:
+    visits = await services.database.read(store.find, kind="visit", about=guest)
+    if not visits:
         return GuestScreen(stage="unknown")
-    visit = dispatch_envelopes.parse_dispatch(found[0])
+    visit = dispatch_envelopes.parse_dispatch(visits[0])
     await services.database.read(_require_allowed, call, visit.session_id)
 
     def decided(state: State, _: datetime) -> Events:
@@ -155,7 +155,7 @@ def _screen(call: Call, state: State, guest: str) -> GuestScreen:
 
 
 def _shown_paper(state: State) -> GuestPaper | None:
-    """A guest sees no other attachment, and none about individuals, which stay in the cell."""
+    """Returns the attachment being presented, for a guest, unless it is about individuals."""
     paper = state.document(state.shown.document) if state.shown else None
     if paper is None or not is_general(state, paper):
         return None
@@ -178,9 +178,9 @@ async def show_page(call: Call[GuestPaperBody]) -> GuestPage:
 
 async def _require_shown(call: Call[GuestPaperBody]) -> None:
     guest, read = _guest(call.body.key), call.services.database.read
-    if not (found := await read(store.find, kind="visit", about=guest)):
+    if not (visits := await read(store.find, kind="visit", about=guest)):
         raise NotFound
-    visit = dispatch_envelopes.parse_dispatch(found[0])
+    visit = dispatch_envelopes.parse_dispatch(visits[0])
     await read(_require_allowed, call, visit.session_id)
     state = await call.services.session.state(visit.session_id)
     paper = _shown_paper(state) if guests.stage_of(state, guest) == "in" else None

@@ -1,6 +1,6 @@
-"""What the committee may rely on: a member's devices in force, their proofs, verified contacts.
+"""Members' enrolled devices and verified contacts: which are valid, and which are in doubt.
 
-Nothing here follows a change of name that only the cell asserts.
+Neither carries over a change of the member's name that only the cell asserts.
 """
 
 from collections.abc import Iterator
@@ -22,47 +22,47 @@ from voting.signing import PublicKey, statement_hash
 
 
 def devices_of(conn: Connection, member_id: str) -> list[IssuedDevice]:
-    """Those in force."""
+    """Returns the member's enrolled devices, except revoked ones and those of an earlier name."""
     member = register.member(conn, member_id)
     return [
-        one
-        for one in store.of_members(conn, [member_id])
-        if member and one.revoked_at is None and not is_of_earlier_name(one, member)
+        device
+        for device in store.of_members(conn, [member_id])
+        if member and device.revoked_at is None and not is_of_earlier_name(device, member)
     ]
 
 
 def is_of_earlier_name(device: IssuedDevice, member: register.RegisteredMember) -> bool:
-    """Whether the cell gave the id another name since, and no officer has checked the device."""
+    """Checks if the member was renamed after the device was enrolled or last checked."""
     return (device.checked_at or device.enrolled_at) < member.identity_since
 
 
 def passkeys_of(conn: Connection, member_id: str) -> list[str]:
-    """Credential ids, for a browser that does not have the device's key."""
-    return [one.credential_id for one in devices_of(conn, member_id) if one.credential_id]
+    """Returns the member's passkey credential ids, for a browser without the device key."""
+    return [row.credential_id for row in devices_of(conn, member_id) if row.credential_id]
 
 
 def verified_contact(conn: Connection, member_id: str) -> VerifiedContactRow | None:
     member = register.member(conn, member_id)
-    found = store.contacts(conn, [member_id])
-    return found[0] if member and found and found[0].verified_at >= member.identity_since else None
+    rows = store.contacts(conn, [member_id])
+    return rows[0] if member and rows and rows[0].verified_at >= member.identity_since else None
 
 
 def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
-    """Ids of the devices whose answers count as a member's own.
+    """Returns the ids of the cell's devices that are trusted to be their members' own.
 
     A phone that was lost later stays among them: it could answer only until it was revoked.
     """
     members = register.members_of(conn, peer_id, cell_id, former=True)
-    devices = store.of_members(conn, [one.id for one in members])
-    doubted = doubts(devices, store.with_keys(conn, {one.spki for one in devices}))
-    return {one.id for one in devices if not one.disowned and one.id not in doubted}
+    devices = store.of_members(conn, [member.id for member in members])
+    doubted = doubts(devices, store.with_keys(conn, {device.spki for device in devices}))
+    return {device.id for device in devices if not device.disowned and device.id not in doubted}
 
 
 @contextmanager
 def rechecking_verdicts(
     conn: Connection, member: register.RegisteredMember, new_device: str = ""
 ) -> Iterator[None]:
-    """Has the cell's verdicts checked again if the block changes which devices count."""
+    """Marks the cell's verdicts stale if the block changes which devices are trusted."""
     cell = member.peer_id, member.cell_id
     before = independent_devices(conn, *cell)
     yield
@@ -72,7 +72,7 @@ def rechecking_verdicts(
 
 
 def signed_statement(member_id: str, purpose: str, statement: Any) -> dict[str, Any]:
-    """What a device signs. A passkey's challenge is the hash of it."""
+    """Builds the payload that a member's device signs. Its hash is the passkey challenge."""
     return {"purpose": f"witness/{purpose}", "member": member_id, "statement": statement}
 
 

@@ -12,43 +12,43 @@ MANY = 3  # members; a couple with one phone is shown, and needs no check
 TOGETHER = timedelta(minutes=30)
 
 
-def sharers(device: IssuedDevice, every: Iterable[IssuedDevice]) -> list[IssuedDevice]:
+def sharers(device: IssuedDevice, rows: Iterable[IssuedDevice]) -> list[IssuedDevice]:
     """The enrolments of the same browser by other members."""
-    return [one for one in every if one.spki == device.spki and one.member_id != device.member_id]
+    return [row for row in rows if row.spki == device.spki and row.member_id != device.member_id]
 
 
 def doubts(
     of_cell: Sequence[IssuedDevice], same_keys: Sequence[IssuedDevice]
 ) -> dict[str, DeviceDoubt]:
-    """By device id. `same_keys` are all enrolments of these browsers, in any cell.
+    """Flags devices, by id, that share a browser or were enrolled together on one network.
 
-    Revoked devices count towards the others' doubt: revoking two of three must not clear the
-    third. A check covers only what had been enrolled by then.
+    `same_keys` are these browsers' enrolments in any cell. Revoked devices count too: revoking two
+    of three must not clear the third. A check covers only earlier enrolments.
     """
     by_key, by_network = defaultdict(list), defaultdict(list)
-    for one in same_keys:
-        by_key[one.spki].append(one)
-    for one in of_cell:
-        if one.way != "officer":  # the officer saw who came
-            by_network[one.network].append(one)
-    found: dict[str, DeviceDoubt] = {}
+    for row in same_keys:
+        by_key[row.spki].append(row)
+    for row in of_cell:
+        if row.way != "officer":  # the officer saw who came
+            by_network[row.network].append(row)
+    doubted: dict[str, DeviceDoubt] = {}
     for device in of_cell:
         near = [
-            one
-            for one in by_network[device.network]
-            if abs(one.enrolled_at - device.enrolled_at) <= TOGETHER
+            other
+            for other in by_network[device.network]
+            if abs(other.enrolled_at - device.enrolled_at) <= TOGETHER
         ]
         if _is_unchecked_crowd(device, by_key[device.spki]):
-            found[device.id] = "shared"
+            doubted[device.id] = "shared"
         elif device.way != "officer" and device.checked_at is None and _are_many(near):
-            found[device.id] = "together"
-    return found
+            doubted[device.id] = "together"
+    return doubted
 
 
 def _are_many(devices: Iterable[IssuedDevice]) -> bool:
-    return len({one.member_id for one in devices}) >= MANY
+    return len({device.member_id for device in devices}) >= MANY
 
 
 def _is_unchecked_crowd(device: IssuedDevice, group: Sequence[IssuedDevice]) -> bool:
     checked = device.checked_at
-    return _are_many(group) and (not checked or any(one.enrolled_at > checked for one in group))
+    return _are_many(group) and (not checked or any(row.enrolled_at > checked for row in group))

@@ -37,12 +37,12 @@ class Issued:
 
 
 def code_hash(keys: Keyring, code: str) -> str:
-    """Keyed, because a code is short enough to type: 74 bits."""
+    """Returns the MAC of an enrolment code. Keyed, because a typed code has only 74 bits."""
     return keys.mac("enrolment", normalise_code(code).encode())
 
 
 def subject_of(conn: Connection, member: register.RegisteredMember) -> str:
-    """The member, for the audit log."""
+    """Formats the member's name and cell for the audit log."""
     return f"{member.name} ({cell_name(conn, member.peer_id, member.cell_id)})"
 
 
@@ -54,7 +54,7 @@ def cell_name(conn: Connection, peer_id: str, cell_id: str) -> str:
 def issue(
     conn: Connection, call: Call, member: register.RegisteredMember, way: EnrolmentWay
 ) -> Issued:
-    """The member's earlier codes end, but for a code that is yet to be sent."""
+    """Issues an enrolment code. Revokes earlier ones now, unless this one must first be sent."""
     if member.left_at is not None:
         raise Conflict("enrolment_left", name=member.name)
     code = "-".join("".join(secrets.choice(ALPHABET) for _ in range(4)) for _ in range(4))

@@ -27,7 +27,7 @@ SECOND_PRESS = timedelta(minutes=15)
 
 
 async def show_offer(call: Call[m.MemberCode]) -> m.EnrolmentOffer:
-    """Leaves the code unused, so that a mail scanner which opens the link does no harm."""
+    """Shows whom an enrolment code is for without using it up, as mail scanners open links."""
     invitation, member = await _invitation(call)
     _require_open(invitation, member, call.now)
     committee = call.services.config.name
@@ -50,7 +50,7 @@ async def show_offer(call: Call[m.MemberCode]) -> m.EnrolmentOffer:
 
 
 async def enrol(call: Call[m.EnrolDeviceBody]) -> Done:
-    """The same browser may repeat it, as after a lost answer."""
+    """Enrols a member's device with a code. The same browser may safely repeat the request."""
     invitation, member = await _invitation(call)
     device = _new_device(call, invitation, member)
     await call.services.database.write(_store, invitation, member, device)
@@ -91,7 +91,7 @@ def _new_device(
     invitation: EnrolmentInvitationRow,
     member: register.RegisteredMember,
 ) -> MemberDeviceRow:
-    """Raises BadInput unless the caller holds the key, and the passkey if one is given."""
+    """Builds a device row. Raises BadInput unless the caller proves its key and any passkey."""
     body, passkey = call.body, None
     try:
         key = PublicKey.from_text(body.spki)
@@ -128,11 +128,11 @@ def _store(
 ) -> None:
     now = device.enrolled_at
     same = [
-        one
-        for one in devices.of_members(conn, [member.id])
-        if one.spki == device.spki and one.revoked_at is None
+        row
+        for row in devices.of_members(conn, [member.id])
+        if row.spki == device.spki and row.revoked_at is None
     ]
-    if first := next((one for one in same if one.invitation_id == invitation.id), None):
+    if first := next((row for row in same if row.invitation_id == invitation.id), None):
         # The phone has overwritten the first passkey, which had the same user id.
         if device.credential_id and now - first.enrolled_at <= SECOND_PRESS:
             passkey = ("credential_id", "passkey", "host", "counter")

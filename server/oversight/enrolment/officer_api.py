@@ -36,10 +36,10 @@ async def invite(call: Call[m.InviteBody]) -> m.EnrolmentCards:
 
 
 async def print_cards(call: Call) -> m.EnrolmentCards:
-    """For each member who has neither a device nor a code: a card on its way stays good."""
+    """Issues enrolment cards for the members who have neither a device nor an unused code."""
 
     def write(conn: Connection) -> list[codes.Issued]:
-        invited = {one.member_id for one in cell_enrolments(conn, call).members if one.invitations}
+        invited = {row.member_id for row in cell_enrolments(conn, call).members if row.invitations}
         return [
             codes.issue(conn, call, member, "card")
             for member in register.members_of(conn, *_cell(call))
@@ -57,15 +57,15 @@ async def _cards(call: Call, issued: list[codes.Issued]) -> m.EnrolmentCards:
         committee=config.name,
         cell_name=await call.services.database.read(codes.cell_name, *_cell(call)),
         address=f"{config.public_url}{codes.PAGE}",
-        cards=await in_thread_pool(lambda: [one.card() for one in issued]),
+        cards=await in_thread_pool(lambda: [code.card() for code in issued]),
     )
 
 
 async def revoke_cards(call: Call) -> m.CellEnrolments:
-    """All unused cards of the cell, as when the printed sheets were lost."""
+    """Revokes all of a cell's unused enrolment cards, for example if the printouts were lost."""
 
     def write(conn: Connection) -> None:
-        members = [one.id for one in register.members_of(conn, *_cell(call))]
+        members = [member.id for member in register.members_of(conn, *_cell(call))]
         if invitations.revoke_open(conn, members, call.now, "card"):
             call.actor.audit(conn, "enrolment.withdraw", codes.cell_name(conn, *_cell(call)))
 
@@ -84,7 +84,7 @@ async def revoke_invitation(call: Call) -> m.CellEnrolments:
 
 
 def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
-    """Returns whether it changed. An empty one removes it. A code sent to the earlier one ends."""
+    """Sets or clears a verified contact and revokes codes sent to the old one. True if changed."""
     typed = call.body.contact.strip()
     email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
     if typed and not email and not phone:
@@ -93,7 +93,7 @@ def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
     before = verified_contact(conn, member.id)
     if before and (before.email, before.phone) == (email, phone):
         return False
-    others = [one.id for one in register.members_of(conn, *_cell(call)) if one != member]
+    others = [row.id for row in register.members_of(conn, *_cell(call)) if row != member]
     same = [c for c in devices.contacts(conn, others) if (c.email, c.phone) == (email, phone)]
     if len(same) >= MANY - 1:
         raise Conflict("enrolment_contact_taken", most=len(same))
@@ -108,7 +108,7 @@ def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
 
 
 async def send_link(call: Call) -> m.CellEnrolments:
-    """Not queued: the officer learns at once whether it went out, and the code is never stored."""
+    """Sends an enrolment link at once, so the officer sees failures and no code is stored."""
 
     def write(conn: Connection) -> tuple[VerifiedContactRow, codes.Issued]:
         member = _member(conn, call)
@@ -143,7 +143,7 @@ async def _send(config: Config, to: VerifiedContactRow, link: str) -> None:
 
 
 async def check_device(call: Call) -> m.CellEnrolments:
-    """The officer has asked the member, and the device is theirs."""
+    """Records that the officer has confirmed with the member that the device is theirs."""
     values = {"checked_by": call.principal.account_id, "checked_at": call.now}
     return await _change_device(call, "enrolment.check", values)
 
@@ -157,8 +157,8 @@ async def revoke_device(call: Call[m.RevokeDeviceBody]) -> m.CellEnrolments:
 async def _change_device(call: Call, action: str, values: Values) -> m.CellEnrolments:
     def write(conn: Connection) -> None:
         member = _member(conn, call)
-        held = {one.id: one for one in devices.of_members(conn, [member.id])}
-        if (device := held.get(call.path["device_id"])) is None:
+        by_id = {row.id: row for row in devices.of_members(conn, [member.id])}
+        if (device := by_id.get(call.path["device_id"])) is None:
             raise NotFound
         if device.disowned:
             raise Conflict("device_revoked")

@@ -34,7 +34,7 @@ TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells
 
 
 async def show_exchange(call: Call) -> m.Exchange:
-    """The petitions passed to the officer's bodies, and what the higher committee has sent."""
+    """Lists petitions referred to the officer's Party bodies, and dispatches from above."""
     return await call.services.database.read(_exchange, call)
 
 
@@ -45,10 +45,10 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
     for row in store.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
         # The cell's own body follows it in the dossier, which not all its officers may read.
         if row.body_id in own or any(step["body_id"] in own for step in row.steps[1:]):
-            mine = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
-            above = mine and referrals.name_above(conn, tree, mine)
+            own_id = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
+            above = own_id and referrals.name_above(conn, tree, own_id)
             holder = referrals.name_of_holder(conn, tree, row)
-            shown.append(m.Referral.from_row(row, body_id=mine, waits_at=holder, above=above))
+            shown.append(m.Referral.from_row(row, body_id=own_id, waits_at=holder, above=above))
     paired = Sender(conn, call).committees()
     lower = {peer_id: name for (peer_id, _), name in paired.items()}
     waiting = committee_dispatches.count_undelivered(conn, lower.keys()) if lower else {}
@@ -56,7 +56,7 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
         root=tree.root,
         referrals=shown,
         received=_received(conn, call) if tree.root in own else [],
-        undelivered=[m.Undelivered(name=lower[one], count=waiting[one]) for one in sorted(waiting)],
+        undelivered=[m.Undelivered(name=lower[id_], count=waiting[id_]) for id_ in sorted(waiting)],
     )
 
 
@@ -64,23 +64,23 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
     threads = build_threads(committee_dispatches.received(conn, call.now - DISPATCHES_SHOWN))
     if not threads:
         return []
-    mine = set(Sender(conn, call).everybody())
-    sent = committee_dispatches.forwarded_to(conn, [one.dispatch.id for one in threads])
+    addressees = set(Sender(conn, call).everybody())
+    sent = committee_dispatches.forwarded_to(conn, [thread.dispatch.id for thread in threads])
     return [
         m.ReceivedDispatch(
-            dispatch=one.dispatch,
-            forwarded=len(mine & sent[one.dispatch.id]),
-            remaining=len(mine - sent[one.dispatch.id]),
-            is_task=bool(mine)
-            and not mine & sent[one.dispatch.id]
-            and call.now - one.dispatch.at < TASK_LASTS,
+            dispatch=thread.dispatch,
+            forwarded=len(addressees & sent[thread.dispatch.id]),
+            remaining=len(addressees - sent[thread.dispatch.id]),
+            is_task=bool(addressees)
+            and not addressees & sent[thread.dispatch.id]
+            and call.now - thread.dispatch.at < TASK_LASTS,
         )
-        for one in threads
+        for thread in threads
     ]
 
 
 async def refer_petition(call: Call[m.ReferralBody]) -> Done:
-    """Passes a petition of this session to the body above its cell's."""
+    """Refers a session's petition to the Party body above the cell's own committee."""
     report = await dossiers.access_dossier(call)
     session_id, petition_id = report.session_id, call.body.id
 
@@ -111,11 +111,11 @@ async def refer_petition(call: Call[m.ReferralBody]) -> Done:
 
 
 async def pass_referral(call: Call[m.ReferralBody]) -> Done:
-    """Passes a petition that this body was given to the body above."""
+    """Refers a petition that is pending at this Party body to the one above."""
 
     def write(conn: Connection) -> None:
         tree = tree_on(conn, call.actor.today)
-        row = _held(conn, tree, call.path["body_id"], call.body.id)
+        row = _pending_referral(conn, tree, call.path["body_id"], call.body.id)
         step = _step(conn, call, tree, tree.heir(row.body_id))
         referrals.pass_up(conn, call.services.keys, tree, row, step)
 
@@ -124,13 +124,13 @@ async def pass_referral(call: Call[m.ReferralBody]) -> Done:
 
 
 async def answer_referral(call: Call[m.ReferralAnswerBody]) -> Done:
-    """Answers a petition that this body was given. The answer goes down to the cell by itself."""
+    """Answers a referred petition. The answer is forwarded to the cell automatically."""
     if not call.body.text:
         raise BadInput("dispatch_empty")
 
     def write(conn: Connection) -> None:
         tree = tree_on(conn, call.actor.today)
-        row = _held(conn, tree, call.path["body_id"], call.body.id)
+        row = _pending_referral(conn, tree, call.path["body_id"], call.body.id)
         by, body = _author(conn, call), tree.bodies[tree.heir(row.body_id)].name
         answered = replace(row, answer=call.body.text, answered_by=by, answered_in=body)
         referrals.send_answer(conn, call.services.keys, answered, call.now)
@@ -139,8 +139,8 @@ async def answer_referral(call: Call[m.ReferralAnswerBody]) -> Done:
     return Done()
 
 
-def _held(conn: Connection, tree: Tree, body_id: str, referral_id: str) -> ReferralRow:
-    """The referral, if it waits for this body. Raises NotFound or Conflict."""
+def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: str) -> ReferralRow:
+    """Locks and returns a referral pending at this Party body. Raises NotFound or Conflict."""
     row, body_id = store.lock(conn, referral_id), tree.heir(body_id)
     if row is None:
         raise NotFound
@@ -169,7 +169,7 @@ def _from_above(conn: Connection, call: Call) -> Envelope:
 
 
 async def download_received(call: Call) -> Response:
-    """A higher committee's dispatch as `json`, or its enclosure as `pdf`."""
+    """Downloads a higher committee's dispatch as JSON, or its attachment as PDF."""
     return await serve_dispatch(call, await call.services.database.read(_from_above, call))
 
 
@@ -180,14 +180,16 @@ async def forward_received(call: Call) -> Done:
         envelope = _from_above(conn, call)
         if not has_valid_signature(envelope):
             raise Conflict("forward_altered")
-        one = parse_dispatch(envelope)
-        said = one.model_dump(include={"kind", "title", "number", "file"})
-        said["text"] = say("referral.forwarded", body=one.issuer, by=one.by, text=one.text).strip()
-        said["rests_on"] = {one.id: digest([envelope.body])}
+        source = parse_dispatch(envelope)
+        fields = source.model_dump(include={"kind", "title", "number", "file"})
+        fields["text"] = say(
+            "referral.forwarded", body=source.issuer, by=source.by, text=source.text
+        ).strip()
+        fields["rests_on"] = {source.id: digest([envelope.body])}
         sender = Sender(conn, call)
         to = sender.everybody()
-        cells = committee_dispatches.claim_forwarding(conn, one.id, set(to))
-        sender.send({cell: to[cell] for cell in cells}, **said)
+        cells = committee_dispatches.claim_forwarding(conn, source.id, set(to))
+        sender.send({cell: to[cell] for cell in cells}, **fields)
 
     await call.services.database.write(write)
     return Done()

@@ -32,11 +32,11 @@ HIGHER_DISPATCHES = dispatch_replica("higher_dispatch", _accept, peers.higher_co
 
 async def receive_petition(call: Call[Envelope]) -> Done:
     def write(conn: Connection) -> None:
-        one = verify_reply(conn, call)
-        if one.kind != "petition" or one.cell_id or one.session_id or one.file:
+        dispatch = verify_reply(conn, call)
+        if dispatch.kind != "petition" or dispatch.cell_id or dispatch.session_id or dispatch.file:
             raise BadInput("bad_fields", fields="body")
-        if dispatches.put(conn, one.sender, call.body, call.now):
-            referrals.receive_petition(conn, one, call.now)
+        if dispatches.put(conn, dispatch.sender, call.body, call.now):
+            referrals.receive_petition(conn, dispatch, call.now)
 
     await call.services.database.write(write)
     return Done()

@@ -15,7 +15,7 @@ from server.store.documents import reports as store
 
 
 async def read_report(call: Call) -> Response:
-    """Minutes or report in one form, as they were sealed."""
+    """Returns a session's sealed minutes or report in the requested file format."""
     kind, form = call.path["kind"], call.path["form"]
     if kind not in KINDS or form not in FORMS:
         raise NotFound
@@ -32,9 +32,9 @@ async def read_report(call: Call) -> Response:
 
 
 async def export_session(call: Call) -> Response:
-    """The session as it stands, for `chibo verify` and for keeping.
+    """Downloads a session as a ZIP file for `chibo verify` and archiving.
 
-    `?recording=1` puts the media in, and takes what playing it takes. Raises Forbidden.
+    `?recording=1` includes the media, and needs the same rights as playback. Raises Forbidden.
     """
     session_id = call.path["session_id"]
     with_recording = await record_download(call)

@@ -85,7 +85,7 @@ async def write_export(
 
 
 async def add_ballots(archive: zipfile.ZipFile, services: Services, session_id: str) -> None:
-    """The encrypted ballots of counted boxes, until their retention period has ended."""
+    """Adds the encrypted ballots of counted secret votes to the archive, if still retained."""
 
     def write(texts: Mapping[str, str]) -> None:
         for digest, text in texts.items():
@@ -98,22 +98,22 @@ async def add_ballots(archive: zipfile.ZipFile, services: Services, session_id: 
 async def add_recording(
     archive: zipfile.ZipFile, services: Services, session_id: str, with_segments: bool
 ) -> None:
-    """Media does not compress, and is stored as it is."""
+    """Adds the recording's files to the archive. Media segments are stored uncompressed."""
     async for name, data in recording_files(services, session_id, with_segments):
         if with_segments:
             require_room(services)
-        how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
-        await asyncio.to_thread(archive.writestr, zipfile.ZipInfo(name, EPOCH), data, how)
+        method = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
+        await asyncio.to_thread(archive.writestr, zipfile.ZipInfo(name, EPOCH), data, method)
 
 
 def require_room(services: Services) -> None:
-    """A download with its recording must not fill the disk that sessions are recorded to."""
+    """Raises Unavailable if the disk is nearly full, so an export cannot stop a recording."""
     if shutil.disk_usage(services.config.data_dir).free < DISK_RESERVE:
         raise Unavailable("disk_full")
 
 
 def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, Any]:
-    """Public keys, for checking only; trust in them comes from fingerprints read out elsewhere."""
+    """Returns an export's public keys. Trust comes from comparing fingerprints separately."""
     recorder = enrolled_key(services.config.recorder_spki_file)
     seal, today = services.keys.seal, vietnam_day(services.clock())
     return {
@@ -121,7 +121,7 @@ def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, An
             "id": services.keys.installation_id,
             "key_id": seal.key_id,
             "spki": to_base64url(seal.public.spki),
-            "rotations": [asdict(one) for one in services.keys.rotations],
+            "rotations": [asdict(rotation) for rotation in services.keys.rotations],
         },
         "recorder": recorder and {"key_id": recorder.key_id, "spki": to_base64url(recorder.spki)},
         "committees": [
@@ -131,11 +131,11 @@ def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, An
 
 
 async def _report(services: Services, entries: Sequence[Entry]) -> bytes | None:
-    """The last version that this log says was sealed."""
-    last_report_seq = max((one.seq for one in entries if one.type == "report-sealed"), default=0)
+    """Returns the latest report package that the log records as sealed, if there is one."""
+    last_report_seq = max((row.seq for row in entries if row.type == "report-sealed"), default=0)
     if not last_report_seq:
         return None
-    version = 1 + sum(one.type == "report-corrected" for one in entries[:last_report_seq])
+    version = 1 + sum(row.type == "report-corrected" for row in entries[:last_report_seq])
     try:
         return await services.blobs.get(package_blob(entries[0].session, version))
     except BlobMissing:

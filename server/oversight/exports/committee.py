@@ -25,7 +25,7 @@ from voting.signing import canonical_bytes, to_base64url
 
 
 async def export(services: Services, row: ReceivedReport, with_recording: bool) -> BinaryIO:
-    """Writes it to a scratch file, which the caller closes. Raises Unavailable."""
+    """Writes a received session's ZIP export to a scratch file, which the caller closes."""
     try:
         data = await services.blobs.get(row.blob)
     except BlobMissing:
@@ -53,13 +53,13 @@ def _write(archive: zipfile.ZipFile, name: str, data: bytes) -> None:
 
 
 def _keys(services: Services, package: bytes) -> dict[str, object]:
-    """The cell's as its report bears them; ours, by which countersignatures are checked."""
+    """Returns the cell's public key from its report, and our keys for the countersignatures."""
     with zipfile.ZipFile(io.BytesIO(package)) as file:
         seal = json.loads(file.read(SIGNATURE))
     name = services.config.name
-    ours = [
+    own_keys = [
         {"name": name, "key_id": key.key_id, "spki": to_base64url(key.spki)}
         for key in services.keys.public_keys
     ]
     sender = {"spki": seal["spki"], "rotations": seal.get("rotations", [])}
-    return {"installation": sender, "committees": ours}
+    return {"installation": sender, "committees": own_keys}
