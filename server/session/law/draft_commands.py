@@ -1,4 +1,4 @@
-"""The rows of the command table that are about draft resolutions."""
+"""The commands about draft resolutions, and their reconstruction for the replay of a log."""
 
 from collections.abc import Callable
 

@@ -18,6 +18,7 @@ from server.session.log.state import State
 def about_drafts(
     state: State, _actor: str, now: datetime, events: Sequence[e.Event]
 ) -> tuple[str, dict[str, Any]] | None:
+    """Returns the draft command and arguments that produced these events, or None."""
     match events[0]:
         case e.AmendmentSetAside(amendment):
             return "set-aside-amendment", {"amendment": amendment}
@@ -35,7 +36,7 @@ def about_drafts(
         case e.MotionProposed(draft=e.DraftQuestion() as question) as event if not _secret(
             events[-1]
         ):
-            return _put(event.item, question, events[-1], now)
+            return _put_command(event.item, question, events[-1], now)
         case _:
             return None
 
@@ -45,7 +46,7 @@ def _secret(last: e.Event) -> bool:
     return isinstance(last, e.BoxRequested | e.VoteOpened) and last.slip is not None
 
 
-def _put(
+def _put_command(
     item: str, question: e.DraftQuestion, last: e.Event, now: datetime
 ) -> tuple[str, dict[str, Any]]:
     opening: dict[str, Any] = {"open": False}

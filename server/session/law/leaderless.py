@@ -64,7 +64,7 @@ def leaderless_since(state: State) -> datetime | None:
 def leaderless_deadlines(
     state: State, reachable_since: datetime | None = None
 ) -> LeaderlessDeadlines | None:
-    """Returns a leaderless session's deadlines; its timeout ignores server downtime."""
+    """Returns a leaderless session's deadlines. The timeout restarts at `reachable_since`."""
     since = leaderless_since(state)
     if since is None:
         return None

@@ -71,7 +71,7 @@ class ConfirmCount(MotionCommand):
 
 
 def barred_from_counting(state: State, motion: Motion) -> tuple[str, ...]:
-    """Who may not count this vote. A classification names everybody, and somebody must count."""
+    """Returns who may not count this vote: those it names, unless it classifies everybody."""
     matter = motion.matter
     if matter is None or matter.purpose is Purpose.CLASSIFY:
         return ()
@@ -79,7 +79,7 @@ def barred_from_counting(state: State, motion: Motion) -> tuple[str, ...]:
 
 
 def counters(state: State, motion: Motion) -> tuple[str, ...]:
-    """Those of the elected board who can count this vote: in the room, and not named by it."""
+    """Returns the counting board members who are in the room and not named in this vote."""
     free = set(in_room(state)) - set(barred_from_counting(state, motion))
     return tuple(person for person in board_of(state) if person in free)
 
@@ -102,7 +102,7 @@ def may_count(case: CommandContext) -> bool:
 
 
 def _counted(case: CommandContext) -> tuple[Motion, Slip]:
-    """The motion whose ballots this member is counting now."""
+    """Returns the motion and ballot that the actor is counting on paper. Raises Unlawful."""
     motion = motion_of(case.state, case.body.motion)
     if motion.slip is None or motion.box or motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_count")
@@ -127,8 +127,8 @@ def photograph_sheet(case: CommandContext) -> Events:
     digest = hashlib.sha256(_picture(body.jpeg)).hexdigest()
     if digest == motion.counting.photo:
         return []
-    countings = [one.counting for one in case.state.motions.values()]
-    if any(one.photo == digest for one in countings):
+    countings = [vote.counting for vote in case.state.motions.values()]
+    if any(count.photo == digest for count in countings):
         raise Unlawful("photo_of_another")
     if motion.counting.photos >= MAX_PHOTO_TAKES or sum(c.photos for c in countings) >= MAX_PHOTOS:
         raise Unlawful("photos_too_many", each=MAX_PHOTO_TAKES, most=MAX_PHOTOS)
@@ -194,13 +194,13 @@ def require_confirmed(state: State, motion: Motion) -> None:
     if len(board) - len(gone) < CONFIRMATIONS:
         raise Unlawful("board_gone", needed=CONFIRMATIONS, names=", ".join(gone))
     _require_entered(motion)
-    if (found := len(motion.counting.confirmed)) < CONFIRMATIONS:
-        raise Unlawful("count_not_confirmed", found=found, needed=CONFIRMATIONS)
+    if (count := len(motion.counting.confirmed)) < CONFIRMATIONS:
+        raise Unlawful("count_not_confirmed", found=count, needed=CONFIRMATIONS)
 
 
 def announcement(state: State, motion: Motion) -> e.CountAnnounced:
-    found = paper_result(state, motion)
-    assert found is not None
+    result = paper_result(state, motion)
+    assert result is not None
     return e.CountAnnounced(
-        motion.id, found.base, found.needed, found.verdicts, found.passed, found.sentence_vi
+        motion.id, result.base, result.needed, result.verdicts, result.passed, result.sentence_vi
     )

@@ -23,11 +23,11 @@ MIN_DISK_FREE = 256 * 1024 * 1024  # bytes; about an hour of one camera and all 
 
 
 def require_recording(case: CommandContext) -> RecorderFacts | None:
-    """The statement that confirms the recording. Raises Unlawful with what is missing.
+    """Returns the recorder's status if it confirms the recording, else raises Unlawful.
 
-    The recorder must be in the room and able to write; every camera that is on must be fresh on
-    disk, and the sound of whoever has the floor (else the chair) if their microphone is on. While
-    nobody sends anything, the first is all. None when the rules do not ask for a recording.
+    The recorder must be in the room and able to write. Every camera that is on must be freshly
+    written to disk, as must the unmuted microphone of the speaker (else the chair). Returns None if
+    the rules require no recording.
     """
     if not case.state.rules.flag("recording.required"):
         return None
@@ -53,9 +53,9 @@ def recording_obstacle(state: State, facts: ExternalFacts, now: datetime) -> Unl
     return _tracks_obstacle(state, facts, recorder_status)
 
 
-def _tracks_obstacle(state: State, facts: ExternalFacts, said: RecorderFacts) -> Unlawful | None:
+def _tracks_obstacle(state: State, facts: ExternalFacts, status: RecorderFacts) -> Unlawful | None:
     speaker = state.floor.person if state.floor else state.chair
-    sent = [t for t in said.tracks if not t.muted]
+    sent = [t for t in status.tracks if not t.muted]
     fresh = {(t.person, t.source) for t in sent if t.fresh}
     # Each camera by itself: a member's other device may be sending a picture all the while.
     still = {(t.person, t.source) for t in sent if t.source == "camera" and not t.fresh}
@@ -72,7 +72,7 @@ def _tracks_obstacle(state: State, facts: ExternalFacts, said: RecorderFacts) ->
 def checkpoint_events(
     checkpoint: Checkpoint, posted: str, key_id: str
 ) -> tuple[e.Checkpointed, list[e.RecordingGap]]:
-    """A statement as events: itself, of the hash `posted`, and each gap that it reports."""
+    """Converts a recorder checkpoint, whose hash is `posted`, to its event and gap events."""
     point = e.Checkpointed(
         hash=posted,
         key_id=key_id,
@@ -99,12 +99,12 @@ def checkpoint_events(
 
 def statement_events(
     state: State,
-    said: RecorderFacts,
+    status: RecorderFacts,
     problem: str,
     point: e.Checkpointed,
     gaps: Iterable[e.RecordingGap],
 ) -> Events:
-    """What one statement of the recorder adds to the log: changes, gaps, and now and then itself.
+    """Returns the events to log for a recorder checkpoint: status changes, gaps and itself.
 
     `point` is the statement as an event; it goes in when its nonce answers a vote's opening or
     closing, when a minute has passed, or beside any change. `problem` is why it is not recording.
@@ -115,20 +115,20 @@ def statement_events(
     new = sorted((gap for gap in gaps if gap.number > logged_gaps), key=lambda gap: gap.number)
     changes: Events = list(new)
     # In an open session whatever is not recording is a gap, also "waiting" to get back in.
-    if said.state == "recording":
+    if status.state == "recording":
         if state.recorder.stage is not RecorderStage.RECORDING:
             changes.append(e.RecorderChanged("recording", ""))
     elif state.recorder.stage is not RecorderStage.STOPPED:
         changes.append(e.RecorderChanged("stopped", problem[:200]))
     answers = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
     last = state.recorder.checkpoint_at
-    if changes or answers or last is None or said.at - last >= CHECKPOINT_EVERY:
+    if changes or answers or last is None or status.at - last >= CHECKPOINT_EVERY:
         changes.append(point)
     return changes
 
 
 def recorder_timeout_events(state: State, heard: datetime | None, now: datetime) -> Events:
-    """The event, logged once, that the recorder has timed out since `heard`."""
+    """Returns a "recorder stopped" event, once, if it has been silent too long since `heard`."""
     if state.convened.one_room or state.convened.rehearsal:
         return []
     if state.stage not in RUNNING or state.recorder.stage is RecorderStage.STOPPED:
@@ -140,11 +140,11 @@ def recorder_timeout_events(state: State, heard: datetime | None, now: datetime)
     return [e.RecorderChanged("stopped", "silent", to_text(since))]
 
 
-def unlogged_outage_reason(state: State, said: RecorderFacts | None, now: datetime) -> str:
+def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: datetime) -> str:
     """Why nothing is recorded although the log, which may not be writable, says that it is."""
     if state.recorder.stage is not RecorderStage.RECORDING:
         return ""
-    if recorder_timeout_events(state, said.at if said else None, now):
+    if recorder_timeout_events(state, status.at if status else None, now):
         return "silent"
-    stopped = state.stage in RUNNING and said is not None and said.state != "recording"
-    return (said.problem or "stopped") if said and stopped else ""
+    stopped = state.stage in RUNNING and status is not None and status.state != "recording"
+    return (status.problem or "stopped") if status and stopped else ""

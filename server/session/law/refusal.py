@@ -17,7 +17,7 @@ WRONG_PERSON = (
 
 
 class Unlawful(Refused):
-    """Raised by the law. Nothing was changed. `code` names a table `[session.refused.<code>]`."""
+    """Raised when a session command is refused. `code` selects `[session.refused.<code>]`."""
 
     def __init__(self, code: str, **params: Param) -> None:
         super().__init__(code, **params)
@@ -38,12 +38,12 @@ class Unlawful(Refused):
 
     @property
     def arithmetic(self) -> str:
-        """The sum behind it: "Có 12, cần 14." Empty when there is none."""
+        """The figures behind the refusal, such as "Có 12, cần 14." (12 of 14 needed), or ""."""
         return self._optional("arithmetic")
 
     @property
     def remedy(self) -> str:
-        """What unblocks it. Empty when nothing does."""
+        """A sentence on how to resolve the refusal, or "" if nothing can."""
         return self._optional("remedy")
 
     def _optional(self, part: str) -> str:

@@ -75,8 +75,8 @@ class Breach:
 
 @lru_cache(maxsize=4)  # an officer who has files checked asks again and again
 def replay_findings(log: bytes) -> tuple[Finding, ...]:
-    """Of a log as reports and exports hold it; nothing of one whose content was destroyed."""
-    return tuple(replace(one, topic="lawful", code=LAW_REPLAYED) for one in _findings(log))
+    """Replays a JSONL log and reports its unlawful entries; nothing if content was destroyed."""
+    return tuple(replace(finding, topic="lawful", code=LAW_REPLAYED) for finding in _findings(log))
 
 
 def _findings(log: bytes) -> Iterator[Finding]:
@@ -86,26 +86,26 @@ def _findings(log: bytes) -> Iterator[Finding]:
     try:
         lines = [entry.logged() for entry in entries]
         first = lines[0].event
-        found = list(islice(find_breaches(entries[0].session, lines), MAX_NAMED))
+        breaches = list(islice(find_breaches(entries[0].session, lines), MAX_NAMED))
     except (*_ODD, VotingError):
         yield Finding("unchecked", say("session.replay.unreadable"))
         return
-    ours = isinstance(first, e.Convened) and _is_conclusive(first)
-    for one in found:
-        message = say("session.replay.breach", line=one.seq, type=one.type, why=one.why)
-        other = "" if ours else " " + say("session.replay.other_version")
-        yield Finding("broken" if ours else "unchecked", message + other)
-    if not found:
+    certain = isinstance(first, e.Convened) and _is_conclusive(first)
+    for breach in breaches:
+        message = say("session.replay.breach", line=breach.seq, type=breach.type, why=breach.why)
+        other = "" if certain else " " + say("session.replay.other_version")
+        yield Finding("broken" if certain else "unchecked", message + other)
+    if not breaches:
         yield Finding("ok", say("session.replay.lawful"))
 
 
 def _is_conclusive(convened: e.Convened) -> bool:
-    """Whether we have the session's own law and wording. Law 0 was not kept, only its minutes."""
+    """Whether this release has the session's law and wording versions. Law 0 was not kept."""
     return 1 <= convened.law <= e.LAW and convened.wording <= e.WORDING
 
 
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
-    """In the order of the log, which must fold."""
+    """Yields, in order, the log entries that the session law would not have written."""
     state = initial_state(session, log[0])
     if why := _unlawful(state.convened, log[0].time) or _miscounted(state):
         yield Breach(log[0].seq, log[0].event.TYPE, why)
@@ -126,7 +126,7 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
 
 
 def _unlawful(convened: e.Convened, now: datetime) -> str:
-    """What the law has against such a convening."""
+    """Returns why this convening would be refused, or "" if it is lawful."""
     try:
         require_convenable(convened, now)
     except Unlawful as refused:
@@ -143,9 +143,9 @@ def _unlawful_amendment(state: State, actor: str, event: e.SummonsAmended) -> st
 
 
 def _miscounted(state: State) -> str:
-    """Whether the cell was let meet online by other numbers than its roster and rules give.
+    """Returns a message if the logged online-eligibility figures contradict roster and rules.
 
-    Who cannot come to one place is what the cell says; how many must is not.
+    Only the base and threshold are checked; who cannot meet in one place is the cell's claim.
     """
     logged_eligibility = state.eligibility
     people = [MemberCircumstance(member.standing) for member in state.members.values()]
@@ -179,32 +179,36 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         name, values = _command(state, first.actor, first.time, events)
         body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
         case = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
-        made = decide(name, case)
+        expected = decide(name, case)
         for version in state.convened.accepted_wordings[1:]:
-            if name == "read-minutes" and made != events:
+            if name == "read-minutes" and expected != events:
                 with in_wording(version):
-                    made = decide(name, case)
+                    expected = decide(name, case)
     except Unlawful as refused:
         return refused.reason
     except (ValidationError, ValueError, KeyError):
         return say("session.replay.malformed")
-    if not state.convened.under_law(1) and name == "read-minutes" and made != events:
+    if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
         text = first_version_minutes(state)  # unless the server was renewed before they were read
-        made = [e.MinutesRead(text, text_hash(text))]
-    if list(map(_sure, made)) != list(map(_sure, events)):
+        expected = [e.MinutesRead(text, text_hash(text))]
+    if list(map(_comparable, expected)) != list(map(_comparable, events)):
         return say("session.replay.differs")
     return ""
 
 
 def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
-    excuses = {x.person: x.reason for x in events if isinstance(x, e.MarkedAbsent) and x.reason}
+    excuses = {
+        mark.person: mark.reason
+        for mark in events
+        if isinstance(mark, e.MarkedAbsent) and mark.reason
+    }
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
     sso = events[-1].sso if isinstance(events[-1], e.CheckedIn) else None
     return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses, sso=sso)
 
 
-def _sure(event: Event) -> Event:
-    """Without what the recorder reported at that moment."""
+def _comparable(event: Event) -> Event:
+    """Returns the event without the recorder's live figures, which a replay cannot reproduce."""
     if isinstance(event, e.Opened):
         return replace(event, tracks=0, confirmed_at="")
     return event
@@ -216,7 +220,7 @@ ReplayedCommand = tuple[str, dict[str, Any]]
 
 
 def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> ReplayedCommand:
-    """The name of the command that makes these events, and what it carried."""
+    """Reconstructs the name and arguments of the command that produced these events."""
     last = events[-1]
     if isinstance(events[0], e.VoteAnnounced | e.CountAnnounced):  # and what follows from it
         return "announce", {"motion": events[0].motion}
@@ -292,8 +296,8 @@ def _about_votes(
 ) -> ReplayedCommand | None:
     match events[-1]:
         case e.MotionProposed(item=item, matter=matter) if matter:
-            asked = {key: value for key, value in asdict(matter).items() if key != "runoff"}
-            return "propose-matter", {"item": item, **asked}
+            fields = {key: value for key, value in asdict(matter).items() if key != "runoff"}
+            return "propose-matter", {"item": item, **fields}
         case e.MotionProposed(_, item, text, _, decision, why_ordinary=why):
             put = {"item": item, "text": text, "decision": decision, "why_ordinary": why or None}
             return "propose-motion", put

@@ -13,19 +13,19 @@ _SECTION = re.compile(r"^\[([^\]\n]{1,40})\] ", re.MULTILINE)
 
 
 def unanswered_parts(note: str, answer: str) -> list[str]:
-    """The parts of a return, lines that begin like `[Biên bản] `, that the answer leaves out."""
-    _, *parts = (one.strip() for one in _SECTION.split(answer))
-    given = {name for name, words in zip(parts[::2], parts[1::2], strict=True) if words}
-    named = dict.fromkeys(name.strip() for name in _SECTION.findall(note))
-    return [name for name in named if name not in given]
+    """Returns the sections (`[Biên bản] …`) of a returned report's note that lack an answer."""
+    _, *parts = (part.strip() for part in _SECTION.split(answer))
+    answered = {name for name, words in zip(parts[::2], parts[1::2], strict=True) if words}
+    sections = dict.fromkeys(name.strip() for name in _SECTION.findall(note))
+    return [name for name in sections if name not in answered]
 
 
 def open_return(state: State) -> e.ReportReviewed | None:
-    """The return that asks for a correction now: of the newest report, not answered yet."""
+    """Returns the committee's review if it sent the latest report back and awaits a correction."""
     review = state.review
     if review is None or review.state != "returned" or review.sha256 != state.report_sealed:
         return None
-    if any(made.corrects == review.sha256 for made in state.corrections):
+    if any(correction.corrects == review.sha256 for correction in state.corrections):
         return None
     return review
 
@@ -36,7 +36,7 @@ def ready_to_correct(case: CommandContext) -> None:
 
 
 def correct_report(case: CommandContext) -> Events:
-    """An addendum in the log; the worker seals it with the report as a new version."""
+    """Logs an addendum to a returned report; the worker then seals a new version."""
     body: CorrectReport = case.body
     review = open_return(case.state)
     text = body.text.strip()
@@ -50,7 +50,7 @@ def correct_report(case: CommandContext) -> Events:
 
 
 def numbering_events(state: State, event: e.DocumentsNumbered) -> Events:
-    """Once, after the end and before anything is sealed. Raises Unlawful."""
+    """Logs the documents' numbers once, after the end and before sealing. Raises Unlawful."""
     if state.stage not in ENDED or (state.report_sealed and not state.numbers):
         raise Unlawful("not_for_others_to_note")
     return [] if state.numbers else [event]
@@ -62,7 +62,7 @@ def receipt_events(state: State, event: e.ReportReceived) -> Events:
 
 
 def review_events(state: State, event: e.ReportReviewed) -> Events:
-    """Only of the report that the log names as the newest. Raises Unlawful."""
+    """Logs the committee's review once. Raises Unlawful unless it is of the latest report."""
     if event.sha256 != state.report_sealed:
         raise Unlawful("review_of_another_report")
     known = state.review

@@ -34,9 +34,9 @@ class AgreeScore(Command):
 
 
 def duration_counted_from(state: State) -> datetime:
-    """The opening, later by every recess that is over: a recess makes no session longer."""
-    rested = (one.end - one.start for one in state.recesses if one.end)
-    return (state.opened_at or state.starts_at) + sum(rested, timedelta())
+    """Returns the opening time plus finished recesses, which do not count towards duration."""
+    pauses = (recess.end - recess.start for recess in state.recesses if recess.end)
+    return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
@@ -61,7 +61,7 @@ def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tupl
 
 
 def _tasks(state: State) -> Measure:
-    """Those done, of those done or due. Neither dropping a task nor a new deadline earns points."""
+    """Measures tasks done out of tasks done or due. Dropping or postponing one earns nothing."""
     day = state.starts_at.astimezone(VIETNAM).date().isoformat()
     done = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
     due = {line.id for line in state.convened.tasks if line.due <= day}
@@ -69,7 +69,7 @@ def _tasks(state: State) -> Measure:
 
 
 def require_votes_over(case: CommandContext) -> None:
-    """The score may be an item of the agenda, after all those that are voted on."""
+    """Raises Unlawful if votes remain on the agenda, as scoring comes after them."""
     state = case.state
     if state.stage is not Stage.ITEMS:
         return
@@ -113,7 +113,7 @@ def score_to_agree(case: CommandContext) -> bool:
 
 
 def score_outdated(case: CommandContext) -> bool:
-    """What the log measures has changed the points since they were claimed."""
+    """Whether the automatically measured points have changed since the score was claimed."""
     score = case.state.work.score
     if score is None:
         return False

@@ -20,7 +20,7 @@ _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 def secret_item_of(state: State, item: str | None) -> AgendaLine | None:
     """The agenda entry of the current item or of `item`, if that is a state secret."""
     about = (state.items.get(name or "") for name in (state.current, item))
-    return next((one.line for one in about if one and one.line.secret), None)
+    return next((entry.line for entry in about if entry and entry.line.secret), None)
 
 
 def redact_secret_text(command: str, case: CommandContext) -> CommandContext:

@@ -35,26 +35,26 @@ class EnterHands(MotionCommand):
 
 
 def ready_for_sheet(case: CommandContext) -> None:
-    """A committee of an earlier release would report several names in one command as a fault."""
+    """Raises Unlawful without a meeting room, or before law 2, which knows no bulk entry."""
     opening.ready_with_room(case)
     if not case.state.convened.under_law(2):
         raise Unlawful("sheet_before_law")
 
 
 def mark_all_in_room(case: CommandContext) -> Events:
-    """Somebody who has checked in on their own device meanwhile stays where they said they are."""
+    """Checks in several members in the meeting room, skipping those already present."""
     body: MarkAllInRoom = case.body
     _require_distinct(case, body.people)
     events: Events = []
     for person in body.people:
         if not member_of(case.state, person).present:
-            one = MarkInRoom(command_id=body.command_id, person=person)
-            events += opening.mark_in_room(replace(case, body=one))
+            single = MarkInRoom(command_id=body.command_id, person=person)
+            events += opening.mark_in_room(replace(case, body=single))
     return events
 
 
 def enter_hands(case: CommandContext) -> Events:
-    """Somebody who has voted on their own device meanwhile keeps that ballot."""
+    """Records a show of hands for several members, skipping those who voted on a device."""
     body: EnterHands = case.body
     motion = motion_of(case.state, body.motion)
     if motion.stage is not MotionStage.OPEN:
@@ -65,22 +65,22 @@ def enter_hands(case: CommandContext) -> Events:
         if line.person in motion.ballots:
             continue
         if line.choice is not None:
-            one = EnterHand(
+            single = EnterHand(
                 command_id=body.command_id, motion=motion.id, person=line.person, choice=line.choice
             )
-            events += votes.enter_hand(replace(case, body=one))
+            events += votes.enter_hand(replace(case, body=single))
         elif line.person in motion.hands:
             events.append(e.HandStruck(motion.id, line.person))
     return events
 
 
 def command_behind(events: Sequence[e.Event]) -> tuple[str, dict[str, Any]] | None:
-    """For the replay: the sheet that makes these events, unless a single name's command does."""
-    hands = [one for one in events if isinstance(one, e.HandEntered | e.HandStruck)]
-    if len(hands) > 1 or any(isinstance(one, e.HandStruck) for one in hands):
-        lines = [{"person": one.person, "choice": getattr(one, "choice", None)} for one in hands]
+    """Returns the bulk check-in or show-of-hands command that produced these events, or None."""
+    hands = [event for event in events if isinstance(event, e.HandEntered | e.HandStruck)]
+    if len(hands) > 1 or any(isinstance(hand, e.HandStruck) for hand in hands):
+        lines = [{"person": row.person, "choice": getattr(row, "choice", None)} for row in hands]
         return "enter-hands", {"motion": hands[0].motion, "hands": lines}
-    people = [one.person for one in events if isinstance(one, e.CheckedIn)]
+    people = [event.person for event in events if isinstance(event, e.CheckedIn)]
     return ("mark-all-in-room", {"people": people}) if len(people) > 1 else None
 
 

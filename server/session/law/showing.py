@@ -53,14 +53,14 @@ def put_paper_away(case: CommandContext) -> Events:
 
 
 def opening_paper(state: State, item: e.AgendaLine) -> Events:
-    """The first attachment of an item that is begun.
+    """Returns the event that shows an agenda item's first attachment when the item starts.
 
     A vote or a draft has its own text, and a paper about people is shown only on purpose.
     """
     if not state.convened.under_law(2) or item.kind == "vote" or state.draft_of(item.id):
         return []
-    papers = (one for one in state.documents if one.item_id == item.id and is_general(state, one))
-    return [e.PaperShown(one.id, 1, 0) for one in islice(papers, 1)]
+    papers = (doc for doc in state.documents if doc.item_id == item.id and is_general(state, doc))
+    return [e.PaperShown(doc.id, 1, 0) for doc in islice(papers, 1)]
 
 
 def is_general(state: State, paper: e.DocumentLine) -> bool:

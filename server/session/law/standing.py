@@ -15,7 +15,7 @@ from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, el
 
 
 def ready_to_note_standing(case: CommandContext) -> None:
-    """A vote keeps the base that it was opened with."""
+    """Raises Unlawful during a vote, because its voting base must not change."""
     if motion := case.state.pending:
         raise Unlawful("standing_during_vote", number=case.state.items[motion.item].line.number)
 
@@ -37,15 +37,15 @@ def note_standing(case: CommandContext) -> Events:
 
 
 def require_fit_cell(state: State) -> None:
-    """Whether the cell may still meet online, and decide, without those noted since."""
+    """Raises Unlawful if suspensions since convening leave the cell too small or ineligible."""
     if all(member.noted is None for member in state.members.values()):
         return
     require_enough_members(state)
     if state.convened.one_room:
         return
-    found = current_eligibility(state)
-    if not found.eligible:
-        raise Unlawful("not_eligible", sentence=found.sentence_vi)
+    current = current_eligibility(state)
+    if not current.eligible:
+        raise Unlawful("not_eligible", sentence=current.sentence_vi)
 
 
 def current_eligibility(state: State) -> Eligibility:

@@ -136,7 +136,7 @@ def make_petition(case: CommandContext) -> Events:
     if body.person is not None:
         member_of(case.state, body.person)
     text = _words(body.text, work.petitions_made)
-    if any((one.person, one.text) == (body.person, text) for one in work.petitions.values()):
+    if any((old.person, old.text) == (body.person, text) for old in work.petitions.values()):
         return []
     return [e.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
 
@@ -166,7 +166,7 @@ def note_revision(note: Note) -> str:
 def correct_note(case: CommandContext) -> Events:
     body: CorrectNote = case.body
     state, text = case.state, body.text.strip()
-    note = next((one for one in state.notes if one.id == body.note), None)
+    note = next((note for note in state.notes if note.id == body.note), None)
     if note is None:
         raise Unlawful("entry_unknown")
     if note.own:

@@ -75,7 +75,7 @@ def propose_motion(case: CommandContext) -> Events:
 
 
 def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None:
-    """What the chair has yet to explain: a motion of the agenda was proposed unasked."""
+    """Returns a warning on the motion's wording for which the chair has given no reason yet."""
     if motion.matter or motion.why_ordinary:
         return None
     if motion.draft:
@@ -114,10 +114,7 @@ def _require_seen_without_device(case: CommandContext, motion: Motion) -> None:
 
 
 def require_openable(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
-    """All that opening or repeating a vote on this motion needs now.
-
-    Raises Unlawful with the first lack.
-    """
+    """Raises Unlawful unless a vote on this motion may be opened or repeated now."""
     require_puttable(case.state, motion, case.now, on_devices)
     if on_devices and motion.stage is MotionStage.VOID:
         boxes.request(case.state, motion)
@@ -130,7 +127,7 @@ def require_openable(case: CommandContext, motion: Motion, on_devices: bool = Fa
 
 
 def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bool) -> None:
-    """The same, apart from the counting board and the recording."""
+    """Checks the preconditions for opening a vote, except counting board and recording."""
     require_no_pending_vote(state)
     number = state.items[motion.item].line.number
     if state.current != motion.item:
@@ -160,7 +157,7 @@ def _require_enough_voters(state: State, motion: Motion, count: Quorum) -> None:
 
 
 def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
-    """Names of those in the room without a device on whom a passing vote depends."""
+    """Returns the names of in-room voters without a device, if the quorum depends on them."""
     base, gone = base_now(state, motion.rule.base), in_room_without_device(state)
     without = quorum(base, set(present(state)) - gone, state.rules)
     if without.can_pass(motion.rule.threshold):
@@ -169,7 +166,7 @@ def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
 
 
 def _too_few(motion: Motion, count: Quorum) -> Unlawful:
-    """The majority's own lack first; else it is the attendance that the body asks for."""
+    """Builds the refusal for too few present: for the majority, or else the attendance floor."""
     two_thirds = motion.rule.threshold is Threshold.AT_LEAST_TWO_THIRDS
     code, needed = (
         ("vote_lacks_two_thirds", count.needed_two_thirds)
@@ -243,7 +240,7 @@ def _open(state: State, motion_id: str) -> Motion:
 
 
 def as_opened(state: State, motion: Motion) -> OpenedMotion:
-    """The motion as `voting` judges ballots by it. Raises Unlawful if it was never opened."""
+    """Converts a motion to the form that `voting` checks ballots against. Raises Unlawful."""
     if motion.base is None:
         raise Unlawful("vote_not_open")
     if motion.on_paper:
@@ -272,7 +269,7 @@ def _as_opened_by_name(state: State, motion: Motion) -> OpenedMotion:
 def read_ballot(
     state: State, person: str, statement: Mapping[str, Any], signature: str
 ) -> tuple[SignedBallot, Motion, DeviceKey | None]:
-    """The ballot that this member sends, its motion, and the key that it names."""
+    """Parses a member's signed ballot and returns it with its motion and device key."""
     try:
         ballot = Ballot.from_statement(statement)
     except MalformedStatement:

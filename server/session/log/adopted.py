@@ -19,11 +19,11 @@ class AdoptedText:
 
 
 def adopted_texts(state: State) -> list[AdoptedText]:
-    """In the order of the agenda. Each is the version that its motion names."""
-    found = []
+    """Returns the resolution texts that the session adopted, in agenda order."""
+    adopted = []
     for item_id, item in state.items.items():
         draft = state.drafts.get(item_id)
         if draft and draft.adopted_by and (voted := state.motions[draft.adopted_by].draft):
             version = (voted.version, voted.hash, draft.text_of(voted.version))
-            found.append(AdoptedText(item_id, item.line.number, draft.adopted_by, *version))
-    return found
+            adopted.append(AdoptedText(item_id, item.line.number, draft.adopted_by, *version))
+    return adopted

@@ -1,4 +1,4 @@
-"""Attendance, voting base and quorum, computed from the fold."""
+"""Attendance, voting base and quorum, computed from the session's state."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from voting.threshold import Threshold
 
 
 def present(state: State) -> tuple[str, ...]:
-    """Those checked in and reachable now: connected, or in the meeting room."""
+    """Returns the members who are checked in and either connected or in the meeting room."""
     return tuple(person for person, m in state.members.items() if m.present)
 
 
@@ -51,20 +51,20 @@ def quorum_now(state: State, kind: BaseKind = BaseKind.OFFICIAL) -> Quorum:
 
 
 def needed_for_roll(state: State, base: int) -> int:
-    """How many of that base must be here for the roll to be finished."""
+    """Returns how many of the voting base must be present to finish the roll call."""
     half = state.rules.flag("quorum.roll_call_half")
     return Threshold.MORE_THAN_HALF.needed(base) if half else 1
 
 
 def needed_now(state: State) -> int:
-    """How many must be here for what the item at hand decides; in any case what the roll needs."""
+    """Returns how many must be present to decide the current item, at least the roll's quorum."""
     count, rule = quorum_now(state), _rule_at_hand(state)
     needed = rule.threshold.needed(base_now(state, rule.base).size) if rule else 0
     return max(needed_for_roll(state, count.base), count.floor_needed or 0, needed)
 
 
 def _rule_at_hand(state: State) -> DecisionRule | None:
-    """Of the motion that is voted on or comes next; None where the item has nothing to decide."""
+    """Returns the decision rule of the current or next motion; None if there is no vote."""
     if state.current is None:
         return None
     line, motions = state.items[state.current].line, state.motions_on(state.current)
@@ -77,7 +77,7 @@ def _rule_at_hand(state: State) -> DecisionRule | None:
 
 
 def tally_of(motion: Motion) -> Tally:
-    """The count as it stands. Raises ValueError for a motion that was never opened."""
+    """Counts an open ballot's votes so far. Raises ValueError if the vote never opened."""
     if motion.base is None:
         raise ValueError("a motion without a base")
     votes = [
@@ -90,7 +90,7 @@ def tally_of(motion: Motion) -> Tally:
 
 
 def not_voted_and_dropped(state: State, motion: Motion) -> tuple[str, ...]:
-    """Those of the base who had checked in, have not voted, and are not connected now."""
+    """Returns the checked-in voters who have not voted and are now disconnected."""
     members = motion.base.members if motion.base and not motion.on_paper else ()
     return tuple(
         person
@@ -101,7 +101,7 @@ def not_voted_and_dropped(state: State, motion: Motion) -> tuple[str, ...]:
 
 @dataclass(frozen=True, slots=True)
 class AttendanceFigures:
-    """Of some of the roster."""
+    """Membership and attendance counts for a subset of the roster."""
 
     members: int
     official: int
@@ -134,16 +134,16 @@ class AttendanceCounts:
 
     @property
     def away_without_reason(self) -> int:
-        """All who were not there and are not excused: the figure of the closing line."""
+        """The number of members who did not attend and were not excused."""
         return self.members - self.attended - len(self.absent_with_reason)
 
 
 def count_attendance(state: State) -> AttendanceCounts:
-    """Over the whole sitting: whoever was present at some time attended."""
+    """Counts attendance over the whole session; anybody present at some time attended."""
     members = state.members.values()
     absentees = [m for m in members if not m.attended]
 
-    def those(kind: Attendance) -> tuple[str, ...]:
+    def absent_as(kind: Attendance) -> tuple[str, ...]:
         return tuple(m.line.id for m in absentees if m.attendance is kind)
 
     return AttendanceCounts(
@@ -153,10 +153,10 @@ def count_attendance(state: State) -> AttendanceCounts:
         exempt=sum(m.line.exempt for m in members),
         guests=sum(m.line.temporary == "here" for m in members),
         attended=len(members) - len(absentees),
-        absent_with_reason=those(Attendance.ABSENT_REASON),
-        absent=those(Attendance.ABSENT),
-        uncalled=those(Attendance.EXPECTED),
-        turned_away=those(Attendance.REMOVED),
+        absent_with_reason=absent_as(Attendance.ABSENT_REASON),
+        absent=absent_as(Attendance.ABSENT),
+        uncalled=absent_as(Attendance.EXPECTED),
+        turned_away=absent_as(Attendance.REMOVED),
         own=_figures([m for m in members if m.line.temporary != "here"]),
     )
 

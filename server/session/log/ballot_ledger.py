@@ -11,7 +11,7 @@ from voting.ballot import Ballot
 
 @dataclass(frozen=True, slots=True)
 class LogLedger:
-    """Never changed in place. `heads[n]` is the hash of event n + 1."""
+    """An immutable index of accepted ballots and log hashes; `heads[n]` is of entry n + 1."""
 
     heads: tuple[str, ...] = ()
     ballots: Mapping[str, Ballot] = field(default_factory=dict)  # by hash, in order of acceptance
@@ -31,7 +31,7 @@ class LogLedger:
         return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
 
     def with_ballot(self, ballot: Ballot) -> "LogLedger":
-        """This ledger after a ballot accepted for the first time."""
+        """Returns a copy of the ledger with a newly accepted ballot."""
         return replace(
             self,
             ballots={**self.ballots, ballot.ballot_hash: ballot},

@@ -1,4 +1,4 @@
-"""The state of one encrypted ballot, and the statements that its trustees sign."""
+"""The state of a secret vote, on paper or encrypted, and the statements that trustees sign."""
 
 import hashlib
 from collections.abc import Mapping
@@ -16,7 +16,7 @@ from voting.paper import Slip
 
 
 class BoxStage(StrEnum):
-    """How far it came. A void leaves the stage as it was; the motion says that it is void."""
+    """The stage of an encrypted ballot box. Voiding the vote leaves it unchanged."""
 
     KEYING = "keying"
     READY = "ready"
@@ -28,7 +28,7 @@ class BoxStage(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class CastInBox:
-    """The last ballot of one member."""
+    """The latest encrypted ballot that a member cast."""
 
     ballot: str  # hash of the encrypted ballot
     statement: str  # hash of the signed statement
@@ -61,7 +61,7 @@ class Box:
 
     @property
     def all_trustees(self) -> tuple[str, ...]:
-        """In the order of Belenios's owners, which count from 1."""
+        """The cell, the committee and the board members, in the order of Belenios's owner ids."""
         return (CELL_TRUSTEE, COMMITTEE_TRUSTEE, *self.board)
 
     @property
@@ -71,13 +71,13 @@ class Box:
 
     @property
     def opened_by(self) -> tuple[str, ...]:
-        """Those of the board who have given their share."""
+        """The board members who have given their decryption share."""
         return tuple(trustee for trustee in self.shares if trustee in self.board)
 
 
 @dataclass(frozen=True, slots=True)
 class BoxAddress:
-    """What every statement about a box names."""
+    """The ids that identify a ballot box in every signed statement about it."""
 
     installation: str
     session: str
@@ -87,12 +87,12 @@ class BoxAddress:
     def key_statement(
         self, election: str, trustees: str, trustee: str, device: str
     ) -> dict[str, str]:
-        """`election` and `trustees` are the texts."""
+        """Returns the statement that a trustee signs to approve the election and trustees texts."""
         hashes = {"election": text_digest(election), "trustees": text_digest(trustees)}
         return self._statement("box-key", trustee, device) | hashes
 
     def share_statement(self, tally: str, share: str, trustee: str, device: str) -> dict[str, str]:
-        """`tally` is the hash of the encrypted sum, `share` the text."""
+        """Returns the statement signed with a decryption share; `tally` is the sum's hash."""
         hashes = {"tally": tally, "share": text_digest(share)}
         return self._statement("box-share", trustee, device) | hashes
 

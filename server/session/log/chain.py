@@ -31,7 +31,7 @@ class Entry:
     body: str
 
     def header(self) -> dict[str, Any]:
-        """What `hash` covers."""
+        """Returns the header fields, which the entry's `hash` covers."""
         return {
             "session": self.session,
             "seq": self.seq,

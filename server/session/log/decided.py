@@ -18,7 +18,7 @@ def in_room(state: State) -> list[str]:
 
 
 def with_device(state: State) -> set[str]:
-    """Those present who are connected and have a key to sign with."""
+    """Returns the present members who are connected and have a valid device key."""
     return {
         person
         for person, m in state.members.items()
@@ -41,24 +41,24 @@ def box_is_live(state: State, motion: Motion) -> bool:
 
 
 def live_boxes(state: State) -> list[Motion]:
-    """The motions whose keys must be kept. Every other key of the session is to be erased."""
+    """Returns the motions whose ballot box keys must be kept; all others are to be erased."""
     return [motion for motion in state.motions.values() if box_is_live(state, motion)]
 
 
 def motion_of_box(state: State, box: str) -> Motion | None:
-    """None also for a box that another has replaced."""
+    """Returns the motion of a ballot box; None if the box is unknown or was replaced."""
     return next((m for m in state.motions.values() if m.box and m.box.id == box), None)
 
 
 def voters_now(state: State, motion: Motion) -> list[str]:
-    """Who could vote on it at this moment."""
+    """Returns the members who could vote on the motion now."""
     opened = motion.base if motion.pending else None
     base = opened or base_now(state, motion.rule.base)
     return method_of(state, motion).voters(base, set(present(state)), set(in_room(state)))
 
 
 def paper_result(state: State, motion: Motion) -> PaperResult | None:
-    """What the figures of a secret vote come to, once there are some."""
+    """Returns a secret vote's result from its tally sheet, or None until there is one."""
     if motion.slip is None or motion.base is None or motion.counting.sheet is None:
         return None
     method = (EncryptedBallot if motion.box else PaperBallot)(motion.slip, state.rules)
@@ -66,7 +66,7 @@ def paper_result(state: State, motion: Motion) -> PaperResult | None:
 
 
 def standing_matters(state: State, *purposes: Purpose) -> Iterator[tuple[Motion, Matter]]:
-    """In the order proposed, without those that another has taken the place of."""
+    """Yields the motions with these purposes in the order proposed, skipping replaced ones."""
     for motion in state.motions.values():
         if motion.matter and motion.matter.purpose in purposes and not motion.repeated_by:
             yield motion, motion.matter
@@ -83,27 +83,29 @@ def board_of(state: State, before: int = 0) -> tuple[str, ...]:
 
 
 def elected(state: State, *purposes: Purpose) -> list[str]:
-    """Over all rounds."""
-    return [p for one in _results(state, *purposes) for p in one.those(Verdict.ELECTED)]
+    """Returns the members elected to these offices, over all rounds."""
+    return [p for result in _results(state, *purposes) for p in result.those(Verdict.ELECTED)]
 
 
 def classified_members(state: State) -> set[str]:
-    return {p for one in _results(state, Purpose.CLASSIFY) for p in one.those(*CLASSES)}
+    return {p for result in _results(state, Purpose.CLASSIFY) for p in result.those(*CLASSES)}
 
 
 def _results(state: State, *purposes: Purpose) -> list[PaperResult]:
     results = (motion.result for motion, _ in standing_matters(state, *purposes))
-    return [one for one in results if isinstance(one, PaperResult)]
+    return [result for result in results if isinstance(result, PaperResult)]
 
 
 def pending_election_round(state: State, item: str) -> Motion | None:
-    """A further round of an election that the body decided on under this item, until it is held."""
+    """Returns an election's further round that was agreed under this item and not yet held."""
     rounds = (motion for motion, matter in standing_matters(state, *ELECTIONS) if matter.of)
-    return next((one for one in rounds if one.item == item and one.result is None), None)
+    return next(
+        (motion for motion in rounds if motion.item == item and motion.result is None), None
+    )
 
 
 def overtaken_by_draft(state: State, motion: Motion) -> bool:
-    """Whether it is about an earlier version, or a draft has taken its place."""
+    """Whether an undecided motion is obsolete because the draft changed or replaced it."""
     if motion.stage not in (MotionStage.PROPOSED, MotionStage.VOID):
         return False
     if motion.draft is not None:
@@ -113,7 +115,7 @@ def overtaken_by_draft(state: State, motion: Motion) -> bool:
 
 
 def item_decided(state: State, item: str) -> bool:
-    """Electing the board, or settling a list or a point of the draft, does not decide the item."""
+    """Whether an agenda item has an announced vote on its substance, not just on procedure."""
     of_offices = state.items[item].line.decision == DecisionKind.ELECT_PRESIDIUM
     serving = PROCEDURE if of_offices else (*PROCEDURE, *OFFICES)
     return any(

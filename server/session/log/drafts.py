@@ -75,22 +75,22 @@ class Draft:
         return self.versions[-1]
 
     def text_of(self, version: int) -> ResolutionText:
-        """Version 0 is empty."""
+        """Returns the draft's text at this version; version 0 is empty."""
         return self.versions[version - 1].text if version else EMPTY
 
     def amendment(self, amendment_id: str | None) -> DraftAmendment | None:
-        return next((one for one in self.amendments if one.id == amendment_id), None)
+        return next((change for change in self.amendments if change.id == amendment_id), None)
 
     @property
     def open_amendments(self) -> tuple[DraftAmendment, ...]:
-        return tuple(one for one in self.amendments if one.fate == "open")
+        return tuple(change for change in self.amendments if change.fate == "open")
 
     def applies(self, amendment: DraftAmendment) -> bool:
-        """Whether its part is as its proposer saw it. Otherwise it would undo a later change."""
+        """Whether the amendment's part is unchanged since it was proposed."""
         return self.current.text.part(amendment.part) == amendment.old
 
     def contains(self, amendment: DraftAmendment) -> bool:
-        """Whether it was taken in, and its part has not changed since."""
+        """Whether the amendment was accepted and its part has not changed since."""
         if amendment.taken_in is None or amendment.fate not in IN_TEXT:
             return False
         part = amendment.part
@@ -111,7 +111,7 @@ class Draft:
         return with_part(self.current.text, part, ids_up_to(earlier, part_id))
 
     def origin(self, part_id: str) -> DraftVersion | None:
-        """The version that made the part what it is; None if it is as circulated.
+        """Returns the version that last changed this part; None if it is as circulated.
 
         A change that was undone does not count, nor does the version that undid it.
         """
@@ -128,7 +128,7 @@ class Draft:
         return None if unchanged or not changes else changes[-1][0]
 
     def may_be_asked(self, question: DraftQuestion) -> bool:
-        """Whether a motion that was proposed earlier still asks about what stands now."""
+        """Whether an earlier proposed question still concerns the draft's current version."""
         amendment = self.amendment(question.amendment)
         live = amendment is None or amendment.fate in ("open", "taken", "set_aside")
         standing = not self.withdrawn and self.adopted_by is None
@@ -136,7 +136,7 @@ class Draft:
 
 
 def revised_text(before: ResolutionText, event: DraftRevised) -> ResolutionText:
-    """The whole text of that version. Raises KeyError if it names a part that nobody wrote."""
+    """Applies a revision event to the previous text. Raises KeyError for an unknown part."""
     parts = {part.id: part for part in (*before.parts, *event.parts)}
     tasks = before.tasks if event.tasks is None else event.tasks
     return ResolutionText(event.title, tuple(parts[name] for name in event.order), tasks)

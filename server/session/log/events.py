@@ -81,5 +81,5 @@ def to_data(event: Event) -> dict[str, Any]:
 
 
 def from_data(kind: str, data: dict[str, Any]) -> Event:
-    """The inverse of `to_data`. Raises KeyError for an unknown type, ValueError for bad fields."""
+    """Parses an event from JSON. Raises KeyError for an unknown type, ValueError if invalid."""
     return _adapter(kind).validate_python(data)
