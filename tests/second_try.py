@@ -1,4 +1,4 @@
-"""A pytest plugin that decides what a failure means, and lists the failures for `tests/run`.
+"""A pytest plugin that lists failed tests for `tests/run` and marks which may be retried.
 
 A test that waits on a real browser or on real-time media can fail because the machine was busy. It
 is marked `real_time` and gets a second try. No other test does, and none that draws random inputs.
@@ -47,8 +47,10 @@ def pytest_make_collect_report() -> Generator[None, pytest.CollectReport, pytest
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Each failed test with the first line of its cause: in the file that `CHIBO_FAILED_TESTS`
-    names, or beside it in `…-again` if it may be tried again."""
+    """Appends each failed test and its cause to the file that CHIBO_FAILED_TESTS names.
+
+    Tests that may be retried go to that name plus `-again`.
+    """
     path, stats = os.environ.get("CHIBO_FAILED_TESTS"), terminalreporter.stats
     if not path or hasattr(terminalreporter.config, "workerinput"):
         return

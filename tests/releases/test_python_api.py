@@ -1,4 +1,4 @@
-"""A program that was written against any release can still import and call what it used."""
+"""Tests that the public Python API stays compatible with every release."""
 
 import importlib
 import json
@@ -28,29 +28,29 @@ def incompatibility(name: str, released: list[Argument]) -> str:
         return "is gone"
     if current is None:
         return ""
-    if gone := {one.name for one in released} - {one.name for one in current}:
+    if gone := {arg.name for arg in released} - {arg.name for arg in current}:
         return f"no longer takes {sorted(gone)}"
-    required = {one.name for one in released if one.required}
-    if added := {one.name for one in current if one.required} - required:
+    required = {arg.name for arg in released if arg.required}
+    if added := {arg.name for arg in current if arg.required} - required:
         return f"now requires {sorted(added)}"
     before, after = (
-        [one.name for one in arguments if one.kind != "KEYWORD_ONLY"]
+        [arg.name for arg in arguments if arg.kind != "KEYWORD_ONLY"]
         for arguments in (released, current)
     )
     return "" if after[: len(before)] == before else "takes its arguments in another order"
 
 
 @pytest.mark.parametrize("file", sorted(HERE.glob("*/python.json")), ids=lambda f: f.parent.name)
-def test_every_released_name_takes_its_released_arguments(file: Path) -> None:
-    found = {
-        name: incompatibility(name, [Argument(*one) for one in arguments or ()])
+def test_released_python_api_signatures_stay_compatible(file: Path) -> None:
+    faults = {
+        name: incompatibility(name, [Argument(*fields) for fields in arguments or ()])
         for name, arguments in json.loads(file.read_text()).items()
         if arguments is not None or incompatibility(name, []) == "is gone"
     }
-    assert {name: fault for name, fault in found.items() if fault} == {}
+    assert {name: fault for name, fault in faults.items() if fault} == {}
 
 
-def test_the_manual_names_the_modules_that_are_recorded() -> None:
+def test_manual_lists_exactly_the_public_api_modules() -> None:
     page = (HERE.parents[1] / "docs/reference/python-api.md").read_text("utf-8")
     table = page[page.index("| module |") :].partition("\n\n")[0]
     documented = set(re.findall(r"^\| `([\w.*]+)` \|", table, re.MULTILINE))

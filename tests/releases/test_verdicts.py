@@ -1,4 +1,4 @@
-"""A session keeps its verdict in every later release."""
+"""Tests that a session recorded by an earlier release keeps its verdict in later ones."""
 
 import json
 from collections.abc import Iterator
@@ -29,12 +29,12 @@ each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda folder: f
 
 
 @each_release
-def test_a_released_session_keeps_the_level_of_every_check(release: Path) -> None:
+def test_sessions_from_earlier_releases_keep_their_check_results(release: Path) -> None:
     assert current_levels(release) == recorded_levels(release)
 
 
 @each_release
-def test_a_released_report_is_written_again_letter_for_letter(release: Path) -> None:
+def test_reports_from_earlier_releases_are_regenerated_identically(release: Path) -> None:
     sealed = unpack_report((release / "report.zip").read_bytes()).files
     entries = parse_log_entries(sealed[LOG])
     with texts.in_wording(entries[0].logged().event.accepted_wordings[-1]):
@@ -44,7 +44,7 @@ def test_a_released_report_is_written_again_letter_for_letter(release: Path) -> 
 
 
 @pytest.mark.parametrize("version", range(WORDING + 1))
-def test_a_sentence_changes_only_with_a_new_version_of_the_wording(version: int) -> None:
+def test_document_sentences_change_only_with_new_wording_version(version: int) -> None:
     """To change one, raise WORDING and keep its old text in `[table.wordingN]`."""
     recorded = recorded_sentences(version)
     current = sentences_of(version)
@@ -53,12 +53,12 @@ def test_a_sentence_changes_only_with_a_new_version_of_the_wording(version: int)
         assert current.keys() == recorded.keys(), "record new sentences with wording.py"
 
 
-def test_a_later_wording_comes_with_a_later_law() -> None:
+def test_new_wording_version_requires_new_law_version() -> None:
     """Release 0.2.0 reads only `law`. With law 1 it would call reworded minutes forged."""
     assert WORDING == 1 or LAW > 1
 
 
-def test_a_log_in_the_implied_wording_has_the_fields_that_release_0_2_0_writes() -> None:
+def test_release_0_2_0_convening_event_round_trips_unchanged() -> None:
     log = unpack_report((HERE / "0.2.0/report.zip").read_bytes()).files[LOG]
     first = parse_log_entries(log)[0]
     assert e.to_data(first.logged().event) == json.loads(first.body)["data"]
@@ -66,7 +66,7 @@ def test_a_log_in_the_implied_wording_has_the_fields_that_release_0_2_0_writes()
 
 @pytest.fixture
 def later_release(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """It rewords every versioned sentence, and lets no item be finished without a conclusion."""
+    """Simulates a later release with reworded texts and a rule that items need a conclusion."""
     for code, text in sentences_of(WORDING).items():
         table, _, key = code.rpartition(".")
         monkeypatch.setitem(texts.catalogue(), f"{table}.wording{WORDING}.{key}", text)
@@ -93,15 +93,15 @@ def at_first_item(law: int, wording: int) -> Meeting:
 
 
 def levels_of_replay(m: Meeting) -> list[str]:
-    return [one.level for one in replay_findings(lines(m.entries))]
+    return [finding.level for finding in replay_findings(lines(m.entries))]
 
 
 @each_release
 @pytest.mark.usefixtures("later_release")
 def test_a_later_release_gives_the_same_verdict(release: Path) -> None:
     log = parse_log_entries(unpack_report((release / "report.zip").read_bytes()).files[LOG])
-    finished = [one.logged().event for one in log if one.type == e.ItemFinished.TYPE]
-    assert not all(one.conclusion for one in finished), "the stricter law would refuse nothing"
+    finished = [entry.logged().event for entry in log if entry.type == e.ItemFinished.TYPE]
+    assert not all(event.conclusion for event in finished), "the stricter law would refuse nothing"
     assert current_levels(release) == recorded_levels(release)
 
 

@@ -24,22 +24,25 @@ VERSIONED = re.compile(
 
 def sentences_of(version: int) -> dict[str, str]:
     codes = {re.sub(r"\.wording\d+\.", ".", code) for code in catalogue()}
-    found = {}
+    sentences = {}
     with in_wording(version):
         for code in sorted(filter(VERSIONED.fullmatch, codes)):
             try:
-                found[code] = template(code)
+                sentences[code] = template(code)
             except KeyError:
                 continue  # only earlier versions have it
-    return found
+    return sentences
 
 
 def recorded_sentences(version: int) -> dict[str, str]:
-    """Each file has what its version changed; null removes a sentence."""
-    found = {}
+    """Returns a wording version's recorded sentences by merging each version's changes.
+
+    A null in a version's file removes the sentence.
+    """
+    merged = {}
     for number in range(version + 1):
-        found |= json.loads((Path(__file__).parent / f"wording/{number}.json").read_text("utf-8"))
-    return {code: text for code, text in found.items() if text is not None}
+        merged |= json.loads((Path(__file__).parent / f"wording/{number}.json").read_text("utf-8"))
+    return {code: text for code, text in merged.items() if text is not None}
 
 
 if __name__ == "__main__":

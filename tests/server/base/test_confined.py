@@ -23,7 +23,7 @@ def python(code: str) -> list[str]:
 
 
 @pytest.mark.parametrize("abi", [None, 1, 2], ids=["this kernel", "Linux 5.15", "Linux 6.1"])
-async def test_a_program_reaches_only_its_folder(
+async def test_sandboxed_program_can_access_only_its_folder(
     abi: int | None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("CHIBO_PROBE", "private")
@@ -32,7 +32,7 @@ async def test_a_program_reaches_only_its_folder(
     assert await probe(tmp_path) == POSSIBLE
 
 
-async def test_without_landlock_only_a_job_that_requires_it_is_refused(
+async def test_without_landlock_only_jobs_requiring_isolation_are_refused(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     without_landlock(tmp_path, monkeypatch)
@@ -64,7 +64,7 @@ def main():
 """
 
 
-async def test_a_decoder_has_only_its_input_even_if_the_data_lies_among_the_code(
+async def test_sandboxed_decoder_cannot_read_data_stored_beside_code(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "decoder.py").write_text(DECODER)
@@ -84,20 +84,20 @@ async def test_a_decoder_has_only_its_input_even_if_the_data_lies_among_the_code
     assert len(free.output.splitlines()) == 6
 
 
-async def test_a_crash_is_the_files_fault_and_a_missing_library_is_not() -> None:
+async def test_decoder_crash_returns_nothing_but_missing_module_raises() -> None:
     crash = "import ctypes; print('half', flush=True); ctypes.string_at(0)"
     assert await decode(Job(python(crash), Limits())) == b""
     with pytest.raises(Unavailable):
         await decode(Job(["server.absent"], Limits()))
 
 
-async def test_a_program_may_be_installed_anywhere(tmp_path: Path) -> None:
+async def test_sandbox_runs_program_installed_at_any_path(tmp_path: Path) -> None:
     (tmp_path / "opt/bin").mkdir(parents=True)
     (tmp_path / "echo").symlink_to(shutil.copy("/bin/echo", tmp_path / "opt/bin"))
     assert await decode(Job([str(tmp_path / "echo"), "ran"], Limits())) == b"ran\n"
 
 
-async def test_threads_start_whatever_the_servers_stack_limit(
+async def test_sandboxed_threads_start_despite_large_inherited_stack_limit(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     code = "import threading; threading.Thread().start(); print('ran')"
@@ -112,13 +112,13 @@ async def test_threads_start_whatever_the_servers_stack_limit(
         resource.setrlimit(resource.RLIMIT_STACK, before)
 
 
-async def test_input_and_output_may_be_larger_than_a_pipe() -> None:
+async def test_input_and_output_may_exceed_pipe_buffer() -> None:
     data = bytes(range(256)) * 20_000
     assert (await run(Job(["/bin/cat"], Limits(), data))).output == data
     assert (await run(Job(["/bin/false"], Limits(), data))).status == 1
 
 
-async def test_a_decoder_cannot_claim_that_it_was_not_confined() -> None:
+async def test_decoder_cannot_fake_sandbox_failure_on_stderr() -> None:
     code = "import sys; sys.stderr.write('confinement: none\\n' * 100_000)"
     finished = await run(Job(python(code), Limits(), isolation="required"))
     assert 0 < len(finished.errors) < 200_000
@@ -136,21 +136,23 @@ async def test_a_decoder_cannot_claim_that_it_was_not_confined() -> None:
         ),
     ],
 )
-async def test_a_program_is_stopped_at_its_limits(code: str, limit: str, tmp_path: Path) -> None:
+async def test_sandboxed_program_is_stopped_at_time_and_output_limits(
+    code: str, limit: str, tmp_path: Path
+) -> None:
     with pytest.raises(LimitExceeded, match=limit):
         await run(Job(python(code), Limits(seconds=1, output=1_000_000), folder=tmp_path))
 
 
-async def test_a_program_that_waits_is_stopped(tmp_path: Path) -> None:
+async def test_idle_sandboxed_program_times_out(tmp_path: Path) -> None:
     with pytest.raises(LimitExceeded, match="waiting"):
         await run(Job(python("import time; time.sleep(99)"), Limits(waiting=0.5), folder=tmp_path))
 
 
-async def test_a_program_ends_with_its_caller(tmp_path: Path) -> None:
+async def test_cancelling_caller_kills_sandboxed_program(tmp_path: Path) -> None:
     code = "import os, time; os.mkdir(str(os.getpid())); time.sleep(99)"
     running = asyncio.create_task(run(Job(python(code), Limits(), folder=tmp_path)))
-    while not (made := await asyncio.to_thread(lambda: list(tmp_path.iterdir()))):  # noqa: ASYNC110
+    while not (folders := await asyncio.to_thread(lambda: list(tmp_path.iterdir()))):  # noqa: ASYNC110
         await asyncio.sleep(0.02)
     running.cancel()
     await asyncio.gather(running, return_exceptions=True)
-    assert not await asyncio.to_thread(Path("/proc", made[0].name).exists)
+    assert not await asyncio.to_thread(Path("/proc", folders[0].name).exists)

@@ -5,7 +5,7 @@ import pytest
 from server.base.keys import Keyring, KeysUnusable, ensure_secret, new_id
 
 
-def test_key_files_are_made_once_and_only_for_their_owner(tmp_path: Path) -> None:
+def test_key_files_are_created_once_with_owner_only_permissions(tmp_path: Path) -> None:
     first, again = Keyring.open(tmp_path / "keys"), Keyring.open(tmp_path / "keys")
     assert first.installation_id == again.installation_id
     assert first.seal.key_id == again.seal.key_id
@@ -13,7 +13,7 @@ def test_key_files_are_made_once_and_only_for_their_owner(tmp_path: Path) -> Non
         assert file.stat().st_mode & 0o077 == 0
 
 
-def test_what_was_encrypted_opens_only_whole_and_in_its_place(tmp_path: Path) -> None:
+def test_decryption_needs_intact_ciphertext_and_same_context(tmp_path: Path) -> None:
     keys = Keyring.open(tmp_path)
     sealed = keys.encrypt(b"secret", "factor/1")
     assert keys.decrypt(sealed, "factor/1") == b"secret"
@@ -23,7 +23,7 @@ def test_what_was_encrypted_opens_only_whole_and_in_its_place(tmp_path: Path) ->
             keys.decrypt(bad, context)
 
 
-def test_a_missing_key_file_is_not_made_anew(tmp_path: Path) -> None:
+def test_missing_key_file_is_not_regenerated(tmp_path: Path) -> None:
     Keyring.open(tmp_path)
     (tmp_path / "master.key").unlink()
     with pytest.raises(KeysUnusable, match=r"master\.key"):
@@ -31,14 +31,14 @@ def test_a_missing_key_file_is_not_made_anew(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["master.key", "seal.pem"])
-def test_a_damaged_key_file_is_named(tmp_path: Path, name: str) -> None:
+def test_error_names_damaged_key_file(tmp_path: Path, name: str) -> None:
     Keyring.open(tmp_path)
     (tmp_path / name).write_bytes(b"half a k")
     with pytest.raises(KeysUnusable, match=f"{name} bị hỏng"):
         Keyring.open(tmp_path)
 
 
-def test_macs_differ_by_purpose_and_ids_and_secrets_do_not_repeat(tmp_path: Path) -> None:
+def test_macs_differ_by_purpose_ids_are_unique_and_secrets_persist(tmp_path: Path) -> None:
     keys = Keyring.open(tmp_path)
     assert keys.mac("csrf", b"x") != keys.mac("recovery", b"x")
     assert len({new_id() for _ in range(1000)}) == 1000
@@ -46,6 +46,6 @@ def test_macs_differ_by_purpose_and_ids_and_secrets_do_not_repeat(tmp_path: Path
     assert ensure_secret(tmp_path / "s") == ensure_secret(tmp_path / "s")
 
 
-def test_no_key_shows_when_printed(tmp_path: Path) -> None:
+def test_keyring_repr_hides_master_key(tmp_path: Path) -> None:
     keys = Keyring.open(tmp_path)
     assert "_master" not in repr(keys)

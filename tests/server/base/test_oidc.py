@@ -1,4 +1,4 @@
-"""The checks of an ID token, the limits on a provider's answers, and the settings."""
+"""Tests OpenID Connect: ID token validation, bad provider responses and settings."""
 
 import asyncio
 import json
@@ -30,10 +30,10 @@ CLAIMS |= {"iat": SECONDS, "exp": SECONDS + 300}
 
 
 def settings(**more: str) -> SingleSignOnSettings:
-    given = {"ISSUER": ISSUER, "CLIENT_ID": "chibo", "CLIENT_SECRET": "hush"} | more
-    found = Config.load({f"CHIBO_OIDC_{k}": v for k, v in given.items()}, at_work=False).sso
-    assert found
-    return found
+    values = {"ISSUER": ISSUER, "CLIENT_ID": "chibo", "CLIENT_SECRET": "hush"} | more
+    sso = Config.load({f"CHIBO_OIDC_{k}": v for k, v in values.items()}, at_work=False).sso
+    assert sso
+    return sso
 
 
 def token(key: Any = KEY, alg: str = "ES256", **changed: Any) -> str:
@@ -65,14 +65,14 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("case", REFUSED)
-def test_a_token_is_refused(case: str) -> None:
-    given, reason = REFUSED[case]
+def test_invalid_id_token_is_refused_with_reason(case: str) -> None:
+    encoded, reason = REFUSED[case]
     with pytest.raises(flow.ProviderError) as refused:
-        id_token.verify(given, KEYS, settings(), "nonce", NOW)
+        id_token.verify(encoded, KEYS, settings(), "nonce", NOW)
     assert refused.value.reason == reason
 
 
-def test_the_subject_is_the_claim_that_the_settings_name() -> None:
+def test_subject_comes_from_configured_claim() -> None:
     chosen = settings(SUBJECT_CLAIM="staff_id")
     assert id_token.verify(token(staff_id=17), KEYS, chosen, "nonce", NOW).subject == "17"
     with pytest.raises(flow.ProviderError):
@@ -93,12 +93,12 @@ def test_the_subject_is_the_claim_that_the_settings_name() -> None:
         ({"ACR": "two", "AMR": "otp"}, {"acr": "two"}, False),
     ],
 )
-def test_the_providers_factor_counts_only_as_set_and_from_when_it_was_given(
+def test_provider_second_factor_counts_only_if_configured_and_recent(
     lists: dict[str, str] | None, claims: dict[str, Any], counts: bool
 ) -> None:
     chosen = settings() if lists is None else settings(SECOND_FACTOR="on", **lists)
-    given = token(**{"auth_time": SECONDS - 120} | claims)
-    identity = id_token.verify(given, KEYS, chosen, "nonce", NOW)
+    encoded = token(**{"auth_time": SECONDS - 120} | claims)
+    identity = id_token.verify(encoded, KEYS, chosen, "nonce", NOW)
     expected = NOW - timedelta(minutes=2) if counts else None
     assert flow.factor_given_at(chosen, ATTEMPT, identity) == expected
 
@@ -119,18 +119,18 @@ def test_the_providers_factor_counts_only_as_set_and_from_when_it_was_given(
         ),
     ],
 )
-def test_settings_that_cannot_work_stop_the_start(given: dict[str, str], named: str) -> None:
+def test_invalid_oidc_settings_are_refused_at_startup(given: dict[str, str], named: str) -> None:
     with pytest.raises(ConfigError) as refused:
         settings(**given)
     (problem,) = refused.value.problems
     assert named in problem
 
 
-def test_the_secret_comes_from_a_file_and_is_not_printed(tmp_path: Path) -> None:
+def test_client_secret_loads_from_file_and_is_hidden_in_repr(tmp_path: Path) -> None:
     (tmp_path / "secret").write_text("from the file\n")
-    found = settings(CLIENT_SECRET_FILE=str(tmp_path / "secret"))
-    assert found.client_secret == "from the file"
-    assert "from the file" not in repr(found)
+    sso = settings(CLIENT_SECRET_FILE=str(tmp_path / "secret"))
+    assert sso.client_secret == "from the file"
+    assert "from the file" not in repr(sso)
 
 
 @asynccontextmanager
@@ -162,7 +162,7 @@ ANSWERS = {
 
 
 @pytest.mark.parametrize("reason", ANSWERS)
-async def test_a_bad_provider_costs_many_people_one_short_request(
+async def test_concurrent_sign_ins_share_one_request_to_failing_provider(
     reason: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if reason == "away":
@@ -176,6 +176,6 @@ async def test_a_bad_provider_costs_many_people_one_short_request(
     assert len(requests) <= 1
 
 
-def test_an_installation_without_single_sign_on_does_not_import_its_libraries() -> None:
+def test_oidc_libraries_are_not_imported_by_default() -> None:
     program = "import sys, server.app; sys.exit(bool({'authlib', 'joserfc'} & set(sys.modules)))"
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0

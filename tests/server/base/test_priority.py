@@ -1,4 +1,4 @@
-"""Background work beside a process that was started as the supervisor starts the engine."""
+"""Tests the CPU priority of background work relative to the media engine."""
 
 import os
 import subprocess
@@ -19,7 +19,7 @@ print(time.process_time() - begun)
 """
 
 
-def test_work_that_stands_back_leaves_most_of_a_core_to_a_meeting() -> None:
+def test_low_priority_work_leaves_most_cpu_to_meeting() -> None:
     command = [sys.executable, "-S", "-c", BUSY]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with (
@@ -34,7 +34,7 @@ def test_work_that_stands_back_leaves_most_of_a_core_to_a_meeting() -> None:
         assert float(work.communicate()[0]) < taken / 2
 
 
-def test_who_may_not_go_first_works_all_the_same() -> None:
+def test_raising_priority_without_permission_does_not_fail() -> None:
     program = """
 import os, resource
 from server.base.priority import raise_priority

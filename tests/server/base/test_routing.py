@@ -1,4 +1,4 @@
-"""Which committee the cells of a body report to."""
+"""Tests which committee's installation the cells of a Party body report to."""
 
 from dataclasses import replace
 from datetime import date
@@ -12,37 +12,37 @@ PARENTS = {"a": "root", "b": "root", "school": "a", "office": "root"}
 
 def tree(**chosen: str) -> Tree:
     bodies = {
-        one: Body(one, LEVELS.get(one, "base"), one, "", ALWAYS, None, "", chosen.get(one, ""))
-        for one in ("root", *PARENTS)
+        key: Body(key, LEVELS.get(key, "base"), key, "", ALWAYS, None, "", chosen.get(key, ""))
+        for key in ("root", *PARENTS)
     }
     return Tree("root", bodies, PARENTS)
 
 
-def test_without_a_choice_the_own_commune_reports_to_the_first_committee() -> None:
+def test_own_commune_reports_to_first_committee_by_default() -> None:
     routing = Routing(tree(), ["first", "second"])
     assert routing.committee_of("root") == routing.committee_of("office") == "first"
     assert Routing(tree(), []).committee_of("root") is None
 
 
-def test_another_commune_waits_for_a_choice() -> None:
+def test_other_communes_have_no_default_committee() -> None:
     routing = Routing(tree(), ["first"])
     assert routing.committee_of("a") is routing.committee_of("school") is None
 
 
-def test_the_nearest_choice_holds() -> None:
+def test_committee_choice_is_inherited_from_nearest_ancestor() -> None:
     routing = Routing(tree(root="second", a="first"), ["first", "second"])
-    assert [routing.committee_of(one) for one in ("school", "b")] == ["first", "second"]
+    assert [routing.committee_of(body) for body in ("school", "b")] == ["first", "second"]
 
 
-def test_a_committee_chosen_for_one_body_gets_no_cell_by_default() -> None:
+def test_committee_chosen_for_one_body_is_not_default_for_others() -> None:
     assert Routing(tree(a="first"), ["first", "second"]).committee_of("root") is None
 
 
-def test_no_committee_stands_in_for_one_that_is_no_longer_paired() -> None:
+def test_no_fallback_when_chosen_committee_is_unpaired() -> None:
     assert Routing(tree(root="second", a="first"), ["second"]).committee_of("a") is None
 
 
-def test_cells_left_in_a_merged_body_follow_its_successor() -> None:
+def test_merged_bodys_cells_report_to_successors_committee() -> None:
     before = tree(a="first", b="second")
     merged = replace(before.bodies["a"], until=date(2027, 1, 1), successor_id="b")
     after = Tree("root", {**before.bodies, "a": merged}, {"b": "root"})

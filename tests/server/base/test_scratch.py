@@ -24,9 +24,9 @@ def written(data: Path) -> list[str]:
     return sorted(path.name for path in data.rglob("*") if path.is_file() and path.stat().st_size)
 
 
-def test_what_a_crash_left_is_removed_and_what_is_in_use_stays(tmp_path: Path) -> None:
-    with scratch_folder(tmp_path) as ours:
-        (ours / "backup.db").write_bytes(b"rows")
+def test_scratch_cleanup_removes_crash_leftovers_but_not_files_in_use(tmp_path: Path) -> None:
+    with scratch_folder(tmp_path) as folder:
+        (folder / "backup.db").write_bytes(b"rows")
         subprocess.run([sys.executable, "-c", CRASH, tmp_path], check=True)
         assert written(tmp_path) == ["backup.db", "voice.webm"]
         with redirect_temporary_files(tmp_path):
@@ -41,13 +41,13 @@ def test_libraries_write_their_temporary_files_to_the_data_folder(tmp_path: Path
     assert tempfile.gettempdir() == before
 
 
-def test_a_process_starts_without_scratch_space(tmp_path: Path) -> None:
+def test_unusable_scratch_folder_does_not_prevent_startup(tmp_path: Path) -> None:
     (tmp_path / "scratch").touch()
     with redirect_temporary_files(tmp_path):
         assert Path(tempfile.gettempdir()).is_dir()
 
 
-async def test_a_download_that_is_broken_off_frees_its_space(tmp_path: Path) -> None:
+async def test_aborted_download_closes_its_scratch_file(tmp_path: Path) -> None:
     async def gone(_message: Any = None) -> Any:
         raise RuntimeError
 

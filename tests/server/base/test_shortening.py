@@ -15,11 +15,13 @@ from server.base.shortening import distinct_name, shorten
         ("x" * 30, 4, "x" * 15 + "…xxxx"),
     ],
 )
-def test_the_cut_is_marked_and_falls_between_words(text: str, keep_end: int, short: str) -> None:
+def test_shortening_cuts_between_words_and_adds_ellipsis(
+    text: str, keep_end: int, short: str
+) -> None:
     assert shorten(text, 20, keep_end) == short
 
 
-def test_the_limit_holds_and_no_letter_loses_its_accent() -> None:
+def test_shortening_respects_limit_and_keeps_combining_accents() -> None:
     chance = random.Random(1)
     for _ in range(500):
         text = "".join(chance.choices(["a", " ", "ô\u0306"], [3, chance.random(), 3], k=40))
@@ -28,5 +30,5 @@ def test_the_limit_holds_and_no_letter_loses_its_accent() -> None:
         assert short.count("ô") == sum(map(bool, map(unicodedata.combining, short)))
 
 
-def test_a_name_that_is_taken_gets_the_next_free_number() -> None:
+def test_duplicate_name_gets_next_free_number() -> None:
     assert distinct_name("Ảnh", ["ảnh", "Ảnh (2)"], 20) == "Ảnh (3)"

@@ -1,4 +1,4 @@
-"""Every refusal that the code can give has a sentence, and every sentence its parameters."""
+"""Tests that every refusal code has a message whose parameters the code supplies."""
 
 import ast
 import re
@@ -17,8 +17,8 @@ REFUSALS += ("Unavailable",)
 
 @cache
 def raised() -> list[tuple[str, str, set[str]]]:
-    """(file, code, parameters) of every refusal written out in the server's source."""
-    found = []
+    """Returns (file, code, parameters) for every literal refusal in the server's source."""
+    calls = []
     for path in sorted(SERVER.rglob("*.py")):
         for node in ast.walk(ast.parse(path.read_text("utf-8"))):
             if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
@@ -27,26 +27,26 @@ def raised() -> list[tuple[str, str, set[str]]]:
                 continue
             code = node.args[0]
             if isinstance(code, ast.Constant) and isinstance(code.value, str):
-                given = {word.arg for word in node.keywords if word.arg}
+                passed = {word.arg for word in node.keywords if word.arg}
                 open_ended = any(word.arg is None for word in node.keywords)
-                found.append((path.name, code.value, {"*"} if open_ended else given))
-    return found
+                calls.append((path.name, code.value, {"*"} if open_ended else passed))
+    return calls
 
 
-def test_a_parameter_that_ends_a_sentence_gets_no_second_stop() -> None:
+def test_parameter_ending_in_punctuation_gets_no_extra_full_stop() -> None:
     for typed, shown in (("Mưa", "Mưa."), ("Mưa.", "Mưa."), ("Mưa!", "Mưa!"), ("Mưa…", "Mưa…")):
-        said = say("notice.document_withdrawn", name="a", title="b", reason=typed)
-        assert said.endswith(f"Lý do: {shown}")
+        text = say("notice.document_withdrawn", name="a", title="b", reason=typed)
+        assert text.endswith(f"Lý do: {shown}")
 
 
-def test_every_refusal_has_its_sentence() -> None:
+def test_every_refusal_code_has_message_with_supplied_parameters() -> None:
     assert len(raised()) > 50
     missing = []
-    for file, code, given in raised():
+    for file, code, passed in raised():
         text = catalogue().get(f"refused.{code}")
         wanted = set(re.findall(r"{(\w+)}", text or ""))
-        if text is None or ("*" not in given and not wanted <= given):
-            missing.append(f"{file}: {code} {sorted(wanted - given)}")
+        if text is None or ("*" not in passed and not wanted <= passed):
+            missing.append(f"{file}: {code} {sorted(wanted - passed)}")
     assert not missing
 
 
@@ -62,10 +62,10 @@ CALL = re.compile(r"\b(gọi|báo) (ngay )?(cấp ủy|chủ trì|bí thư|ngư�
 
 
 def refusals() -> dict[str, str]:
-    """What people read last of each refusal, by its code; the law's have a part of their own."""
+    """Returns each refusal's message by its code; for a session's refusals, the remedy."""
     law = re.compile(r"session\.refused\.(\w+)\.remedy")
-    found = {key: text for key, text in catalogue().items() if key.startswith("refused.")}
-    return found | {key: text for key, text in catalogue().items() if law.fullmatch(key)}
+    general = {key: text for key, text in catalogue().items() if key.startswith("refused.")}
+    return general | {key: text for key, text in catalogue().items() if law.fullmatch(key)}
 
 
 def test_every_refusal_of_the_session_law_has_a_remedy() -> None:
@@ -74,15 +74,15 @@ def test_every_refusal_of_the_session_law_has_a_remedy() -> None:
     assert not [code for code in codes if f"session.refused.{code}.remedy" not in catalogue()]
 
 
-def test_every_refusal_ends_with_what_to_do() -> None:
-    """In its last sentence the reader is asked for something, or told that nothing is needed."""
+def test_every_refusal_message_ends_with_advice() -> None:
+    """The last sentence asks the reader to do something, or says that nothing is needed."""
     last = {key: re.split(r"(?<=[.!?]) (?=[A-ZĐ])", text)[-1] for key, text in refusals().items()}
     assert len(last) > 250
     assert not [f"{key}: {text}" for key, text in last.items() if not REQUEST.search(text)]
 
 
-def test_who_cannot_mend_it_is_told_whom_to_call() -> None:
-    """Something that the server depends on is away. What is only busy passes by itself."""
+def test_outage_messages_say_whom_to_call() -> None:
+    """Messages about a busy service are exempt, because that passes by itself."""
     source = "".join(path.read_text("utf-8") for path in SERVER.rglob("*.py"))
     away = {f"refused.{code}" for code in re.findall(r'\bUnavailable\("(\w+)"', source)}
     away |= {key for key in refusals() if re.search(r"\.recorder_\w+\.remedy", key)}
@@ -91,7 +91,7 @@ def test_who_cannot_mend_it_is_told_whom_to_call() -> None:
     assert not [f"{key}: {refusals()[key]}" for key in away if not CALL.search(refusals()[key])]
 
 
-def test_an_unknown_code_or_parameter_is_an_error() -> None:
+def test_unknown_text_code_or_missing_parameter_raises() -> None:
     with pytest.raises(UnknownText):
         say("refused.there_is_no_such_code")
     with pytest.raises(UnknownText):

@@ -1,4 +1,4 @@
-"""Work in threads when its caller is cancelled."""
+"""Tests cancelling a coroutine that is waiting for work in a thread."""
 
 import asyncio
 import threading

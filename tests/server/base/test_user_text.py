@@ -1,4 +1,4 @@
-"""What is pasted from Word reads as if it had been typed."""
+"""Tests the cleaning of text that users paste from Word."""
 
 import pytest
 from pydantic import ValidationError
@@ -13,12 +13,12 @@ PASTED = (
 TIDY = "Thông qua nghị quyết:\n- Làm đường nước sạch;\n- Góp công."
 
 
-def test_nothing_hidden_parts_a_word() -> None:
+def test_invisible_characters_are_removed_from_pasted_text() -> None:
     assert one_line("Nghị quy\u00adết\u00a0số\t12\n\ufeff") == "Nghị quyết số 12"
     assert one_line(PASTED) == "Thông qua nghị quyết: - Làm đường nước sạch; - Góp công."
 
 
-def test_lines_stay_where_they_mean_something() -> None:
+def test_paragraph_cleanup_keeps_meaningful_line_breaks() -> None:
     assert paragraphs(PASTED) == TIDY
     assert paragraphs("Một\n\n\n\n  Hai  ") == "Một\n\nHai"
 
@@ -49,7 +49,7 @@ def test_lines_stay_where_they_mean_something() -> None:
         ("1. ", "1. "),
     ],
 )
-def test_a_heading_leaves_the_number_it_had(pasted: str, kept: str) -> None:
+def test_list_number_is_stripped_from_heading(pasted: str, kept: str) -> None:
     assert without_number(pasted) == kept
 
 
@@ -71,7 +71,7 @@ def test_a_heading_leaves_the_number_it_had(pasted: str, kept: str) -> None:
         "A. Lăng Nhơn báo cáo",
     ],
 )
-def test_a_number_or_an_initial_is_no_list_mark(title: str) -> None:
+def test_leading_figure_or_initial_is_not_stripped_as_list_marker(title: str) -> None:
     assert without_number(title) == title
 
 
@@ -89,21 +89,21 @@ def test_a_number_or_an_initial_is_no_list_mark(title: str) -> None:
         ("\uf0b7\tMương\no\tĐoạn 1\no   Đoạn 2\no Lan", "- Mương\n+ Đoạn 1\n+ Đoạn 2\no Lan"),
     ],
 )
-def test_pasted_signs_cells_and_bullets_keep_their_meaning(pasted: str, kept: str) -> None:
+def test_pasted_symbols_table_cells_and_bullets_become_plain_text(pasted: str, kept: str) -> None:
     assert paragraphs(pasted) == kept
     assert paragraphs(kept) == kept  # as the committee replays it
 
 
-def test_a_row_pasted_into_one_line_keeps_its_cells() -> None:
+def test_table_row_pasted_into_one_line_keeps_column_separators() -> None:
     assert one_line("An\t\t200") == "An | | 200"
 
 
-def test_text_that_grows_past_the_limit_is_refused_before_it_is_logged() -> None:
+def test_length_limit_applies_after_text_cleanup() -> None:
     with pytest.raises(ValidationError, match="string_too_long"):
         Conclude(command_id="12345678", text="1\t" * 1500)
 
 
-def test_what_a_session_is_told_is_tidy_too() -> None:
+def test_session_commands_clean_pasted_text() -> None:
     body = {"command_id": "12345678", "item": "i", "text": PASTED}
     assert ProposeMotion.model_validate(body).text == TIDY
     assert Conclude(command_id="12345678", text=PASTED).text == TIDY

@@ -18,10 +18,10 @@ class Login:
     authenticator: str = ""
 
 
-def accepted(answer: httpx.Response) -> bool:
-    """False for a refusal. A crash or a throttled request is neither, and fails the test."""
-    assert answer.status_code in (200, 400, 401, 403, 404, 409, 410), answer.text
-    return answer.is_success
+def accepted(response: httpx.Response) -> bool:
+    """Returns whether a request succeeded. A server error or throttling fails the test."""
+    assert response.status_code in (200, 400, 401, 403, 404, 409, 410), response.text
+    return response.is_success
 
 
 class Browser:
@@ -56,7 +56,7 @@ class Browser:
         return accepted(answer)
 
     def use_link(self, link: str, phone: str, password: str) -> Login | None:
-        """Sets the password, adds an authenticator and stays signed in. None if it is refused."""
+        """Redeems a one-time link with a new password and authenticator; None if refused."""
         body = {"token": link.rpartition("#")[2], "new_password": password}
         if not accepted(self.send("POST", "/one-time-link", body)):
             return None
@@ -75,7 +75,7 @@ class Browser:
 
 
 class Official(Browser):
-    """A leader, administrator or officer, who signs in again whenever the server asks."""
+    """A leader's, administrator's or officer's browser, which signs in again when required."""
 
     def __init__(self, server: Server, login: Login) -> None:
         super().__init__(server)

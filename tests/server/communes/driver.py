@@ -1,4 +1,4 @@
-"""Does what people do in two communes, and reports what they can then read. It judges nothing."""
+"""Performs users' actions in two communes through the API and reports what they can read."""
 
 import asyncio
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ REASON = "Theo Quyết định 12-QĐ/TU"
 
 @dataclass
 class Records:
-    """What the test must remember about the installations, by the model's names."""
+    """Maps the model's names to the real installations' ids, logins, secrets and sessions."""
 
     ids: dict[str, str] = field(default_factory=dict)  # of cells, and of the committee's communes
     officials: dict[str, tuple[str, Login]] = field(default_factory=dict)  # side and login
@@ -79,7 +79,7 @@ class Driver:
         return _memberships(rows)
 
     def enter(self, person: str, cell: str, way: str) -> None:
-        """Asks for a membership. A guest attends the cell only temporarily."""
+        """Adds a person to a cell's roster in the given way. A guest is a temporary member."""
         path, body = f"/cells/{self.records.ids[cell]}/members", member_body(person, PHONES[person])
         secretary = self.official("secretary", cell)
         body["temporary"] = "here" if way == "guest" else "none"
@@ -95,7 +95,7 @@ class Driver:
                 )
 
     def import_list(self, person: str, cell: str) -> None:
-        """Imports the province's list, in which that person now stands under that cell."""
+        """Imports a province-wide member list that places the person in that cell."""
         rows = [(row, home) for home in CELLS for row in self._roster(home) if not row["left_at"]]
         rows = [(row, home) for row, home in rows if row["phone"] != PHONES[person]]
         rows.append((member_body(person, PHONES[person]), cell))
@@ -123,7 +123,10 @@ class Driver:
         self.official("secretary", cell).post(f"{self._member_path(person, cell)}/account-request")
 
     def decide(self, asking_cell: str | None, consent: bool) -> set[str]:
-        """That cell approves all requests, and the others as told. Returns those that approved."""
+        """Decides all pending approval requests and returns the cells that approved.
+
+        `asking_cell` always approves; the others do if `consent` is true.
+        """
         for cell in CELLS:
             secretary = self.official("secretary", cell)
             for request in secretary.get("/me/approvals")["approvals"]:
@@ -150,7 +153,7 @@ class Driver:
         return answer.json()["codes"] if accepted(answer) else None
 
     def ask_for_link(self, person: str, cell: str) -> str | None:
-        """An invitation, or else a reset that the commune's administrator approves."""
+        """Returns an invitation link, else an approved reset link, or None if refused."""
         secretary, path = self.official("secretary", cell), self._member_path(person, cell)
         answer = secretary.send("POST", f"{path}/invitation")
         if accepted(answer):
@@ -164,13 +167,13 @@ class Driver:
         return None
 
     def use_link(self, link: Credential) -> tuple[Login, str] | None:
-        """Returns the new password and cookie."""
+        """Redeems a one-time link. Returns the new login and cookie, or None if refused."""
         browser, password = Browser(self.servers["cells"]), f"mat khau de thu {link.number}"
         login = browser.use_link(self.records.secrets[link], PHONES[link.person], password)
         return (login, browser.cookie) if login else None
 
     def browser_with(self, credential: Credential, password: Credential | None = None) -> Browser:
-        """The browser of somebody who has tried that credential. A card needs a password too."""
+        """Returns a browser that has tried the credential. A card also needs a password."""
         secret, browser = self.records.secrets[credential], Browser(self.servers["cells"])
         match credential.kind:
             case "cookie":
@@ -182,7 +185,7 @@ class Driver:
         return browser
 
     def cells_read(self, browser: Browser) -> set[str]:
-        """The cells of which the browser reads the members' page or any session."""
+        """Returns the cells whose members' page or sessions the browser can read."""
         paths = [(cell, f"/cells/{self.records.ids[cell]}/opinions/own") for cell in CELLS]
         paths += [(key.cell, f"/sessions/{held.id}") for key, held in self.records.sessions.items()]
         return {cell for cell, path in paths if browser.can_read(path)}
@@ -195,7 +198,7 @@ class Driver:
         self.records.sessions[session] = held
 
     def _keeper(self, side: str, session: Session) -> tuple[Official, str]:
-        """Who looks after the session on that side, and its path there."""
+        """Returns the official in charge of the session on that side, and its API path."""
         path = f"/sessions/{self.records.sessions[session].id}"
         if side == "cells":
             return self.official("secretary", session.cell), path
@@ -221,7 +224,7 @@ class Driver:
         self.official("administrator", side).post(path, {"act": "approve", **kind})
 
     def served(self, side: str) -> set[tuple[Session, str]]:
-        """What that side serves unaltered while the other cannot be reached."""
+        """Returns the session parts that an installation serves intact while disconnected."""
         with self._disconnected():
             sessions = self.records.sessions
             return {(session, part) for session in sessions for part in self._parts(side, session)}
@@ -241,7 +244,7 @@ class Driver:
                     yield "recording"
 
     def stored(self, side: str) -> set[tuple[Session, str]]:
-        """The recordings and attachments on that side's disk, whether it serves them or not."""
+        """Returns the recordings and attachments on an installation's disk, served or not."""
         files = {path.read_bytes() for path in self.servers[side].files()}
         return {
             (session, part)

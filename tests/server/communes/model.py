@@ -1,4 +1,4 @@
-"""Who may read what, and what each installation must hold once idle. Imports nothing of chibo.
+"""A reference model of access rights, replication and restores. Imports nothing of chibo.
 
 Access
 1. A member reads their present cells, and an officer the cells of their commune.
@@ -45,7 +45,7 @@ OLD_SESSIONS = (Session("A1", 0), Session("B1", 0))  # their attachments may be 
 
 @dataclass
 class Disk:
-    """What one side knows, and so what its backup contains."""
+    """The modelled state of one installation, which is also the content of its backup."""
 
     members: set[Membership] = field(default_factory=set)
     departed: dict[Membership, str] = field(default_factory=dict)  # with the reason
@@ -97,8 +97,8 @@ class Model:
         return {cell for member, cell in self.cells.members if member == person}
 
     def valid(self, person: str, *kinds: str) -> set[Credential]:
-        own = {held for held in self.cells.credentials if held.person == person}
-        return {held for held in own if not kinds or held.kind in kinds}
+        own = {cred for cred in self.cells.credentials if cred.person == person}
+        return {cred for cred in own if not kinds or cred.kind in kinds}
 
     def opens(self, credential: Credential) -> set[str]:
         if credential not in self.cells.credentials:
@@ -178,7 +178,9 @@ class Model:
             return
         cells, committee = self.cells, self.committee
         if committee.merged:
-            self.unreliable |= {held for held in cells.credentials if held.kind == "link"}
+            self.unreliable |= {
+                available for available in cells.credentials if available.kind == "link"
+            }
         for _, person, cell, reason in sorted(committee.departures - cells.departures):
             if (person, cell) in self.from_backup & cells.members:
                 self._remove(person, cell, reason)
@@ -190,10 +192,10 @@ class Model:
             self.unreliable |= self.valid(revived.person, "card", "cookie")
         self.revoke(committee.revoked)
         committee.revoked = set(cells.revoked)
-        held, destroyed = cells.held | committee.held, cells.destroyed | committee.destroyed
+        cred, destroyed = cells.held | committee.held, cells.destroyed | committee.destroyed
         for side, disk in self.disks.items():
             disk.destroyed = set(destroyed)
-            disk.held = {item for item in held if (side, *item) not in destroyed}
+            disk.held = {item for item in cred if (side, *item) not in destroyed}
 
     # Restores
 

@@ -1,4 +1,4 @@
-"""Sets up the state in which `Model` begins, once. Each example starts from a copy of it."""
+"""Builds the model's initial state on real installations once, to copy for each example."""
 
 import shutil
 from contextlib import closing
@@ -116,7 +116,7 @@ def _create_communes(driver: Driver, side: str) -> dict[str, str]:
 
 
 def _create_cell(driver: Driver, cell: str, body_id: str) -> None:
-    """With a secretary and three more members, who all stay."""
+    """Creates a cell with a secretary and three other members who never leave."""
     administrator = driver.official("administrator", "cells")
     body = {"name": f"Chi bộ {cell}", "code": cell_code(cell), "body_id": body_id}
     cell_id = driver.records.ids[cell] = administrator.post("/cells", body)["id"]

@@ -45,7 +45,7 @@ def step(weight: int, choices: Choices, *options: tuple[Any, ...]) -> Callable[[
 
 
 def draw_step(model: Model, random: Random) -> tuple[Any, ...]:
-    """The name and the arguments of a step that is possible now."""
+    """Randomly picks a step that is possible now and returns its name and arguments."""
     possible = [step for step in STEPS if list(step.choices(model))]
     [drawn] = random.choices(possible, [step.weight for step in possible])
     first = random.choice(sorted(drawn.choices(model)))
@@ -80,7 +80,10 @@ def moves(model: Model) -> list[tuple[str, str, str]]:
 
 
 def listable(model: Model) -> list[Membership]:
-    """A province's list names each person once, and nobody who was expelled."""
+    """Returns the memberships that importing a province's list could create now.
+
+    Such a list names each person once, and nobody who was expelled.
+    """
     if (
         waiting(model)
         or model.cells.guests
@@ -92,7 +95,7 @@ def listable(model: Model) -> list[Membership]:
 
 
 def ever_entered(model: Model) -> list[Membership]:
-    """Present members come twice, so that fewer steps end in a refusal."""
+    """Returns current and former memberships, current ones twice so fewer steps are refused."""
     return [*present(model), *present(model), *former(model)]
 
 
@@ -101,7 +104,7 @@ def with_password(model: Model) -> list[Membership]:
 
 
 def links(model: Model) -> list[tuple[Credential]]:
-    return [(held,) for held in model.cells.credentials if held.kind == "link"]
+    return [(credential,) for credential in model.cells.credentials if credential.kind == "link"]
 
 
 def destructible(model: Model) -> list[tuple[str, Session, str]]:
@@ -115,7 +118,10 @@ def destructible(model: Model) -> list[tuple[str, Session, str]]:
 
 
 class Communes:
-    """In each step, `consent` is the answer of every other cell that is asked."""
+    """Applies each step to the real installations and the model, and compares the two.
+
+    `consent` is the answer of every other cell that a step asks.
+    """
 
     def __init__(self, driver: Driver) -> None:
         self.model, self.driver = Model(), driver
@@ -153,7 +159,7 @@ class Communes:
 
     @step(2, waiting)
     def ask_again(self, person: str, cell: str) -> None:
-        """This time everybody agrees, so the member must get in."""
+        """Repeats a cell's request for a member's account, which all cells now approve."""
         self.driver.ask_again(person, cell)
         self.driver.decide(cell, consent=True)
         entry, disk = (person, cell), self.model.cells
@@ -267,7 +273,7 @@ class Communes:
     # The comparisons
 
     def credentials_open_what_they_should(self) -> None:
-        """Tries everything that was ever handed out, except links that this would use up."""
+        """Checks every issued credential's access against the model, except valid links."""
         model, driver = self.model, self.driver
         same("the members", driver.members(), model.cells.members)
         for credential in model.handed_out:

@@ -37,7 +37,7 @@ ADDRESSES = count(1)
 
 
 class Clock:
-    """Advances by a millisecond whenever it is read, so that no two events have the same time."""
+    """A fake clock that advances a millisecond per reading, so no two times are equal."""
 
     def __init__(self, now: datetime) -> None:
         self.now = now
@@ -47,7 +47,7 @@ class Clock:
         return self.now
 
     def for_backups(self) -> Any:
-        """A context in which backups and restores, which take no clock, read this one."""
+        """Returns a patch that makes backups and restores read this clock."""
         clock = self
 
         class Dated(datetime):
@@ -59,7 +59,7 @@ class Clock:
 
 
 class Server:
-    """One installation. Its worker runs only in `work`."""
+    """A running installation whose background jobs run only when `work` is called."""
 
     def __init__(self, site: Installation, clock: Clock, loop: asyncio.AbstractEventLoop) -> None:
         self.site, self.config, self.clock, self.loop = site, site.config, clock, loop
@@ -90,7 +90,7 @@ class Server:
         await app(scope, receive, send)
 
     def request(self, method: str, path: str, **options: Any) -> httpx.Response:
-        """Each request has another sender, so that trying old passwords throttles nobody."""
+        """Sends a request from a new client address, so failed sign-ins throttle nobody."""
         sender = "127.{}.{}.{}".format(*next(ADDRESSES).to_bytes(3)), 50000
         transport = httpx.ASGITransport(self.app, client=sender)
         client = httpx.AsyncClient(transport=transport, base_url=self.site.url)
@@ -118,7 +118,7 @@ class Server:
             backup.make_backup(self.config, self.backup, None)
 
     def restore(self, allow_sign_in: bool) -> None:
-        """Loses the disk and follows the manual, with the keys copied by hand."""
+        """Deletes the data folder and restores it from the backup, keeping the keys."""
         self.stop()
         keys = self.config.keys_dir.rename(self.backup.with_suffix(".keys"))
         shutil.rmtree(self.config.data_dir)
@@ -129,13 +129,13 @@ class Server:
         self.start()
 
     def files(self) -> list[Path]:
-        """All stored files but the database."""
+        """Returns all files in the data folder except the database."""
         paths = self.config.data_dir.rglob("*")
         return [path for path in paths if path.is_file() and not path.name.startswith("chibo.db")]
 
 
 def work_until_idle(clock: Clock, *servers: Server) -> None:
-    """Runs the table of jobs on each server, in rounds, until a round changes nothing."""
+    """Runs every server's background jobs in rounds until a round changes nothing."""
     written: set[str] = set()
     with patch.object(changes, "write_to_pipe", lambda _, change: written.update(change.topics)):
         for _ in range(MAX_ROUNDS):

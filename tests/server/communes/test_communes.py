@@ -39,7 +39,7 @@ HISTORIES = {
 
 
 class History(RuleBasedStateMachine):
-    """Hypothesis gives the seed, and the steps are drawn by their weights.
+    """Plays a random sequence of weighted steps from a seed that Hypothesis supplies.
 
     With a rule for each step it would spend its first examples on repeating two or three of them,
     and an example takes many seconds. For the same reason, nothing is shrunk.
@@ -74,12 +74,12 @@ def province(tmp_path_factory: pytest.TempPathFactory) -> Province:
 
 @pytest.fixture(autouse=True)
 def destruction_retries_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Its backoff counts in real time."""
+    """Removes the destruction job's retry delay, which would count in real time."""
     monkeypatch.setattr(destruction, "FIRST_RETRY_DELAY", 0)
 
 
 @pytest.mark.timeout(240 * (EXAMPLES + 1))
-def test_random_histories_agree_with_the_model(province: Province):
+def test_random_action_sequences_match_reference_model(province: Province):
     search = settings(
         max_examples=EXAMPLES,
         stateful_step_count=STEPS,
@@ -90,7 +90,7 @@ def test_random_histories_agree_with_the_model(province: Province):
 
 
 @pytest.mark.parametrize("name", HISTORIES)
-def test_a_history_that_once_failed_agrees_with_the_model(province: Province, name: str):
+def test_regression_action_sequences_match_reference_model(province: Province, name: str):
     with closing(province.start()) as driver:
         communes = Communes(driver)
         for step in HISTORIES[name]:
