@@ -6,7 +6,7 @@ outbox keeps two backoffs in the database:
 - one for each message that fails, so that it never blocks the others;
 - one for each peer that is unreachable, so that its messages wait together.
 
-Witnessing does not go through the outbox, because a late countersignature is worthless.
+Countersigning does not use the outbox, because a late countersignature is worthless.
 """
 
 import hashlib
@@ -66,7 +66,7 @@ class Message(Generic[T]):
 
 
 def explain_error(error: PeerError) -> str:
-    """Why a message waits, for kinds that have no sentences of their own."""
+    """Returns the default text that explains why a message could not be delivered."""
     if isinstance(error, PeerUnavailable):
         return say("outbox.error.away")
     if error.is_unknown_route:
@@ -95,7 +95,7 @@ class Kind(Generic[T]):
 def poll(
     name: str, send: Callable[[Peer], Awaitable[object]], every: timedelta, bulk: bool = False
 ) -> Kind[None]:
-    """A kind with one request, repeated at an interval and at once after a peer's restore."""
+    """Returns an outbox kind that repeats one request periodically and after a peer's restore."""
 
     def pending(conn: Connection, peer: Peer) -> Sequence[Message[None]]:
         return [Message(comparisons.last_restart(conn, peer.id), None)]
@@ -125,7 +125,7 @@ def row_id(peer: Peer, kind: str, key: str) -> str:
 
 
 def has_failed(conn: Connection, peer: Peer, kind: str, key: str) -> bool:
-    """Whether this is a retry, which uploads a file in resumable chunks."""
+    """Returns whether an earlier attempt to send this message failed."""
     row = store.get(conn, row_id(peer, kind, key))
     return row is not None and row.attempts > 0
 
@@ -145,7 +145,7 @@ class _Entry:
 
 
 def _is_in_force(retry_at: datetime, now: datetime, longest: float = LONGEST_DELAY) -> bool:
-    """Not if the backoff ends later than any can: the clock was set back."""
+    """Returns whether a backoff still applies. An overlong one means the clock was set back."""
     return 0 < (retry_at - now).total_seconds() <= longest + LONGEST_DELAY
 
 
@@ -168,7 +168,7 @@ class Outbox:
         self._paused: dict[str, datetime] = {}  # by peer: until when it asked us to send nothing
 
     async def receivers(self) -> set[str]:
-        """The ids of the peers that any of the kinds goes to."""
+        """Returns the ids of all peers that this outbox sends to."""
 
         def read(conn: Connection) -> set[str]:
             queries = {kind.receivers for kind in self.kinds}
@@ -215,7 +215,7 @@ class Outbox:
         return times
 
     def _postponed_until(self, kind: Kind[Any], entry: _Entry) -> datetime | None:
-        """None if the message is due."""
+        """Returns when the message may next be sent, or None if it is due now."""
         now, row = self.services.clock(), entry.row
         if (paused := self._paused.get(entry.peer.id)) and _is_in_force(paused, now):
             return paused
@@ -264,7 +264,7 @@ class Outbox:
         return span[1]
 
     async def _pause(self, kind: Kind[Any], entry: _Entry, busy: PeerBusy) -> datetime:
-        """Counts as no attempt: a file sent again in chunks would add to the peer's load."""
+        """Pauses sending to a busy peer. No attempt is counted, as chunked retries add load."""
         until = self._paused[entry.peer.id] = self.services.clock() + busy.delay(self.random())
         if entry.row:
             await self.services.database.write(store.explain, entry.id, say("outbox.error.busy"))
@@ -272,7 +272,7 @@ class Outbox:
         return until
 
     async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
-        """When the peer is tried next, if it is in backoff. Probes it once that time has come."""
+        """Returns a peer's next retry time, or None if it is up. Probes it once backoff ends."""
         database, now = self.services.database, self.services.clock()
         backoff = await database.read(store.backoff, peer.id)
         if backoff is None:

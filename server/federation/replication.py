@@ -67,7 +67,7 @@ class Link:
         return await self.client.fetch(address(self.peer), path)
 
     async def upload(self, path: str, data: bytes, answer: type[M]) -> M:
-        """A retry uploads in chunks, and skips those that have arrived."""
+        """Uploads a file to the committee. A retry sends only the missing chunks."""
         to = address(self.peer)
         return await upload_resumable(self.client, to, path, data, answer, self.is_retry)
 
@@ -144,7 +144,7 @@ class Replica:
         return [item for item in missing if item > latest] if self.versioned else missing
 
     def message(self, difference: Difference) -> Message[Difference]:
-        """Screens look up why an item with a receipt waits, so that item is its own key."""
+        """Wraps a difference as an outbox message, keyed by its item if screens look it up."""
         digest = hashlib.sha256(repr(difference).encode()).hexdigest()
         session_id = difference.subject if self.subjects.are_sessions else None
         return Message(difference.item if self.without_receipt else digest, difference, session_id)
@@ -168,10 +168,10 @@ def queue(
     link: Link,
     replica: Replica,
     compared: Collection[str],
-    found: Sequence[Difference],
+    differences: Sequence[Difference],
 ) -> None:
     """Replaces the queued differences of the compared subjects with those found now."""
-    messages = [replica.message(difference) for difference in found]
+    messages = [replica.message(difference) for difference in differences]
     rows = [
         {
             "id": row_id(link.peer, replica.name, message.key),
@@ -192,17 +192,17 @@ def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Diffe
 
     def pending(conn: Connection, peer: Peer) -> Sequence[Message[Difference]]:
         rows = outbox.waiting(conn, peer.id, replica.name)
-        found = [Difference(**json.loads(row.body)) for row in rows if row.body]
+        queued = [Difference(**json.loads(row.body)) for row in rows if row.body]
         if replica.without_receipt:
-            found += [Difference("send", *held) for held in replica.without_receipt(conn, peer.id)]
-        return [replica.message(difference) for difference in dict.fromkeys(found)]
+            queued += [Difference("send", *pair) for pair in replica.without_receipt(conn, peer.id)]
+        return [replica.message(difference) for difference in dict.fromkeys(queued)]
 
     def still_differs(conn: Connection, link: Link, difference: Difference) -> bool:
-        """Our item may have been destroyed or withheld since the comparison."""
+        """Rechecks a difference, since our item may have been destroyed or withheld meanwhile."""
         subject, item = difference.subject, difference.item
-        ours = [i for _, i in replica.below(conn, Scope(link.services, link.peer.id, [subject]))]
-        theirs = [item] if difference.direction == "fetch" else []
-        return difference in replica.differences(subject, ours, theirs)
+        local = [i for _, i in replica.below(conn, Scope(link.services, link.peer.id, [subject]))]
+        remote = [item] if difference.direction == "fetch" else []
+        return difference in replica.differences(subject, local, remote)
 
     async def copy(peer: Peer, difference: Difference) -> None:
         link, key = link_to(peer), replica.message(difference).key

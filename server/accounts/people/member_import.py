@@ -57,7 +57,7 @@ class _Import:
         self._cell_id = cell_id
         self._reading = reading
         self._body = body
-        self._found: set[str] = set()  # members that a line was about
+        self._matched: set[str] = set()  # members that a line was about
         self._without = {
             canonical_spelling(line.member.name)
             for line in reading.lines
@@ -121,11 +121,11 @@ class _Import:
         elif not body.phone:
             notes = (say("csv.no_phone"),)
         if known is None and (known := self._without_phone(conn, body)) is not None:
-            self._found.add(known.id)
+            self._matched.add(known.id)
             notes = (say("csv.phone_new", name=known.name),) if body.phone else ()
             body = body.model_copy(update={"phone": body.phone or known.phone})
         elif known is None or known.left_at or not same_name(known.name, body.name):
-            self._found.add(create_member(conn, self._actor, self._cell_id, body))
+            self._matched.add(create_member(conn, self._actor, self._cell_id, body))
             return True, notes
         # What the file has no column for stays as it is.
         unchanged = {
@@ -144,7 +144,7 @@ class _Import:
             for member in store.current_members(conn, self._cell_id)
             if is_generated_number(member.phone)
             and canonical_spelling(member.name) == name
-            and member.id not in self._found
+            and member.id not in self._matched
         ]
         if body.phone and (len(alike) > 1 or name in self._without):
             return None  # a telephone must not go to the wrong one of two

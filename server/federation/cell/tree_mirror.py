@@ -34,7 +34,7 @@ class TreeMirror:
     def __init__(
         self, conn: Connection, actor: Actor, to: Peer, own: OwnClaim, answer: TreeAbove
     ) -> None:
-        self.conn, self.actor, self.to, self.own, self.said = conn, actor, to, own, answer
+        self.conn, self.actor, self.to, self.own, self.answer = conn, actor, to, own, answer
         self.tree = store.tree_on(conn, actor.today)
         self.remote = {body.id: body for body in answer.bodies}
         self.parents = {body.id: body.parent for body in answer.bodies}
@@ -121,13 +121,13 @@ class TreeMirror:
             received.placements(self.conn, self.to.id),
             defaultdict[str, dict[Cell, date]](dict),
         )
-        for name, at in self.said.cells.items():
+        for name, at in self.answer.cells.items():
             if (cell := self.own.cells.get(name)) is None:
                 continue
             now = self._remote_of(self.tree.heir(placements.body_of(cell)))
             # A lower committee keeps a cell that it has moved itself, and gives none away.
             follows = before.get(name, now) in (now, "") and before.get(name) != at.body
-            follows = follows and self.said.paired in self.said.chain(at.body, self.parents)
+            follows = follows and self.answer.paired in self.answer.chain(at.body, self.parents)
             if now != at.body and (self.to.witness or follows):
                 moving[at.body][cell] = at.since
         for remote_id, cells in moving.items():
@@ -195,7 +195,7 @@ class TreeMirror:
 
         The paired body and its ancestors are not created here merely for being parents.
         """
-        above = self.said.chain(self.said.paired, self.parents)
+        above = self.answer.chain(self.answer.paired, self.parents)
         return remote_id in self.ours or remote_id not in ("", *above)
 
     def _remote_of(self, body_id: str) -> str:
@@ -204,18 +204,18 @@ class TreeMirror:
             if upper in self.joined:
                 return self.joined[upper]
             if upper in self.tops:
-                return self.said.paired if upper == self.said.stand_in else ""
+                return self.answer.paired if upper == self.answer.stand_in else ""
         return ""
 
     def _remember(self) -> None:
         """Stores the links and placements. Unknown top bodies are bound like the paired one."""
-        bound_by = self.remote[self.said.paired].bound_by
+        bound_by = self.remote[self.answer.paired].bound_by
         links = {top: BodyLinkRow(top, self.to.id, "", {}, bound_by) for top in self.tops}
         for body_id, remote in ((id_, self.remote[key]) for id_, key in self.joined.items()):
             described = remote.model_dump(include={"name", "code", "parent"})
             links[body_id] = BodyLinkRow(body_id, self.to.id, remote.id, described, remote.bound_by)
         received.replace_links(self.conn, self.to.id, links.values())
-        placed = {name: at.body for name, at in self.said.cells.items()}
+        placed = {name: at.body for name, at in self.answer.cells.items()}
         answered = {name: placed.get(name, "") for name in self.own.cells}
         received.replace_placements(self.conn, self.to.id, answered)
 

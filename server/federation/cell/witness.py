@@ -148,10 +148,12 @@ class LogHeadSender:
                 await self._send_and_reschedule(session_id)
 
         await asyncio.gather(*map(send, filter(self._is_due, sessions)))
-        await self._set_flag("committee_away", any(log.away for log in self.followers.values()))
-        await self._set_flag("history_differs", any(log.differs for log in self.followers.values()))
+        await self._set_flag("committee_away", any(entry.away for entry in self.followers.values()))
+        await self._set_flag(
+            "history_differs", any(entry.differs for entry in self.followers.values())
+        )
         followers = filter(None, map(self.followers.get, sessions))
-        return min((log.due_at or now for log in followers if not log.finished), default=None)
+        return min((entry.due_at or now for entry in followers if not entry.finished), default=None)
 
     def _is_due(self, session_id: str) -> bool:
         follower = self.followers.get(session_id)

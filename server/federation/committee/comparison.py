@@ -16,7 +16,7 @@ from server.store.federation import peer_keys, subjects
 async def answer_comparison(
     call: Call[ComparisonRequest], replicas: Sequence[Replica]
 ) -> ComparisonAnswer:
-    """Writes nothing while neither side has a subject to compare."""
+    """Lists our items for the requested and changed subjects. Writes nothing if there are none."""
     database, request, peer_id = call.services.database, call.body, call.principal.peer_id or ""
 
     def restart(conn: Connection) -> int:
@@ -27,9 +27,9 @@ async def answer_comparison(
         store.put_progress(conn, peer_id, store.Progress(first), call.now)
         return first
 
-    def list_held(conn: Connection, asked: Collection[str]) -> dict[str, dict[str, list[str]]]:
-        of_peer = cache(lambda shared: subjects.among(conn, shared.above(peer_id), asked))
-        scopes = {one: Scope(call.services, peer_id, of_peer(one.subjects)) for one in replicas}
+    def list_held(conn: Connection, wanted: Collection[str]) -> dict[str, dict[str, list[str]]]:
+        of_peer = cache(lambda shared: subjects.among(conn, shared.above(peer_id), wanted))
+        scopes = {r: Scope(call.services, peer_id, of_peer(r.subjects)) for r in replicas}
         return {
             replica.name: inventory(replica.above(conn, scope)) if scope.subjects else {}
             for replica, scope in scopes.items()
@@ -49,9 +49,9 @@ async def answer_comparison(
         page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
         progress = progress.after(page, PAGE)
     changed = await database.read(store.changed, peer_id, PAGE)
-    if not (asked := {*request.subjects, *changed, *page}):
+    if not (wanted := {*request.subjects, *changed, *page}):
         return ComparisonAnswer(sequence=sequence)
     progress = replace(progress, sequence=sequence + 1)
     await database.write(store.put_progress, peer_id, progress, call.now)
-    held = await database.read(list_held, asked)
+    held = await database.read(list_held, wanted)
     return ComparisonAnswer(sequence=sequence + 1, changed=changed, page=page, held=held)

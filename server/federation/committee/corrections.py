@@ -32,10 +32,10 @@ def require_displayable(package: ReportPackage) -> None:
 
 
 def corrections_of(package: ReportPackage) -> list[Correction]:
-    """The cell's addenda, the oldest first. Raises as above."""
+    """Returns a report's addenda, oldest first. Raises ValueError or similar if malformed."""
     names = Correction.model_fields
-    made = json.loads(package.files.get("addendum.json", b"[]"))
-    return [Correction.model_validate({name: one[name] for name in names}) for one in made]
+    addenda = json.loads(package.files.get("addendum.json", b"[]"))
+    return [Correction.model_validate({name: entry[name] for name in names}) for entry in addenda]
 
 
 def require_correction(old: ReportPackage, new: ReportPackage) -> None:
@@ -52,22 +52,22 @@ def require_correction(old: ReportPackage, new: ReportPackage) -> None:
 
 
 def describe_differences(old: ReportPackage, new: ReportPackage) -> list[str]:
-    """Each difference between two versions, as a sentence."""
+    """Returns a sentence for each difference between two versions of a report."""
     before, after = (
-        {file["name"]: file["sha256"] for file in one.manifest["files"]} for one in (old, new)
+        {file["name"]: file["sha256"] for file in report.manifest["files"]} for report in (old, new)
     )
-    lines = [len(one.files.get(LOG, b"").splitlines()) for one in (old, new)]
-    found = [_difference_text("added", name=name) for name in sorted(after.keys() - before.keys())]
-    found += [_difference_text("gone", name=name) for name in sorted(before.keys() - after.keys())]
-    found += [
+    lines = [len(report.files.get(LOG, b"").splitlines()) for report in (old, new)]
+    texts = [_difference_text("added", name=name) for name in sorted(after.keys() - before.keys())]
+    texts += [_difference_text("gone", name=name) for name in sorted(before.keys() - after.keys())]
+    texts += [
         _difference_text("changed", name=name)
         for name in sorted(before.keys() & after.keys())
         if before[name] != after[name] and name != LOG
     ]
     if lines[0] != lines[1]:
-        found.append(_difference_text("log", old=lines[0], new=lines[1]))
+        texts.append(_difference_text("log", old=lines[0], new=lines[1]))
     same = [name for name in sorted(before) if before[name] == after.get(name)]
-    return [*found, _difference_text("same", names=", ".join(same))] if same else found
+    return [*texts, _difference_text("same", names=", ".join(same))] if same else texts
 
 
 def _difference_text(key: str, /, **params: object) -> str:

@@ -1,4 +1,4 @@
-"""Signs an officer's decision when it is made, and checks the inbox's copy against it."""
+"""Signs officers' decisions, and records where the database differs from signed records."""
 
 import json
 from dataclasses import dataclass, replace
@@ -38,11 +38,11 @@ class Decision:
 
 
 def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
-    """Signs what this same transaction has written into the inbox."""
+    """Signs the officer's review that this transaction has written to the report's inbox row."""
     row = peers.inbox_row(conn, report.peer_id, report.session_id)
     assert row is not None
     assert row.reviewed_at is not None
-    said = {
+    statement = {
         "purpose": "report-decision",
         "session": row.session_id,
         "sha256": row.sha256,
@@ -52,46 +52,46 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         "account": row.reviewed_by,
         "name": audit_log.name_of(conn, row.reviewed_by or ""),
     }
-    signed = json.dumps(said), keys.seal.key_id, keys.seal.sign(said)
+    signed = json.dumps(statement), keys.seal.key_id, keys.seal.sign(statement)
     store.put_decision(conn, store.SignedDecision(row.session_id, row.sha256, *signed))
 
 
 def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision | None:
-    """None if it cannot be checked: it was made before decisions were signed, or by a lost key.
+    """Returns the verified review of a report, or None if it predates signing or its key is lost.
 
-    Without a valid signature nothing counts as decided.
+    A missing or invalid signature counts as "not decided".
     """
     stored = store.decision(conn, row.session_id, row.sha256)
     if stored is None:
         return Decision()
-    key = next((one for one in keys.public_keys if one.key_id == stored.key_id), None)
+    key = next((key for key in keys.public_keys if key.key_id == stored.key_id), None)
     if key is None:
         return None
     try:
-        said = json.loads(stored.body)
-        about = said["purpose"], said["session"], said["sha256"]
-        signed = key.verify(said, stored.signature)
+        record = json.loads(stored.body)
+        about = record["purpose"], record["session"], record["sha256"]
+        signed = key.verify(record, stored.signature)
     except (ValueError, KeyError, TypeError, VotingError):
         return Decision()
     if not signed or about != ("report-decision", row.session_id, row.sha256):
         return Decision()
-    at = from_text(said["reviewed_at"])
-    return Decision(said["state"], said["note"], said["account"], at, said["name"])
+    at = from_text(record["reviewed_at"])
+    return Decision(record["state"], record["note"], record["account"], at, record["name"])
 
 
 async def with_signed_decision(services: CoreServices, row: Report) -> Report:
-    """The row with the decision that was signed. A different one is replaced and recorded."""
+    """Returns the inbox row with its signed review, repairing and recording any mismatch."""
     signed = await services.database.read(signed_decision, services.keys, row)
     if signed is None or signed.is_in(row):
         return row
-    true = await services.database.write(repair_decision, services.keys, row, services.clock())
-    return replace(row, **true.columns()) if true else row  # type: ignore[arg-type]
+    valid = await services.database.write(repair_decision, services.keys, row, services.clock())
+    return replace(row, **valid.columns()) if valid else row  # type: ignore[arg-type]
 
 
 def repair_decision(
     conn: Connection, keys: Keyring, report: InboxRow, now: datetime
 ) -> Decision | None:
-    """Compares again under the row's lock, because an officer may just have decided."""
+    """Restores a report's signed review, under a lock since an officer may just have decided."""
     row = peers.inbox_row(conn, report.peer_id, report.session_id, lock=True)
     signed = signed_decision(conn, keys, report)
     if row and signed and row.sha256 == report.sha256 and not signed.is_in(row):

@@ -55,12 +55,12 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     unknown = await database.read(_unknown_kinds, peer_id)
     if await dispatch_digest(call.services, peer_id, unknown) == call.body.digest:
         return DispatchesThere(same=True)
-    every = await database.read(store.kinds, peer_id)
-    kinds = {name: kind for name, kind in every.items() if kind not in unknown}
+    stored = await database.read(store.kinds, peer_id)
+    kinds = {name: kind for name, kind in stored.items() if kind not in unknown}
     return DispatchesThere(
         same=False,
-        sent=[one for one in kinds if kinds[one] not in REPLIES],
-        replies=[one for one in kinds if kinds[one] in REPLIES],
+        sent=[name for name in kinds if kinds[name] not in REPLIES],
+        replies=[name for name in kinds if kinds[name] in REPLIES],
     )
 
 
@@ -70,56 +70,55 @@ def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
 
 
 async def download(call: Call) -> Response:
-    """The envelope as `json` or its enclosure as `pdf`: of the cell in the path, or of the
-    installation that asks."""
-    whose = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
-    whose = whose or {"peer_id": call.principal.peer_id or ""}
-    found = await call.services.database.read(store.find, id=call.path["dispatch_id"], **whose)
-    if not found:
+    """Serves a dispatch or its PDF enclosure, for the cell in the path or the calling peer."""
+    owner = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
+    owner = owner or {"peer_id": call.principal.peer_id or ""}
+    rows = await call.services.database.read(store.find, id=call.path["dispatch_id"], **owner)
+    if not rows:
         raise NotFound
-    one = dispatch_envelopes.parse_dispatch(found[0])
-    if one.session_id and "peer_id" in call.path:  # an officer, at a part of that dossier
+    dispatch = dispatch_envelopes.parse_dispatch(rows[0])
+    if dispatch.session_id and "peer_id" in call.path:  # an officer, at a part of that dossier
         await audit_log.log_access_once(
-            replace(call, path={"session_id": one.session_id}), "looked"
+            replace(call, path={"session_id": dispatch.session_id}), "looked"
         )
-    return await serve_dispatch(call, found[0])
+    return await serve_dispatch(call, rows[0])
 
 
 async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
-    """In the `form` that the path names."""
-    one = dispatch_envelopes.parse_dispatch(envelope)
-    name, form = one.id, call.path["form"]
+    """Returns a dispatch's signed JSON envelope or its PDF enclosure, as the path's `form` says."""
+    dispatch = dispatch_envelopes.parse_dispatch(envelope)
+    name, form = dispatch.id, call.path["form"]
     if form == "json":
         return file_response(f"{name}.json", envelope.model_dump_json().encode())
-    if form != "pdf" or not one.file:
+    if form != "pdf" or not dispatch.file:
         raise NotFound
     with suppress(BlobMissing):
-        data = await call.services.blobs.get(dispatch_envelopes.enclosure_blob(one.file))
-        if hashlib.sha256(data).hexdigest() == one.file:
+        data = await call.services.blobs.get(dispatch_envelopes.enclosure_blob(dispatch.file))
+        if hashlib.sha256(data).hexdigest() == dispatch.file:
             return file_response(f"{name}.pdf", data)
     raise Unavailable("dispatch_file_damaged")
 
 
 async def receive_reply(call: Call[Envelope]) -> Done:
-    """Only to something that we sent to that very cell, or about one of its own sessions."""
+    """Stores a cell's signed reply to a dispatch sent to it, or about one of its sessions."""
     peer_id = call.principal.peer_id or ""
     allowed = CELLS_REPLIES if call.principal.peer_kind == "cell" else ("receipt",)
 
     def write(conn: Connection) -> None:
-        one = verify_reply(conn, call)
-        if one.kind not in allowed or one.file or not _has_subject(conn, peer_id, one):
+        reply = verify_reply(conn, call)
+        if reply.kind not in allowed or reply.file or not _has_subject(conn, peer_id, reply):
             raise NotFound
-        require_reply_quota(conn, one.about, one.kind)
+        require_reply_quota(conn, reply.about, reply.kind)
         store.put(conn, peer_id, call.body, call.now)
-        if store.find(conn, id=one.about, kind="revocation"):
-            verdicts.mark_undecided_stale(conn, peer_id=peer_id, cell_id=one.cell_id)
+        if store.find(conn, id=reply.about, kind="revocation"):
+            verdicts.mark_undecided_stale(conn, peer_id=peer_id, cell_id=reply.cell_id)
 
     await call.services.database.write(write)
     return Done()
 
 
 async def restore_dispatch(call: Call) -> Done:
-    """Takes back a dispatch that we signed: one line with its envelope, then any enclosure."""
+    """Restores a lost dispatch that we signed, sent as an envelope line and any enclosure."""
     services, peer_id = call.services, call.principal.peer_id or ""
     line, _, enclosure = (await read_upload(call)).partition(b"\n")
     try:
@@ -146,11 +145,11 @@ async def restore_dispatch(call: Call) -> Done:
 
 
 def verify_reply(conn: Connection, call: Call[Envelope]) -> Dispatch:
-    """What the caller has signed for us. Raises BadInput."""
-    peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
+    """Verifies that the calling peer signed the reply for us, and returns it. Raises BadInput."""
+    peer_id, own_id = call.principal.peer_id or "", call.services.keys.installation_id
     try:
         keys = peer_keys.keys_of(conn, peer_id)
-        return dispatch_envelopes.verify_dispatch(call.body, peer_id, keys, ours)
+        return dispatch_envelopes.verify_dispatch(call.body, peer_id, keys, own_id)
     except dispatch_envelopes.InvalidDispatch:
         raise BadInput("dispatch_unsigned") from None
 

@@ -35,13 +35,13 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
     try:
         data = await services.blobs.get(record.blob_name())
     except BlobMissing:
-        found = [Finding("unchecked", say("refused.issued_missing"))]
+        findings = [Finding("unchecked", say("refused.issued_missing"))]
     else:
         settings = services.config.signing
         # By the day of receipt: the signing time may come from the cell's own server.
         day = (row.received_at or now).astimezone(VIETNAM).date()
         rules = await services.database.read(rules_of_session, row.session_id, day, row.peer_id)
-        found = await signing_queue(
+        findings = await signing_queue(
             offline_check.verify_signatures,
             record,
             data,
@@ -50,22 +50,22 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
             rules.flag(SERVER_KEY),
             settings.revocation_cache,
         )
-        if not any(one.level == "broken" for one in found):
+        if not any(finding.level == "broken" for finding in findings):
             text = await signing_queue(check_content, record, data, await _report(services, row))
             of_text = [asdict(text) | {"about": "text"}]
-    values = {"findings": [*map(asdict, found), *of_text], "look_at": now + RECHECK_INTERVAL}
+    values = {"findings": [*map(asdict, findings), *of_text], "look_at": now + RECHECK_INTERVAL}
     await services.database.write(store.put, row, values)
     await services.database.write(update_signature_summary, row.peer_id, row.session_id)
 
 
 async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPackage:
-    """The newest; of an addendum the version that it came with."""
-    read, of = services.database.read, (row.peer_id, row.session_id)
-    for one in await read(peers.returned_reports, *of) if row.name == "addendum" else ():
-        package = await load_received_package(services, one.blob)
+    """Loads the report to check a document against: the newest, or an addendum's own version."""
+    read, key = services.database.read, (row.peer_id, row.session_id)
+    for former in await read(peers.returned_reports, *key) if row.name == "addendum" else ():
+        package = await load_received_package(services, former.blob)
         if version_of(package.manifest) == row.version:
             return package
-    newest = await read(peers.inbox_row, *of)
+    newest = await read(peers.inbox_row, *key)
     assert newest is not None  # no document is taken before it
     return await load_received_package(services, newest.blob)
 

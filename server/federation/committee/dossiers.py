@@ -34,13 +34,13 @@ async def access_dossier(call: Call) -> ReceivedReport:
 
 
 async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
-    """The dossier with every version of its report. Raises Unavailable when a file is gone."""
+    """Loads a dossier with all report versions. Raises Unavailable if a file is missing."""
     new = await load_received_package(services, row.blob)
-    whole, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
+    dossier, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
-    for one in reversed(rows):  # from the newest on, so that two packages at most are in memory
-        old = await load_received_package(services, one.blob)
-        shown.append(await in_thread_pool(_former_report, row, one, old, new))
+    for former in reversed(rows):  # newest first, so that at most two packages are in memory
+        old = await load_received_package(services, former.blob)
+        shown.append(await in_thread_pool(_former_report, row, former, old, new))
         new = old
     read = services.database.read
     by = await read(audit_log.name_of, row.reviewed_by) if row.reviewed_by else ""
@@ -48,31 +48,31 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
     by = signed.name if signed else by
     record = await read(load_access_log, row.session_id)
     more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row.reviewed_at}
-    return whole.model_copy(update={**more, "access": record})
+    return dossier.model_copy(update={**more, "access": record})
 
 
 def _former_report(
-    row: ReceivedReport, one: InboxFormerRow, old: ReportPackage, new: ReportPackage
+    row: ReceivedReport, former: InboxFormerRow, old: ReportPackage, new: ReportPackage
 ) -> FormerReport:
     version = version_of(old.manifest)
-    base = f"/api/officer/sessions/{one.session_id}/versions/{version}"
+    base = f"/api/officer/sessions/{former.session_id}/versions/{version}"
     return FormerReport(
         version=version,
-        sha256=one.sha256,
-        receipt_number=ReportReceipt.model_validate_json(one.receipt).number,
-        received_at=one.received_at,
-        returned_at=one.reviewed_at,
-        review_note=one.review_note,
+        sha256=former.sha256,
+        receipt_number=ReportReceipt.model_validate_json(former.receipt).number,
+        received_at=former.received_at,
+        returned_at=former.reviewed_at,
+        review_note=former.review_note,
         documents=[_document(row, old, file, base) for file in old.manifest["files"]],
         differences=describe_differences(old, new),
     )
 
 
 async def load_report_version(call: Call) -> ReportPackage:
-    """The package of the version in the path. Raises NotFound."""
+    """Loads the version of a session's report that the path names. Raises NotFound."""
     row, services = await access_dossier(call), call.services
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
-    for blob in (row.blob, *(one.blob for one in rows)):
+    for blob in (row.blob, *(former.blob for former in rows)):
         package = await load_received_package(services, blob)
         if str(version_of(package.manifest)) == call.path["version"]:
             return package

@@ -37,22 +37,22 @@ async def restore_signed_statements(call: Call[OwnWords]) -> Done:
     """
     body = call.body
     receipt, review = body.receipt, body.review
-    of = receipt.session_id, receipt.sha256
+    report = receipt.session_id, receipt.sha256
     at = review.reviewed_at if review else None
 
-    def require_ours(said: dict[str, Any], signature: str) -> None:
-        if not any(key.verify(said, signature) for key in call.services.keys.public_keys):
+    def require_ours(statement: dict[str, Any], signature: str) -> None:
+        if not any(key.verify(statement, signature) for key in call.services.keys.public_keys):
             raise BadInput("not_our_words")
 
     if any(
-        one and (one.tzinfo is None or not 2000 < one.year < 3000)
-        for one in (receipt.received_at, at)
+        time and (time.tzinfo is None or not 2000 < time.year < 3000)
+        for time in (receipt.received_at, at)
     ):
         raise BadInput("not_our_words")
-    said = statements.receipt(*of, receipt.number, receipt.committee, receipt.received_at)
-    require_ours(said, receipt.signature)
+    statement = statements.receipt(*report, receipt.number, receipt.committee, receipt.received_at)
+    require_ours(statement, receipt.signature)
     if review and at:
-        require_ours(statements.review(*of, review.state, review.note, at), review.signature)
+        require_ours(statements.review(*report, review.state, review.note, at), review.signature)
 
     def write(conn: Connection) -> None:
         row = peers.inbox_row(conn, call.principal.peer_id or "", receipt.session_id, True)

@@ -51,9 +51,9 @@ MAX_SCHEDULE_AHEAD = timedelta(
 async def store_schedule(
     services: CoreServices, peer_id: str, body: ScheduleBody, now: datetime
 ) -> None:
-    """A session to come, or its new time, or that it is not held.
+    """Stores a session's announced, changed or cancelled schedule.
 
-    What is already known from the running session, or from a later entry of its log, stays.
+    It does not overwrite data from the running session or from a later log entry.
     """
     _require_sensible(body.starts_at, now)
 
@@ -108,10 +108,10 @@ def _followed_row(
 async def countersign_head(
     services: CoreServices, peer_id: str, body: RunningBody, now: datetime
 ) -> Countersignature:
-    """Countersigns a head that extends what we have witnessed.
+    """Countersigns a log head that extends the headers already stored.
 
-    Raises Conflict `history_differs` when it contradicts a known entry, and `headers_missing`
-    with the seq to continue from when there is a hole; BadInput for headers that are none.
+    Raises Conflict `history_differs` if it contradicts a known entry, Conflict `headers_missing`
+    with the seq to resume from if there is a gap, and BadInput for malformed headers.
     """
     few = len(body.headers) <= FEW_HEADERS and not body.keys
     keys, recorded = _checked(body, now) if few else await in_thread_pool(_checked, body, now)
@@ -133,7 +133,7 @@ async def countersign_head(
 
 
 def _checked(body: RunningBody, now: datetime) -> tuple[list[DeviceKeyEvent], str | None]:
-    """The message's device keys, and the recording's last head. Raises BadInput."""
+    """Validates a live status. Returns its device key events and the recording's final hash."""
     try:
         check_hash_chain(body.session_id, body.headers)
     except BadHeaders as error:
@@ -155,7 +155,7 @@ def _extend(
     recorded: str | None,
     now: datetime,
 ) -> None:
-    """Compares with the stored entries, and stores the new ones. Raises Conflict."""
+    """Checks received log headers against the stored ones and appends them. Raises Conflict."""
     old = store.followed_row(conn, peer_id, body.session_id)
     if old is None:
         _require_own(conn, peer_id, body.session_id)
@@ -252,7 +252,7 @@ async def store_report(
 def _verify_package(
     data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime
 ) -> ReportPackage:
-    """It may have been sealed with a key that the sender has changed since."""
+    """Unpacks a report and verifies it with any of the sender's keys. Raises BadInput."""
     try:
         package = unpack_report(data)
         verify_report_package(package, keys)
@@ -261,10 +261,10 @@ def _verify_package(
         times = [from_text(manifest[key]) for key in ("starts_at", "opened_at", "ended_at")]
         names = [manifest[key] for key in ("cell_name", "title", "stage")]
         named = all(isinstance(name, str) and len(name) <= 500 for name in names)
-        whole = named and _identifies(manifest["cell_id"]) and bool(times)
+        complete = named and _identifies(manifest["cell_id"]) and bool(times)
         if (
             not shaped
-            or not whole
+            or not complete
             or manifest["stage"] not in ENDED
             or times[0] > now + MAX_SCHEDULE_AHEAD
         ):
@@ -311,8 +311,10 @@ def _receive(
     corrects: str | None,
     now: datetime,
 ) -> ReportReceipt:
-    """`corrects` is the returned report that this one was compared with: meanwhile another may have
-    come, or an officer have judged again. Raises Conflict, Taken."""
+    """Enters a report into the inbox and returns its signed receipt.
+
+    Raises Conflict or WriteConflict if `corrects` is no longer the stored, returned report.
+    """
     manifest, keys = package.manifest, services.keys
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
@@ -325,10 +327,10 @@ def _receive(
     _end_following(conn, peer_id, package, now)
     store.lock_receipts(conn)  # as late as possible: all reports wait for it
     number = store.next_number(conn)
-    named, committee = receipts.format_receipt_number(conn, number), services.config.name
-    statement = statements.receipt(manifest["session"], package.sha256, named, committee, now)
+    label, committee = receipts.format_receipt_number(conn, number), services.config.name
+    statement = statements.receipt(manifest["session"], package.sha256, label, committee, now)
     receipt = ReportReceipt(
-        number=named,
+        number=label,
         session_id=manifest["session"],
         sha256=package.sha256,
         received_at=now,
@@ -358,15 +360,15 @@ def _receive(
 
 
 def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: datetime) -> None:
-    """The report says how the session ended, even when its last live status was lost."""
+    """Updates a session's status from its report, in case the last live status was lost."""
     manifest = package.manifest
     old = store.followed_row(conn, peer_id, manifest["session"])
     status = dict(old.status) if old else {}
-    live = [(str(one.get("title")), str(one["arithmetic"])) for one in status.get("results") or ()]
-    results = [one for one in manifest["votes"] if one["sentence"]]
+    live = [(str(v.get("title")), str(v["arithmetic"])) for v in status.get("results") or ()]
+    results = [vote for vote in manifest["votes"] if vote["sentence"]]
     # In any order: they arrive live as proposed, and reported by item and as held.
-    if Counter(live) - Counter((str(one["text"]), str(one["sentence"])) for one in results):
-        status["told"] = [sentence for _, sentence in live]  # otherwise than the report has it
+    if Counter(live) - Counter((str(vote["text"]), str(vote["sentence"])) for vote in results):
+        status["told"] = [sentence for _, sentence in live]  # these differ from the report
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
     values = {
         "peer_id": peer_id,
@@ -387,7 +389,7 @@ def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: 
 
 
 async def report_status(services: CoreServices, peer_id: str, session_id: str) -> ReportStatus:
-    """What became of the report of that session. Raises NotFound."""
+    """Returns the review state of a session's report, signed once decided. Raises NotFound."""
     row = await services.database.read(store.inbox_row, peer_id, session_id)
     if row is None:
         raise NotFound
@@ -412,7 +414,7 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
 
 
 async def load_received_package(services: CoreServices, blob: str) -> ReportPackage:
-    """A report from the store as it was received. Raises Unavailable when the file is gone."""
+    """Loads a received report from the blob store. Raises Unavailable if missing or damaged."""
     try:
         return await in_thread_pool(unpack_report, await services.blobs.get(blob))
     except (BlobMissing, PackageUnusable):

@@ -72,7 +72,7 @@ def reported_recording_head(body: RunningBody) -> str | None:
 
 
 def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[str, Any]:
-    """The event's payload, once verified against its header. Raises ValueError and the like."""
+    """Returns an event's data after checking its hash. Raises ValueError or similar."""
     if payload is None:
         raise ValueError("missing")
     if hash_payload(payload.salt, payload.body) != header["payload_hash"]:
@@ -91,23 +91,23 @@ def _parse_key_event(seq: int, kind: str, data: Mapping[str, Any]) -> DeviceKeyE
 
 
 def key_event_row(
-    peer_id: str, session_id: str, told: DeviceKeyEvent, now: datetime
+    peer_id: str, session_id: str, event: DeviceKeyEvent, now: datetime
 ) -> dict[str, Any]:
     return {
         "peer_id": peer_id,
         "session_id": session_id,
-        "seq": told.seq,
-        "type": told.type,
-        "person": told.person,
-        "key_id": told.key_id,
-        "spki": told.spki,
+        "seq": event.seq,
+        "type": event.type,
+        "person": event.person,
+        "key_id": event.key_id,
+        "spki": event.spki,
         "told_at": now,
     }
 
 
 def check_device_keys(
     log: Sequence[VerifiedEntry],
-    told: Sequence[DeviceKeyEvent],
+    reported: Sequence[DeviceKeyEvent],
     elsewhere: frozenset[str],
     late: Collection[int] = (),
     delayed: Collection[int] = (),
@@ -118,29 +118,29 @@ def check_device_keys(
     that arrived late enough to have been rewritten, `delayed` those of the others that did not
     arrive as they were written.
     """
-    held = [
+    logged = [
         _parse_key_event(entry.seq, entry.type, entry.data)
         for entry in log
         if entry.type in KEY_EVENTS and entry.data is not None
     ]
     names = names_of(log)
-    found = [*_differences(held, told), *_shared_key_findings(held, names, elsewhere)]
-    if not found and held and not told:
-        return [Finding("note", _finding_text("untold", count=len(held)))]
-    if not found and held:
-        certified = [key.seq for key in held if key.type == KEY_EVENTS[0]]
+    findings = [*_differences(logged, reported), *_shared_key_findings(logged, names, elsewhere)]
+    if not findings and logged and not reported:
+        return [Finding("note", _finding_text("untold", count=len(logged)))]
+    if not findings and logged:
+        certified = [key.seq for key in logged if key.type == KEY_EVENTS[0]]
         behind = sum(seq in late for seq in certified)
         afterwards = sum(seq in delayed for seq in certified)
         if live := len(certified) - behind - afterwards:
-            found.append(Finding("ok", _finding_text("same", count=live)))
+            findings.append(Finding("ok", _finding_text("same", count=live)))
         if afterwards:
-            found.append(Finding("ok", _finding_text("same_afterwards", count=afterwards)))
+            findings.append(Finding("ok", _finding_text("same_afterwards", count=afterwards)))
         if behind:
-            found.append(Finding("unchecked", _finding_text("late", count=behind)))
-        untold = len(held) - len(told)
-        if untold:
-            found.append(Finding("note", _finding_text("untold", count=untold)))
-    return [*found, *_further_keys(held)]
+            findings.append(Finding("unchecked", _finding_text("late", count=behind)))
+        unreported = len(logged) - len(reported)
+        if unreported:
+            findings.append(Finding("note", _finding_text("untold", count=unreported)))
+    return [*findings, *_further_keys(logged)]
 
 
 def _finding_text(key: str, /, **params: object) -> str:
@@ -148,20 +148,20 @@ def _finding_text(key: str, /, **params: object) -> str:
 
 
 def _differences(
-    held: Iterable[DeviceKeyEvent], told: Iterable[DeviceKeyEvent]
+    logged: Iterable[DeviceKeyEvent], reported: Iterable[DeviceKeyEvent]
 ) -> Iterable[Finding]:
-    by_seq = {key.seq: key for key in held}
-    for key in told:
+    by_seq = {key.seq: key for key in logged}
+    for key in reported:
         if by_seq.get(key.seq) != key:
             yield Finding("broken", _finding_text("differs", line=key.seq))
 
 
 def _shared_key_findings(
-    held: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
+    logged: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
 ) -> Iterable[Finding]:
-    """One key for two members, or a key that another session has seen: keys are made for one."""
+    """Yields a finding for each device key shared by two members or seen in another session."""
     owners: dict[str, DeviceKeyEvent] = {}
-    for key in held:
+    for key in logged:
         first = owners.setdefault(key.key_id, key)
         name = names.get(key.person, key.person)
         if first.person != key.person:
@@ -171,11 +171,13 @@ def _shared_key_findings(
             yield Finding("broken", _finding_text("seen_elsewhere", line=key.seq, name=name))
 
 
-def _further_keys(held: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
-    """A second device is ordinary, so nobody is named. Whether a new key changed a ballot is told
-    with the vote."""
+def _further_keys(logged: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
+    """Yields a note, without names, if members used more than one device key.
+
+    A second device is normal. The vote's own check reports whether a new key changed a ballot.
+    """
     lines = defaultdict(list)
-    for key in held:
+    for key in logged:
         if key.type == KEY_EVENTS[0]:
             lines[key.person].append(key.seq)
     further = [seqs[1:] for seqs in lines.values() if len(seqs) > 1]

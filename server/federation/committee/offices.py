@@ -22,7 +22,7 @@ async def list_offices(call: Call) -> OfficesHeld:
 
 
 async def receive_offices(call: Call[CellOffices]) -> Done:
-    """The same offices again change nothing. The cell's roster must have arrived first."""
+    """Records a cell's leaders if they changed. Its roster must have arrived first."""
     where = {"peer_id": call.principal.peer_id or "", "cell_id": call.body.cell_id}
     body = call.body.model_dump_json()
 

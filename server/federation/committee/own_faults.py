@@ -11,7 +11,7 @@ from server.store.oversight import verdicts
 
 
 def record_fault(conn: Connection, row: InboxRow, part: store.Part, now: datetime) -> None:
-    """The dossier names it from now on, also after a repair. Administrators are told."""
+    """Permanently notes a database inconsistency in the dossier, and notifies administrators."""
     if not store.add_fault(conn, row.session_id, part, now):
         return
     verdicts.mark_stale(conn, row.peer_id, row.session_id)

@@ -1,4 +1,4 @@
-"""Receives a cell's roster, and enters what has changed in the register."""
+"""Receives a cell's roster and leaders, and enters their changes in the register."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -24,17 +24,17 @@ MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and the
 async def list_rosters(call: Call) -> RostersHeld:
     peer_id = call.principal.peer_id or ""
     cells = await call.services.database.read(store.cells, peer_id=peer_id)
-    return RostersHeld(cells={one.cell_id: RosterHeld.from_row(one) for one in cells})
+    return RostersHeld(cells={cell.cell_id: RosterHeld.from_row(cell) for cell in cells})
 
 
 async def list_departures(call: Call) -> Departures:
-    of = call.principal.peer_id or "", call.path["cell_id"]
-    rows = await call.services.database.read(store.members_of, *of, former=True)
+    cell = call.principal.peer_id or "", call.path["cell_id"]
+    rows = await call.services.database.read(store.members_of, *cell, former=True)
     return Departures(members={r.person_id: vietnam_day(r.left_at) for r in rows if r.left_at})
 
 
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:
-    """The same roster again changes nothing."""
+    """Enters a cell's roster in the register. Idempotent."""
     services, peer_id = call.services, call.principal.peer_id or ""
     cell = await services.database.write(enter_roster, services, peer_id, call.body, call.now)
     return RosterHeld.from_row(cell)
@@ -51,7 +51,7 @@ def enter_roster(
         raise Conflict("register_full", most=MAX_CELLS)
     rows = store.entries(conn, peer_id, roster.cell_id)
     steps = history.read_steps(rows)
-    if sum(now - one.entry.at < timedelta(days=1) for one in steps) >= MAX_DAILY_ENTRIES:
+    if sum(now - step.entry.at < timedelta(days=1) for step in steps) >= MAX_DAILY_ENTRIES:
         raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
     before, last = steps[-1].members if steps else {}, rows[-1].n if rows else 0
     entry = RegisterEntry(
@@ -63,9 +63,9 @@ def enter_roster(
         at=now,
         name=roster.name,
         digest=roster.digest,
-        restored=sent.after < last and roster.digest in {one.entry.digest for one in steps},
-        members=[one for one in roster.members if before.get(one.id) != one],
-        left=sorted(before.keys() - {one.id for one in roster.members}),
+        restored=sent.after < last and roster.digest in {step.entry.digest for step in steps},
+        members=[member for member in roster.members if before.get(member.id) != member],
+        left=sorted(before.keys() - {member.id for member in roster.members}),
     )
     row = history.sign_entry(services.keys.seal, entry)
     store.append_entry(conn, row)
@@ -82,19 +82,19 @@ def enter_roster(
 def _update_members(
     conn: Connection, services: CoreServices, cell: RegisteredCell, steps: Sequence[Step]
 ) -> None:
-    """Makes the members' rows say what the history leads to."""
+    """Updates the registered members' rows to match the register's history."""
     where = cell.peer_id, cell.cell_id
-    rows = {one.person_id: one for one in store.members_of(conn, *where, former=True)}
+    rows = {row.person_id: row for row in store.members_of(conn, *where, former=True)}
     members, since = steps[-1].members, history.identities_since(steps)
-    for one in members.values():
-        old = rows.get(one.id)
+    for member in members.values():
+        old = rows.get(member.id)
         row = RegisteredMember(
             old.id if old else services.new_id(),
             cell.body_id,
             *where,
-            person_id=one.id,
-            **one.model_dump(exclude={"id"}),
-            identity_since=since[one.id],
+            person_id=member.id,
+            **member.model_dump(exclude={"id"}),
+            identity_since=since[member.id],
             left_at=None,
         )
         if row != old:

@@ -21,7 +21,7 @@ ChangeKind = Literal["added", "left", "renamed", "respelled", "standing", "conta
 
 
 class RegisterEntry(Model):
-    """What is signed: how one roster differed from the register when it arrived."""
+    """A signed register entry: how a received roster differed from the previous one."""
 
     body_id: str
     peer_id: str
@@ -38,7 +38,7 @@ class RegisterEntry(Model):
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """`before` is None for `added`. For `left`, both are the member as last known."""
+    """One change to a member. `before` is None for `added`, and equals `member` for `left`."""
 
     kind: ChangeKind
     member: RosterMember
@@ -47,7 +47,7 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """An entry, with the members after it and what it changed."""
+    """A register entry with its changes and the resulting members."""
 
     entry: RegisterEntry
     members: Members
@@ -64,14 +64,14 @@ def head_of(rows: Sequence[RegisterEntryRow]) -> str:
 
 
 def read_steps(rows: Sequence[RegisterEntryRow]) -> list[Step]:
-    """Without verifying them. An entry that cannot be read is left out."""
+    """Replays register entries without verifying their signatures, skipping unreadable ones."""
     steps: list[Step] = []
     before: Members = {}
     for row in rows:
         with suppress(ValidationError):
             entry = RegisterEntry.model_validate_json(row.body)
-            after = {one.id: one for one in before.values() if one.id not in entry.left}
-            after |= {one.id: one for one in entry.members}
+            after = {old.id: old for old in before.values() if old.id not in entry.left}
+            after |= {new.id: new for new in entry.members}
             steps.append(Step(entry, after, list(compare_members(before, after))))
             before = after
     return steps
@@ -92,23 +92,23 @@ def is_intact(rows: Sequence[RegisterEntryRow], keys: Sequence[PublicKey]) -> bo
 
 
 def compare_members(before: Members, after: Members) -> Iterator[Change]:
-    yield from (Change("left", one, one) for one in before.values() if one.id not in after)
-    for one in after.values():
-        old = before.get(one.id)
+    yield from (Change("left", old, old) for old in before.values() if old.id not in after)
+    for member in after.values():
+        old = before.get(member.id)
         if old is None:
-            yield Change("added", one, None)
-        elif old is not one:
-            if old.name != one.name:
-                slip = is_respelling(old.name, one.name)
-                yield Change("respelled" if slip else "renamed", one, old)
-            if old.standing != one.standing:
-                yield Change("standing", one, old)
-            if (old.email, old.phone) != (one.email, one.phone):
-                yield Change("contact", one, old)
+            yield Change("added", member, None)
+        elif old is not member:
+            if old.name != member.name:
+                slip = is_respelling(old.name, member.name)
+                yield Change("respelled" if slip else "renamed", member, old)
+            if old.standing != member.standing:
+                yield Change("standing", member, old)
+            if (old.email, old.phone) != (member.email, member.phone):
+                yield Change("contact", member, old)
 
 
 def identities_since(steps: Sequence[Step]) -> dict[str, datetime]:
-    """When each id was last entered, or given another person's name."""
+    """Returns, by member id, when the member was last added or renamed to another person."""
     return {
         change.member.id: step.entry.at
         for step in steps

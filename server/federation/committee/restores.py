@@ -1,6 +1,6 @@
-"""Committee handlers for a cell that was restored from a backup.
+"""Committee handlers for recovery after either side was restored from a backup.
 
-They take its signed statement, and give back what it once sent.
+A cell gets back what it once sent, and the committee the receipts and reviews it once signed.
 """
 
 import json
@@ -33,30 +33,32 @@ MARGIN = timedelta(days=1)  # for the two clocks, and for the time that a backup
 
 
 async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
-    """Stores the statements, and lists what has arrived since the oldest backup. Idempotent."""
-    peer_id, told = call.principal.peer_id or "", call.body.restores
+    """Stores a cell's signed restore notices and lists what it has sent since the backup."""
+    peer_id, notices = call.principal.peer_id or "", call.body.restores
     try:
-        since = min(from_text(one.backup) for one in told) - MARGIN
-        in_order = all(from_text(one.backup) <= from_text(one.restored) + MARGIN for one in told)
+        since = min(from_text(entry.backup) for entry in notices) - MARGIN
+        in_order = all(
+            from_text(entry.backup) <= from_text(entry.restored) + MARGIN for entry in notices
+        )
     except ValueError:
         in_order = False
     keys = await call.services.database.read(peer_keys.keys_of, peer_id)
-    if not in_order or not all(is_signed(one, peer_id, keys) for one in told):
+    if not in_order or not all(is_signed(entry, peer_id, keys) for entry in notices):
         raise BadInput("restore_unusable")
 
     def write(conn: Connection) -> HeldSinceBackup:
         peers.lock_peer(conn, peer_id)
-        known = {one.restored for one in store.declared(conn, peer_id)}
-        new = {one.restored: one for one in told if one.restored not in known}
+        known = {row.restored for row in store.declared(conn, peer_id)}
+        new = {entry.restored: entry for entry in notices if entry.restored not in known}
         reports = store.reports_changed_since(conn, peer_id, since)
-        for one in new.values():
-            said = one.restored, one.backup, one.signature
-            store.add_declared(conn, store.DeclaredRestore(peer_id, *said, call.now))
+        for notice in new.values():
+            fields = notice.restored, notice.backup, notice.signature
+            store.add_declared(conn, store.DeclaredRestore(peer_id, *fields, call.now))
         for row in reports if new else ():
             verdicts.mark_stale(conn, peer_id, row.session_id)
         return HeldSinceBackup(
             sessions=[_held_session(conn, row) for row in reports],
-            destroyed=[json.loads(one) for one in store.cells_certificates(conn, peer_id)],
+            destroyed=[json.loads(text) for text in store.cells_certificates(conn, peer_id)],
             unreported=store.unreported_since(conn, peer_id, since + MARGIN),
         )
 
@@ -64,13 +66,13 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
 
 
 def declared_restores(conn: Connection, peer_id: str) -> list[Restore]:
-    """Those with a valid signature. None reaches beyond the moment at which it arrived."""
+    """Returns a peer's validly signed restores, each ending no later than its receipt."""
     keys = peer_keys.keys_of(conn, peer_id)
     return [
-        Restore(from_text(one.backup), min(from_text(one.restored), one.received_at))
-        for one in store.declared(conn, peer_id)
+        Restore(from_text(row.backup), min(from_text(row.restored), row.received_at))
+        for row in store.declared(conn, peer_id)
         if is_signed(
-            SignedRestore(backup=one.backup, restored=one.restored, signature=one.signature),
+            SignedRestore(backup=row.backup, restored=row.restored, signature=row.signature),
             peer_id,
             keys,
         )
@@ -78,33 +80,33 @@ def declared_restores(conn: Connection, peer_id: str) -> list[Restore]:
 
 
 def is_signed(restore: SignedRestore, peer_id: str, keys: list[str]) -> bool:
-    said = restore.statement(peer_id)
-    return any(PublicKey.from_text(key).verify(said, restore.signature) for key in keys)
+    statement = restore.statement(peer_id)
+    return any(PublicKey.from_text(key).verify(statement, restore.signature) for key in keys)
 
 
 def _held_session(conn: Connection, row: InboxRow) -> HeldSession:
-    of = row.peer_id, row.session_id
-    followed = peers.followed_row(conn, *of)
+    key = row.peer_id, row.session_id
+    followed = peers.followed_row(conn, *key)
     return HeldSession(
         session_id=row.session_id,
         title=followed.title if followed else "",
-        reports=[*(one.sha256 for one in peers.returned_reports(conn, *of)), row.sha256],
-        documents=[one.sha256 for one in issuing.versions(conn, *of)],
+        reports=[*(old.sha256 for old in peers.returned_reports(conn, *key)), row.sha256],
+        documents=[document.sha256 for document in issuing.versions(conn, *key)],
     )
 
 
 async def return_file(call: Call) -> Response:
-    """A report, document or attachment, as the caller sent it, once it declared a restore."""
-    of, sha256 = (call.principal.peer_id or "", call.path["session_id"]), call.path["sha256"]
+    """Returns a report, document or attachment to the restored peer that once sent it."""
+    key, sha256 = (call.principal.peer_id or "", call.path["session_id"]), call.path["sha256"]
     services, read = call.services, call.services.database.read
-    newest = await read(peers.inbox_row, *of)
-    if newest is None or not await read(store.declared, of[0]):
+    newest = await read(peers.inbox_row, *key)
+    if newest is None or not await read(store.declared, key[0]):
         raise NotFound
-    blobs = {one.sha256: one.blob for one in await read(peers.returned_reports, *of)}
+    blobs = {row.sha256: row.blob for row in await read(peers.returned_reports, *key)}
     blobs[newest.sha256] = newest.blob
-    if not await read(disposals.destroyed, of[1], "papers"):
-        blobs |= await read(attachments.received, *of)
-    documents = {one.sha256: one.sealed for one in await read(issuing.versions, *of)}
+    if not await read(disposals.destroyed, key[1], "papers"):
+        blobs |= await read(attachments.received, *key)
+    documents = {row.sha256: row.sealed for row in await read(issuing.versions, *key)}
     if sha256 not in blobs and sha256 not in documents:
         raise NotFound
     sealed = documents.get(sha256)

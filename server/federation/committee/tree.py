@@ -27,32 +27,32 @@ from server.store.oversight import verdicts
 
 
 async def compare_tree(call: Call[m.TreeQuestion]) -> m.TreeAnswer:
-    """The same claim again changes nothing."""
-    database, keys, asked = call.services.database, call.services.keys, call.body
+    """Places the cells that a peer claims and returns our signed tree. Idempotent."""
+    database, keys, query = call.services.database, call.services.keys, call.body
     peer_id = call.principal.peer_id or ""
-    if asked.claim is None:
-        version = await database.read(_version, keys, peer_id, asked.digest, call.actor.today)
-        return m.TreeAnswer(same=version == asked.version)
-    _require_consistent(asked.claim)
-    said = await database.write(_answer, keys, call.actor, peer_id, asked.claim, asked.nonce)
-    body = said.model_dump_json()
+    if query.claim is None:
+        version = await database.read(_version, keys, peer_id, query.digest, call.actor.today)
+        return m.TreeAnswer(same=version == query.version)
+    _require_consistent(query.claim)
+    tree = await database.write(_answer, keys, call.actor, peer_id, query.claim, query.nonce)
+    body = tree.model_dump_json()
     return m.TreeAnswer(same=False, body=body, signature=keys.seal.sign(m.statement(body)))
 
 
 def _require_consistent(claim: m.Claim) -> None:
     seen = {""}
-    for one in claim.bodies:
-        if one.id in seen or one.parent not in seen:
+    for body in claim.bodies:
+        if body.id in seen or body.parent not in seen:
             raise BadInput("tree_claim_unfit")
-        seen.add(one.id)
+        seen.add(body.id)
     if not seen.issuperset(claim.cells.values()):
         raise BadInput("tree_claim_unfit")
 
 
 def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: date) -> str:
-    """Covers all that an answer depends on, so it also changes when either side is restored."""
+    """Hashes everything that a tree answer depends on, so that a restore also changes it."""
     tree = store.tree_on(conn, today)
-    above = [one.id for one in peers.committees_above(conn)]
+    above = [peer.id for peer in peers.committees_above(conn)]
     state = (
         digest,
         store.body_of_cell(conn, (peer_id, ""), today),
@@ -61,20 +61,20 @@ def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: 
         sorted(_placed(conn, tree, peer_id, today).items()),
         unmatched_cells.stored(conn, peer_id),
         rulings.standing_ids(conn),
-        [(received.links(conn, one), received.rulings(conn, one)) for one in above],
+        [(received.links(conn, upper), received.rulings(conn, upper)) for upper in above],
     )
     return keys.mac("tree", repr(state).encode())
 
 
 def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str, tuple[str, date]]:
     """The present body of each of the peer's placed cells, and since when it is there."""
-    found = {}
+    placed = {}
     for (_, cell_id), periods in cell_periods(conn, peer_id).items():
         if period := period_on(periods, today):
             body, heir = tree.bodies[period.body_id], tree.heir(period.body_id)
             if tree.bodies[heir].exists_on(today):
-                found[cell_id] = heir, body.until or period.since
-    return found
+                placed[cell_id] = heir, body.until or period.since
+    return placed
 
 
 def _answer(
@@ -85,8 +85,8 @@ def _answer(
     tree = store.tree_on(conn, today)
     paired = tree.heir(store.body_of_cell(conn, (peer_id, ""), today))
     placed = _placed(conn, tree, peer_id, today)
-    theirs = {body_id for one, (body_id, _) in placed.items() if one in claim.cells}
-    matches = match_bodies(tree, paired, _above(tree, {paired, *theirs}), claim.bodies, peer_id)
+    homes = {body_id for cell_id, (body_id, _) in placed.items() if cell_id in claim.cells}
+    matches = match_bodies(tree, paired, _above(tree, {paired, *homes}), claim.bodies, peer_id)
     new = {
         cell_id: matches.homes[claimed]
         for cell_id, claimed in claim.cells.items()
@@ -97,12 +97,12 @@ def _answer(
         raise BadInput("register_full", most=MAX_CELLS)
     placed |= _place(conn, actor, tree, peer_id, new)
     cells = {
-        one: m.Placement(body=at[0], since=at[1])
-        for one, at in placed.items()
-        if one in claim.cells
+        cell_id: m.Placement(body=at[0], since=at[1])
+        for cell_id, at in placed.items()
+        if cell_id in claim.cells
     }
     unmatched_cells.remember(conn, peer_id, claim, matches, actor.now)
-    shown = _shown(tree, {paired, *(one.body for one in cells.values())}, claim, matches)
+    shown = _shown(tree, {paired, *(at.body for at in cells.values())}, claim, matches)
     bodies = _describe(conn, tree, shown, today)
     return m.TreeAbove(
         receiver=peer_id,
@@ -110,17 +110,17 @@ def _answer(
         version=_version(conn, keys, peer_id, claim.digest(), today),
         paired=paired,
         stand_in=matches.stand_in,
-        joined={claimed: ours for claimed, ours in matches.joined.items() if ours in shown},
+        joined={claimed: local for claimed, local in matches.joined.items() if local in shown},
         bodies=bodies,
         cells=cells,
-        rulings=binding_rulings(conn, tree, {one for body in bodies for one in body.bound_by}),
+        rulings=binding_rulings(conn, tree, {id_ for body in bodies for id_ in body.bound_by}),
     )
 
 
 def _place(
     conn: Connection, actor: Actor, tree: Tree, peer_id: str, new: Mapping[str, str]
 ) -> dict[str, tuple[str, date]]:
-    """A cell that has held sessions here leaves them with the body that has overseen them."""
+    """Places newly claimed cells in bodies. Their past sessions stay with the former body."""
     if not new:
         return {}
     peer, with_sessions = peers.peer_by_id(conn, peer_id), cells_with_sessions(conn, peer_id)
@@ -136,27 +136,27 @@ def _place(
         actor.audit(conn, "tree.claimed", subject := say("tree_sync.placed", **words))
         if with_sessions.intersection(cells):
             staff = staff_of(conn, STAFF, [body_id, peer.body_id or tree.root])
-            said = {"committee": peer.name, "subject": subject}
-            notify_accounts(conn, "tree_received", staff, said, actor.now)
+            params = {"committee": peer.name, "subject": subject}
+            notify_accounts(conn, "tree_received", staff, params, actor.now)
     if with_sessions.intersection(new):
         verdicts.mark_undecided_stale(conn, peer_id=peer_id)
     return placed
 
 
 def _above(tree: Tree, bodies: Collection[str]) -> set[str]:
-    return {upper for one in bodies for upper in tree.chain(one)}
+    return {upper for body_id in bodies for upper in tree.chain(body_id)}
 
 
 def _shown(tree: Tree, holding: set[str], claim: m.Claim, matches: Matches) -> set[str]:
-    """The bodies above the peer's cells, and those that it was told of before."""
-    known = {one.known_as for one in claim.bodies if matches.joined.get(one.id) == one.known_as}
-    shown = _above(tree, holding | {tree.heir(one) for one in known})
-    return shown | {one for one in matches.joined.values() if tree.heir(one) in shown}
+    """Returns the bodies to show a peer: those above its cells, and those it already knows."""
+    known = {b.known_as for b in claim.bodies if matches.joined.get(b.id) == b.known_as}
+    shown = _above(tree, holding | {tree.heir(body_id) for body_id in known})
+    return shown | {body_id for body_id in matches.joined.values() if tree.heir(body_id) in shown}
 
 
 def _describe(conn: Connection, tree: Tree, shown: set[str], today: date) -> list[m.BodyAbove]:
     book, history, described = rulings.RuleBook(conn), TreeHistory(conn), []
-    for body in (tree.bodies[one] for one in sorted(shown)):
+    for body in (tree.bodies[body_id] for body_id in sorted(shown)):
         period, heir = history.parent_period(body.id, today), tree.heir(body.id)
         described.append(
             m.BodyAbove.from_row(

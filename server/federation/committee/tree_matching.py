@@ -1,4 +1,4 @@
-"""Finds the committee's bodies that a peer's claim names. Pure."""
+"""Matches a peer's claimed bodies to ours, and lists the unmatched ones for administrators."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -11,7 +11,7 @@ from server.federation.protocol.tree import ClaimedBody
 
 @dataclass(frozen=True, slots=True)
 class Matches:
-    """Both mappings are by claimed body.
+    """The result of matching a peer's claimed bodies to ours, keyed by claimed body.
 
     `joined` has the committee's body, which may have ended. `homes` has the body for its cells:
     the heir of the nearest joined body that lies within the paired one, or else the paired one.
@@ -28,14 +28,14 @@ class Matches:
 def match_bodies(
     tree: Tree, paired: str, shown: Collection[str], claimed: Sequence[ClaimedBody], sender: str
 ) -> Matches:
-    """A body is recognised by its id, else by its code, else by its path of names.
+    """Matches claimed bodies to ours by id, else by code, else by their path of names.
 
     Only bodies within `paired` and those `shown` to the peer anyway can match. The sender's root
     has the id `sender` and the installation's name, so only a code identifies it.
     """
     within = tree.subtree([paired])
     allowed = within.union(shown)
-    candidates = {key: one for key, one in tree.bodies.items() if tree.heir(key) in allowed}
+    candidates = {key: body for key, body in tree.bodies.items() if tree.heir(key) in allowed}
     by_code, by_name = defaultdict[str, list[Body]](list), defaultdict[str, list[Body]](list)
     for body in candidates.values():
         by_code[body.code].append(body)
@@ -43,28 +43,30 @@ def match_bodies(
             by_name[canonical_spelling(body.name)].append(body)
     joined: dict[str, str] = {}
     homes: dict[str, str] = {}
-    only_top, stand_in = sum(not one.parent for one in claimed) == 1, ""
+    only_top, stand_in = sum(not body.parent for body in claimed) == 1, ""
 
-    def by_path(one: ClaimedBody) -> list[Body]:
-        parent = tree.heir(joined[one.parent]) if one.parent in joined else None
-        parent = parent or (paired if one.parent in ("", stand_in) else None)
-        named = [b for b in by_name[canonical_spelling(one.name)] if not (b.code and one.code)]
+    def by_path(claim: ClaimedBody) -> list[Body]:
+        parent = tree.heir(joined[claim.parent]) if claim.parent in joined else None
+        parent = parent or (paired if claim.parent in ("", stand_in) else None)
+        named = [b for b in by_name[canonical_spelling(claim.name)] if not (b.code and claim.code)]
         below = [body for body in named if parent and tree.parents.get(body.id) == parent]
-        return below or [body for body in named if body.id == paired and one.parent not in joined]
+        return below or [body for body in named if body.id == paired and claim.parent not in joined]
 
-    for one in claimed:
-        coded = by_code[one.code] if one.code else []
-        found = [body for body in coded if body.until is None] or coded
-        if one.id != sender:
-            found = (
-                [candidates[one.known_as]] if one.known_as in candidates else found or by_path(one)
+    for claim in claimed:
+        coded = by_code[claim.code] if claim.code else []
+        matches = [body for body in coded if body.until is None] or coded
+        if claim.id != sender:
+            matches = (
+                [candidates[claim.known_as]]
+                if claim.known_as in candidates
+                else matches or by_path(claim)
             )
-        if len(found) == 1:
-            joined[one.id] = tree.heir(found[0].id) if one.id == sender else found[0].id
-        elif one.id == sender or (
-            only_top and not one.parent and one.level == tree.bodies[paired].level
+        if len(matches) == 1:
+            joined[claim.id] = tree.heir(matches[0].id) if claim.id == sender else matches[0].id
+        elif claim.id == sender or (
+            only_top and not claim.parent and claim.level == tree.bodies[paired].level
         ):
-            stand_in = one.id
-        heir = tree.heir(joined[one.id]) if one.id in joined else None
-        homes[one.id] = heir if heir and heir in within else homes.get(one.parent, paired)
+            stand_in = claim.id
+        heir = tree.heir(joined[claim.id]) if claim.id in joined else None
+        homes[claim.id] = heir if heir and heir in within else homes.get(claim.parent, paired)
     return Matches(joined, homes, stand_in)

@@ -35,8 +35,8 @@ class UnmatchedBodies(Model):
 
 
 def stored(conn: Connection, peer_id: str) -> list[dict[str, Any]]:
-    found = key_values.get(conn, PREFIX + peer_id)
-    return found[0] if found else []
+    entry = key_values.get(conn, PREFIX + peer_id)
+    return entry[0] if entry else []
 
 
 def remember(conn: Connection, peer_id: str, claim: Claim, matches: Matches, now: datetime) -> None:
@@ -44,39 +44,39 @@ def remember(conn: Connection, peer_id: str, claim: Claim, matches: Matches, now
     for cell_id, claimed in claim.cells.items():
         cells[claimed].append(cell_id)
     unmatched = [
-        {"name": one.name, "code": one.code, "home": matches.homes[one.id], "cells": cells[one.id]}
-        for one in claim.bodies
-        if cells[one.id] and not matches.is_matched(one.id)
+        {"name": b.name, "code": b.code, "home": matches.homes[b.id], "cells": cells[b.id]}
+        for b in claim.bodies
+        if cells[b.id] and not matches.is_matched(b.id)
     ]
     if unmatched != stored(conn, peer_id):
         key_values.put(conn, PREFIX + peer_id, unmatched, now)
 
 
 async def list_unmatched(call: Call) -> UnmatchedBodies:
-    """Without the cells that an administrator has moved since."""
-    asked = call.principal.account_id, call.actor.today
-    return UnmatchedBodies(bodies=await call.services.database.read(_unmatched, *asked))
+    """Lists claimed bodies that match none of ours, with their cells that nobody has moved."""
+    arguments = call.principal.account_id, call.actor.today
+    return UnmatchedBodies(bodies=await call.services.database.read(_unmatched, *arguments))
 
 
 def _unmatched(conn: Connection, account_id: str | None, today: date) -> list[UnmatchedBody]:
-    claimed = {one: it for one, it in key_values.with_prefix(conn, PREFIX).items() if it}
+    claimed = {key: value for key, value in key_values.with_prefix(conn, PREFIX).items() if value}
     if not claimed:
         return []
     managed, placements = managed_by(conn, account_id, today), placements_on(conn, today)
-    names, found = assignments.cells(conn), []
+    names, bodies = assignments.cells(conn), []
     for peer in peers.peers(conn):
-        for one in [] if peer.removed_at else claimed.get(peer.id, []):
-            keys = [(peer.id, cell_id) for cell_id in one["cells"]]
-            waiting = [key for key in keys if placements.body_of(key) == one["home"]]
-            if waiting and one["home"] in managed:
-                found.append(
+        for entry in [] if peer.removed_at else claimed.get(peer.id, []):
+            keys = [(peer.id, cell_id) for cell_id in entry["cells"]]
+            waiting = [key for key in keys if placements.body_of(key) == entry["home"]]
+            if waiting and entry["home"] in managed:
+                bodies.append(
                     UnmatchedBody(
                         peer_name=peer.name,
-                        name=one["name"],
-                        code=one["code"],
-                        body_name=managed.tree.bodies[one["home"]].name,
+                        name=entry["name"],
+                        code=entry["code"],
+                        body_name=managed.tree.bodies[entry["home"]].name,
                         count=len(waiting),
                         cells=sorted((names[k] for k in waiting if k in names), key=title_order),
                     )
                 )
-    return sorted(found, key=lambda one: title_order(one.name))
+    return sorted(bodies, key=lambda body: title_order(body.name))

@@ -15,14 +15,14 @@ E = TypeVar("E")
 
 @dataclass(frozen=True, slots=True)
 class WitnessedLog:
-    """All witnessed headers, and the events of some types. The events may still be unlawful."""
+    """All countersigned headers of a log, with selected events, not yet checked for lawfulness."""
 
     headers: Sequence[Mapping[str, Any]]
     events: Sequence[e.LoggedEvent]
 
     def each(self, kind: type[E]) -> Iterator[tuple[int, E]]:
-        """The events of that class in order, each with its seq."""
-        return ((one.seq, one.event) for one in self.events if isinstance(one.event, kind))
+        """Yields the events of one class in log order, each with its sequence number."""
+        return ((entry.seq, entry.event) for entry in self.events if isinstance(entry.event, kind))
 
     def hash_at(self, seq: int) -> str | None:
         return str(self.headers[seq - 1]["hash"]) if 1 <= seq <= len(self.headers) else None
@@ -36,33 +36,33 @@ class WitnessedLog:
 
     @property
     def roster(self) -> tuple[e.RosterLine, ...]:
-        amended = [one.roster for _, one in self.each(e.SummonsAmended)]
+        amended = [event.roster for _, event in self.each(e.SummonsAmended)]
         return amended[-1] if amended else self.convened.roster
 
     def device_key(self, person: str, device: str, seq: int) -> PublicKey | None:
         """That person's key, if it was certified before entry `seq` and not revoked by then."""
-        found = None
-        for one in self.events:
-            if one.seq >= seq:
+        key = None
+        for entry in self.events:
+            if entry.seq >= seq:
                 break
-            match one.event:
+            match entry.event:
                 case e.DeviceCertified() as new if (new.person, new.key_id) == (person, device):
-                    found = PublicKey.from_text(new.spki)
+                    key = PublicKey.from_text(new.spki)
                 case e.DeviceKeyRevoked() as old if old.key_id == device:
                     return None
-        return found if found and found.key_id == device else None
+        return key if key and key.key_id == device else None
 
 
 def read_witnessed(
     headers: Sequence[Mapping[str, Any]], payloads: Sequence[KeyPayload], types: Collection[str]
 ) -> WitnessedLog:
-    """Demands the payload of every witnessed entry of these types.
+    """Verifies and parses the payload of every countersigned entry of these types.
 
-    Raises Conflict, BadInput, or ValueError and the like for a payload that is no event.
+    Raises Conflict or BadInput, or ValueError or similar for a malformed payload.
     """
-    if not headers or any(one.seq > len(headers) for one in payloads):
+    if not headers or any(payload.seq > len(headers) for payload in payloads):
         raise Conflict("headers_missing", seq=len(headers))
-    by_seq, events = {one.seq: one for one in payloads}, []
+    by_seq, logged = {payload.seq: payload for payload in payloads}, []
     for header in headers:
         if header["type"] not in types:
             continue
@@ -70,5 +70,5 @@ def read_witnessed(
             raise Conflict("box_entry_missing", seq=header["seq"])
         if hash_payload(payload.salt, payload.body) != header["payload_hash"]:
             raise BadInput("box_entry_differs", seq=header["seq"])
-        events.append(Entry(**header, salt=payload.salt, body=payload.body).logged())
-    return WitnessedLog(headers, events)
+        logged.append(Entry(**header, salt=payload.salt, body=payload.body).logged())
+    return WitnessedLog(headers, logged)

@@ -1,1 +1,1 @@
-"""Enrolment of two installations with each other, and rotation of their keys."""
+"""Pairing of two installations, and rotation of their keys."""

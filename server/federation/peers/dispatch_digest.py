@@ -1,4 +1,4 @@
-"""The digest of the dispatches that passed between us and a peer, which both compare often."""
+"""Rules that both peers apply to dispatches: the digest they compare and the reply limit."""
 
 from collections.abc import Collection
 
@@ -14,7 +14,7 @@ STORED_FROM = 1000  # dispatches; the digest of fewer is computed each time
 async def dispatch_digest(
     services: CoreServices, peer_id: str, without: Collection[str] = ()
 ) -> str:
-    """Of all ids except those of these kinds.
+    """Returns a digest of the ids of a peer's dispatches, except the kinds in `without`.
 
     Dispatches are only ever added, so a stored digest holds while their number stays the same.
     """
@@ -26,7 +26,7 @@ async def dispatch_digest(
         if (stored := key_values.get(conn, key)) and state.items() <= stored[0].items():
             return stored[0]["digest"], None
         kinds = dispatches.kinds(conn, peer_id)
-        digest = dispatch_envelopes.digest(one for one in kinds if kinds[one] not in without)
+        digest = dispatch_envelopes.digest(name for name in kinds if kinds[name] not in without)
         worth_storing = len(kinds) == count >= STORED_FROM
         return digest, {**state, "digest": digest} if worth_storing else None
 

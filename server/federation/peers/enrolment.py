@@ -1,4 +1,4 @@
-"""Peer enrolment: how two installations exchange keys and come to trust them.
+"""Pairing: how two installations exchange keys and come to trust them.
 
 One administrator creates a one-time code and reads it to the other, who enters it with
 the address. Each side then holds the other's key, untrusted. Both administrators read
@@ -53,12 +53,12 @@ def new_code(random: bytes) -> str:
 
 
 def code_hash(code: str) -> str:
-    """Of the code as people may type it: spaces, hyphens and capitals make no difference."""
+    """Hashes a pairing code, ignoring spaces, hyphens and letter case."""
     return hashlib.sha256(f"enrolment/{normalise_typed_code(code)}".encode()).hexdigest()
 
 
 def issue_code(conn: Connection, actor: Actor, body_id: str, expires_at: datetime) -> str:
-    """A pairing code for that body, or for none. Raises BadInput or Conflict."""
+    """Creates a one-time pairing code, optionally for a body. Raises BadInput or Conflict."""
     name = ""
     if body_id:
         tree = tree_on(conn, actor.today)
@@ -72,7 +72,7 @@ def issue_code(conn: Connection, actor: Actor, body_id: str, expires_at: datetim
 
 
 def build_hello(services: CoreServices, code: str) -> PeerHello:
-    """Who we are, signed with our key over the code."""
+    """Builds the pairing request: this installation's identity, signed together with the code."""
     config, keys = services.config, services.keys
     spki = to_base64url(keys.seal.public.spki)
     statement = statements.hello(
@@ -95,7 +95,7 @@ def build_hello(services: CoreServices, code: str) -> PeerHello:
 
 
 def build_card(services: CoreServices, code: str) -> PeerCard:
-    """The answer to a hello: the same without the code, which is used up."""
+    """Builds the reply to a pairing request: our signed identity, without the used code."""
     hello = build_hello(services, code)
     return PeerCard(**hello.model_dump(exclude={"code"}))
 
@@ -103,7 +103,7 @@ def build_card(services: CoreServices, code: str) -> PeerCard:
 def verify_card(
     card: PeerHello | PeerCard, code: str, keys: Keyring, refused_kind: str
 ) -> PublicKey:
-    """The key that signed this card, over this code. Raises BadInput for anything odd."""
+    """Verifies a peer's signed identity for this code and returns its key. Raises BadInput."""
     try:
         key = PublicKey.from_text(card.spki)
     except VotingError:
@@ -122,7 +122,7 @@ def verify_card(
 
 
 def validate_peer_url(url: str) -> str:
-    """An address without path, query or user, encrypted on every network. Raises BadInput."""
+    """Returns a peer's bare origin, which must be HTTPS unless local. Raises BadInput."""
     url = url.strip().rstrip("/")
     try:
         parts = urlsplit(url)
@@ -138,14 +138,14 @@ def validate_peer_url(url: str) -> str:
 
 
 async def join(services: CoreServices, actor: Actor, url: str, code: str) -> str:
-    """`request_enrolment`, written to the audit log."""
+    """Requests pairing with the installation at `url`, audits that and returns the peer's id."""
     peer_id = await request_enrolment(services, url, code, actor.now)
     await services.database.write(actor.audit, "peer.join", url.strip())
     return peer_id
 
 
 async def request_enrolment(services: CoreServices, url: str, code: str, now: datetime) -> str:
-    """Enrol with the installation at `url` and store its answer as an unconfirmed peer.
+    """Pairs with the installation at `url` and stores it as an unconfirmed peer.
 
     Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
     """
@@ -160,16 +160,19 @@ async def request_enrolment(services: CoreServices, url: str, code: str, now: da
         )
         log.warning("enrolment_failed", url=url, reason=str(error), advice=refusal.message)
         raise refusal from None
-    ours = services.config.installation_kind
-    key = verify_card(card, code, services.keys, "cell" if ours == "cell" else "")
-    place = {"kind": card.kind, "witness": card.kind != ours}
+    own_kind = services.config.installation_kind
+    key = verify_card(card, code, services.keys, "cell" if own_kind == "cell" else "")
+    place = {"kind": card.kind, "witness": card.kind != own_kind}
     await store_peer(services, card, key, now, place)
     return card.id
 
 
 async def _present_code(services: CoreServices, url: str, code: str) -> PeerCard:
-    """A committee first asks to report to the other side. A cells' installation refuses that, as
-    releases before 0.3.0 do, and the code stays unused."""
+    """Sends the pairing code to the other installation and returns its signed identity.
+
+    A committee first asks to report to it. A cells' installation refuses that, as do releases
+    before 0.3.0, and the code stays unused.
+    """
     hello = build_hello(services, code)
     if hello.kind == "committee":
         has_lower = await services.database.read(hierarchy.has_peer, "lower_committee")
@@ -190,13 +193,13 @@ async def _post(address: str, body: Model) -> PeerCard:
 
 
 def explain_unavailable(error: PeerUnavailable, url: str) -> Unavailable:
-    """Why the installation at `url` cannot be reached, and what its administrator or ours does."""
+    """Returns an error that tells the administrator why `url` is unreachable and what to do."""
     refusal = Unavailable("peer_away", host=urlsplit(url).netloc, cause=error.cause)
     return refusal.with_message(f"peer_away_{error.cause}") if error.cause else refusal
 
 
 def _explain_refusal(error: PeerRefused, url: str, config: Config) -> BadInput:
-    """The other side's reason in our own words: it is not trusted yet."""
+    """Converts a pairing refusal to our own error text, since the peer is not trusted yet."""
     if error.code == "peer_code":
         return BadInput("peer_code")
     refusal = BadInput("peer_refused", reason=error.code[:40], own=config.public_url)
@@ -241,17 +244,17 @@ async def store_peer(
 def _store_peer(
     conn: Connection, services: CoreServices, values: dict[str, Any], key: PublicKey
 ) -> None:
-    known = store.peer_by_id(conn, values["id"])
-    settled = known and (known.confirmed_at or known.removed_at)
-    if known and settled and {known.kind, values["kind"]} == {"committee", "lower_committee"}:
+    peer = store.peer_by_id(conn, values["id"])
+    settled = peer and (peer.confirmed_at or peer.removed_at)
+    if peer and settled and {peer.kind, values["kind"]} == {"committee", "lower_committee"}:
         raise Conflict("peer_other_direction")
     if not values.get("witness", True):
         hierarchy.require_none_above(conn, values["id"])
     if store.put_peer(conn, values):
         return
-    if known is None or (known.url, known.kind) != (values["url"], values["kind"]):
+    if peer is None or (peer.url, peer.kind) != (values["url"], values["kind"]):
         raise Conflict("peer_known_otherwise")
-    key_rotation.propose_peer_key(conn, services, known, key, values["enrolled_at"])
+    key_rotation.propose_peer_key(conn, services, peer, key, values["enrolled_at"])
 
 
 def confirm(conn: Connection, actor: Actor, peer_id: str, seen: SeenKeyBody) -> None:
@@ -260,64 +263,63 @@ def confirm(conn: Connection, actor: Actor, peer_id: str, seen: SeenKeyBody) -> 
     The comparison is needed because anyone who presents our next code can claim the same
     id. Raises NotFound, BadInput or Conflict.
     """
-    known = store.peer_by_id(conn, peer_id)
-    if known is None:
+    peer = store.peer_by_id(conn, peer_id)
+    if peer is None:
         raise NotFound
-    key = fingerprint(from_base64url(known.spki))
+    key = fingerprint(from_base64url(peer.spki))
     if normalise_typed_code(seen.fingerprint) != normalise_typed_code(key):
         raise Conflict("peer_changed")
-    if known.confirmed_at is None:
-        hierarchy.place_peer(conn, actor, known, seen.body_id, seen.level)
+    if peer.confirmed_at is None:
+        hierarchy.place_peer(conn, actor, peer, seen.body_id, seen.level)
         store.confirm_peer(conn, peer_id, actor.now)
         access_grants.notify_administrators(
-            conn, access_grants.PEER_KEY, actor, peer=known.name, fingerprint=key
+            conn, access_grants.PEER_KEY, actor, peer=peer.name, fingerprint=key
         )
-        actor.audit(conn, "peer.confirm", f"{known.name}: {key}")
+        actor.audit(conn, "peer.confirm", f"{peer.name}: {key}")
 
 
 def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
-    """That installation has another address; its key stays, and so whoever answers there must
-    hold it. What waits for it is sent there next. Raises NotFound, Conflict."""
-    known = store.peer_by_id(conn, peer_id)
-    if known is None:
+    """Changes a confirmed peer's address, keeping its key. Raises NotFound or Conflict."""
+    peer = store.peer_by_id(conn, peer_id)
+    if peer is None:
         raise NotFound
-    if known.confirmed_at is None:
+    if peer.confirmed_at is None:
         raise Conflict("peer_not_confirmed")
     store.set_peer_url(conn, peer_id, url, actor.now)
     access_grants.notify_administrators(
-        conn, access_grants.PEER_ADDRESS, actor, peer=known.name, url=url
+        conn, access_grants.PEER_ADDRESS, actor, peer=peer.name, url=url
     )
-    actor.audit(conn, "peer.move", f"{known.name}: {known.url} → {url}")
+    actor.audit(conn, "peer.move", f"{peer.name}: {peer.url} → {url}")
 
 
 def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
-    """Nothing is taken from that installation until it is confirmed anew. What it has sent
-    stays, and its keys to check that with. A cell cannot remove its witness.
+    """Stops accepting data from a peer until it is confirmed again.
 
-    Raises NotFound, Conflict, BadInput.
+    Its data and keys are kept. A cell cannot remove the committee that countersigns for it. Raises
+    NotFound, Conflict or BadInput.
     """
-    known = store.peer_by_id(conn, peer_id)
-    if known is None:
+    peer = store.peer_by_id(conn, peer_id)
+    if peer is None:
         raise NotFound
-    if known.kind == "committee" and known.witness:
+    if peer.kind == "committee" and peer.witness:
         raise Conflict("peer_not_removable")
     if not reason:
         raise BadInput("removal_reason")
-    if known.removed_at is None:
-        hierarchy.release_body(conn, known, actor.today)
+    if peer.removed_at is None:
+        hierarchy.release_body(conn, peer, actor.today)
         store.remove_peer(conn, peer_id, actor.now)
         params = {
             "by": accounts.name_of(conn, actor.account_id),
-            "peer": known.name,
+            "peer": peer.name,
             "reason": reason,
         }
         others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
         access_grants.notify_accounts(conn, "others_peer_removed", others, params, actor.now)
-        actor.audit(conn, "peer.remove", f"{known.name}: {reason}")
+        actor.audit(conn, "peer.remove", f"{peer.name}: {reason}")
 
 
 async def answer_enrolment(services: CoreServices, hello: PeerHello, now: datetime) -> PeerCard:
-    """Answer a peer's enrolment request. The code is used up even if the rest is invalid."""
+    """Answers a peer's pairing request. The code is used up even if the rest is invalid."""
     body_id = await _use_code(services, hello.code, now)
     key = verify_card(hello, hello.code, services.keys, services.config.installation_kind)
     await store_peer(services, hello, key, now, {"kind": hello.kind, "body_id": body_id})
@@ -339,7 +341,7 @@ async def answer_lower_committee(
 
 
 async def _use_code(services: CoreServices, code: str, now: datetime) -> str:
-    """The body that the code was made for. Raises Forbidden."""
+    """Consumes a pairing code and returns the body it was issued for. Raises Forbidden."""
     if not await services.database.write(store.use_code, code_hash(code), now):
         raise Forbidden("peer_code")
     return await services.database.read(store.body_of_code, code_hash(code))

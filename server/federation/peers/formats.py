@@ -24,28 +24,28 @@ def remember_formats(conn: Connection, peer_id: str, formats: Formats, now: date
 
 
 def announced_formats(conn: Connection, peer_id: str) -> Formats | None:
-    """None until the peer has been asked, or has asked."""
-    found = key_values.get(conn, PREFIX + peer_id)
-    return Formats.model_construct(**found[0]) if found else None
+    """Returns the formats that a peer supports, or None before the first exchange."""
+    stored = key_values.get(conn, PREFIX + peer_id)
+    return Formats.model_construct(**stored[0]) if stored else None
 
 
 def has_announced(conn: Connection, peer_id: str, needed: Formats) -> bool:
-    theirs = announced_formats(conn, peer_id)
-    return theirs is not None and not theirs.lacks(needed)
+    formats = announced_formats(conn, peer_id)
+    return formats is not None and not formats.lacks(needed)
 
 
 def format_mismatches(conn: Connection) -> FormatMismatches:
-    ours, older, newer = own_formats(), [], []
+    local, older, newer = own_formats(), [], []
     for peer_id, value in key_values.with_prefix(conn, PREFIX).items():
-        theirs = Formats.model_construct(**value)
-        theirs.versions.update(ACCESS_REVOCATIONS.versions)  # no report waits for this one
-        behind, ahead = theirs.lacks(ours), ours.lacks(theirs)
+        remote = Formats.model_construct(**value)
+        remote.versions.update(ACCESS_REVOCATIONS.versions)  # no report waits for this one
+        behind, ahead = remote.lacks(local), local.lacks(remote)
         peer = peers.peer_by_id(conn, peer_id) if behind or ahead else None
         if peer is None or peer.removed_at:
             continue
-        named = f"{peer.name} ({theirs.release})"
+        label = f"{peer.name} ({remote.release})"
         if peer.kind == "committee" and peer.witness and behind:
-            older.append(named)
+            older.append(label)
         if peer.kind == "cell" and ahead:
-            newer.append(named)
+            newer.append(label)
     return FormatMismatches(tuple(sorted(older)), tuple(sorted(newer)))

@@ -15,7 +15,7 @@ from server.store.federation.rows import PeerRow
 
 
 def has_peer(conn: Connection, kind: str) -> bool:
-    """Unconfirmed peers count, so that two pairings under way cannot close a cycle together."""
+    """Returns whether a peer of this kind exists. Unconfirmed ones count, to prevent cycles."""
     return any(row.kind == kind and row.removed_at is None for row in peers.peers(conn))
 
 
@@ -39,26 +39,26 @@ def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
     """The body, if it exists and no other installation serves it. Raises BadInput or Conflict."""
     if body_id != tree.root and body_id not in tree.parents:
         raise BadInput("peer_body_unknown")
-    for one in tree.chain(body_id):
-        if tree.bodies[one].peer_id not in ("", peer_id):
-            raise Conflict("peer_body_taken", name=tree.bodies[one].name)
+    for upper in tree.chain(body_id):
+        if tree.bodies[upper].peer_id not in ("", peer_id):
+            raise Conflict("peer_body_taken", name=tree.bodies[upper].name)
     return tree.bodies[body_id]
 
 
 def pairable_bodies(conn: Connection, today: date) -> tuple[PairableBody, ...]:
-    """Those that no lower committee serves. Namesakes differ by the bodies above them."""
-    tree, found = bodies.tree_on(conn, today), []
+    """Lists the bodies that no lower committee serves, each named with its ancestors."""
+    tree, pairable = bodies.tree_on(conn, today), []
     for body_id in tree.parents:
-        chain = [tree.bodies[one] for one in tree.chain(body_id)[:-1]]
-        if not any(one.peer_id for one in chain):
-            found.append(PairableBody(id=body_id, name=", ".join(one.name for one in chain)))
-    return tuple(sorted(found, key=lambda one: title_order(one.name)))
+        chain = [tree.bodies[upper] for upper in tree.chain(body_id)[:-1]]
+        if not any(body.peer_id for body in chain):
+            pairable.append(PairableBody(id=body_id, name=", ".join(body.name for body in chain)))
+    return tuple(sorted(pairable, key=lambda body: title_order(body.name)))
 
 
 def place_peer(
     conn: Connection, actor: Actor, peer: PeerRow, body_id: str | None, level: Level
 ) -> None:
-    """Gives a peer its place as it is confirmed. Raises BadInput or Conflict.
+    """Assigns a newly confirmed peer to its body in the tree. Raises BadInput or Conflict.
 
     `body_id` replaces the body of the pairing code. A lower committee without one gets a new
     body of this level.
@@ -87,7 +87,7 @@ def release_body(conn: Connection, peer: PeerRow, today: date) -> None:
 
 
 def _create_body(conn: Connection, actor: Actor, tree: Tree, name: str, level: Level) -> str:
-    """Every root begins as a commune. It becomes a province when a commune reports to it."""
+    """Creates a lower committee's body. A commune root becomes a province to hold a commune."""
     root = tree.bodies[tree.root]
     if root.level == level == "commune" and not peers.higher_committees(conn):
         editing.rename_body(conn, actor, root.id, "province", root.name, root.code)

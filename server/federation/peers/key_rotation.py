@@ -44,13 +44,13 @@ async def apply_rotations(services: CoreServices, body: KeyRotations, now: datet
     if row is None or row.confirmed_at is None:
         raise NotSignedIn("peer_unknown")
     try:
-        changes = [Rotation(**one.model_dump()) for one in body.rotations]
+        changes = [Rotation(**rotation.model_dump()) for rotation in body.rotations]
         later = successors(PublicKey.from_text(row.spki), row.id, changes)
     except BrokenSuccession as error:
         log.warning("key_rotation_refused", peer=row.id, reason=str(error))
         raise BadInput("peer_rotation") from None
     if later:
-        signed = {one.spki: one for one in body.rotations}
+        signed = {rotation.spki: rotation for rotation in body.rotations}
         await services.database.write(_follow, services, row, later, signed, now)
     elif not changes or changes[-1].spki != row.spki:
         log.warning("key_rotation_refused", peer=row.id, reason="not from the key we know")
@@ -89,16 +89,16 @@ def propose_peer_key(
 
 
 def _require_unknown(conn: Connection, keys: Keyring, key: PublicKey) -> None:
-    """No key may belong to two installations, and a retired key is never reused."""
+    """Raises BadInput if the key is, or ever was, used by this or another installation."""
     if key in keys.public_keys or peer_keys.is_key_known(conn, key.key_id):
         raise BadInput("peer_rotation")
 
 
 def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: str) -> bool:
-    """The administrator types the new key's fingerprint; False, and logged, when it is another.
+    """Accepts a peer's proposed key if the typed fingerprint matches; else returns False.
 
-    Devices that knew the old key are shown who took the new one, and when: for that we sign.
-    Raises NotFound, Conflict.
+    The acceptance is signed, so that devices that knew the old key can show who accepted the new
+    one, and when. Raises NotFound or Conflict.
     """
     row, proposal = _peer_and_proposal(conn, peer_id)
     if normalise_typed_code(typed) != normalise_typed_code(
@@ -183,7 +183,7 @@ def key_rotation_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         return peer_keys.peers_unaware_of_key(conn, keys.seal.key_id) if keys.rotations else []
 
     async def send(to: Peer, _: None) -> None:
-        last = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MAX_ROTATIONS:]]
+        last = [KeyRotation.model_validate(asdict(key)) for key in keys.rotations[-MAX_ROTATIONS:]]
         body = KeyRotations(installation=keys.installation_id, rotations=last)
         await client.announce_key_rotation(address(to), body)
         await services.database.write(peer_keys.mark_key_delivered, to.id, keys.seal.key_id)

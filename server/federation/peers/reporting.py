@@ -63,15 +63,15 @@ def _reporting(conn: Connection, actor: Actor) -> Reporting:
         unclear.update({} if routes.committee_of(body_id) else within)
     bodies = [
         ReportingBody.from_row(
-            body := tree.bodies[one],
-            parent_id=tree.parents.get(one),
+            body := tree.bodies[body_id],
+            parent_id=tree.parents.get(body_id),
             chosen=body.peer_id,
-            committee_id=routes.committee_of(one),
-            cells=cells[one],
-            unclear=unclear[one],
+            committee_id=routes.committee_of(body_id),
+            cells=cells[body_id],
+            unclear=unclear[body_id],
             revision=revision_of(body.peer_id),
         )
-        for one in (tree.root, *tree.parents)
+        for body_id in (tree.root, *tree.parents)
     ]
     return Reporting(committees=committees, bodies=bodies)
 
@@ -85,13 +85,13 @@ async def choose_committee(call: Call[CommitteeChoice]) -> Reporting:
 
 
 def set_committee(conn: Connection, actor: Actor, body_id: str, choice: CommitteeChoice) -> None:
-    """Notifies the leaders of each cell that gets another committee, and the other administrators.
+    """Sets the committee that a body's cells report to, and notifies those affected.
 
-    Raises NotFound, BadInput or Conflict. Taking a choice back may leave no cell without a
-    committee, because a cell cannot remove its witness.
+    Raises NotFound, BadInput or Conflict. Clearing the choice must leave no cell without a
+    committee, because a cell may not opt out of countersigning.
     """
     body = rules.existing_body(rules.locked_tree(conn, actor), body_id)
-    names = {one.id: one.name for one in peers.committees(conn)}
+    names = {peer.id: peer.name for peer in peers.committees(conn)}
     if not names or choice.committee_id not in ("", *names):
         raise BadInput("committee_not_paired")
     require_revision(choice.revision, revision_of(body.peer_id))
@@ -106,11 +106,11 @@ def set_committee(conn: Connection, actor: Actor, body_id: str, choice: Committe
     if None in moved and not choice.committee_id:
         raise Conflict("committee_needed", name=body.name, count=len(moved[None]))
     for to, cells in moved.items():
-        leaders = {one for cell_id in cells for one in accounts.leaders_of(conn, cell_id)}
+        leaders = {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
         code, words = ("committee_chosen", {"peer": names[to]}) if to else ("committee_unclear", {})
         access_grants.notify_accounts(conn, code, leaders, words, actor.now)
     old, new = (
-        names.get(one) or say("reporting.inherited") for one in (body.peer_id, choice.committee_id)
+        names.get(id_) or say("reporting.inherited") for id_ in (body.peer_id, choice.committee_id)
     )
     access_grants.notify_administrators(
         conn, access_grants.PEER_BODY, actor, name=body.name, peer=new

@@ -1,1 +1,1 @@
-"""What both halves share: message models, signed statements and the HTTP client."""
+"""Code shared by cell and committee: message models, signed statements and the HTTP client."""

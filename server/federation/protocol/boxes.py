@@ -10,7 +10,7 @@ from server.federation.protocol.models import KEY_EVENTS, Identifier, KeyPayload
 from voting.decision import DecisionKind, device_bars
 from voting.rules import RuleSet
 
-# A request carries the payload of every witnessed entry of these types, so none can be hidden.
+# A request carries the payload of each countersigned entry of these types, so none is hidden.
 KEY_ENTRIES = frozenset(
     {
         "convened",

@@ -22,22 +22,22 @@ KIND = "application/octet-stream"
 async def upload_resumable(
     client: PeerClient, to: PeerAddress, path: str, data: bytes, answer: type[M], again: bool
 ) -> M:
-    """Upload `data` to `path`; in chunks if `again` marks this as a retry.
+    """Uploads a file whole, or on a retry (`again`) only the chunks that have not arrived.
 
     Raises PeerUnavailable or PeerRefused.
     """
     digest = hashlib.sha256(data).hexdigest()
     upload_path = f"/api/peer/parcels/{digest}"
-    held = (
+    received = (
         await _received_chunks(client, to, upload_path)
         if again and len(data) > CHUNK_BYTES
         else None
     )
-    if held is None:
+    if received is None:
         return await client.post(to, path, data, KIND, answer)
-    for place, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
-        if place not in held:
-            await client.push(to, f"{upload_path}/{place}", data[begin : begin + CHUNK_BYTES])
+    for index, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
+        if index not in received:
+            await client.push(to, f"{upload_path}/{index}", data[begin : begin + CHUNK_BYTES])
     try:
         return await client.post(to, f"{path}?parcel={digest}", b"", KIND, answer)
     except PeerRefused as refusal:
@@ -47,12 +47,12 @@ async def upload_resumable(
 
 
 async def has_chunked_upload(client: PeerClient, to: PeerAddress) -> bool:
-    """Only release 0.1.0 has not. Raises PeerUnavailable or PeerRefused."""
+    """Returns whether the peer accepts chunked uploads, as all releases after 0.1.0 do."""
     return await _received_chunks(client, to, f"/api/peer/parcels/{'0' * 64}") is not None
 
 
 async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
-    """None: the peer runs a release that accepts whole files only."""
+    """Returns the indexes of the chunks that the peer has, or None if it lacks chunked upload."""
     try:
         return set((await client.get(to, parcel, PiecesHeld)).places)
     except PeerRefused as refusal:

@@ -1,4 +1,4 @@
-"""HTTP client for signed requests to other installations (peers), and its errors."""
+"""HTTP client for signed requests and resumable uploads to other installations (peers)."""
 
 import asyncio
 import json
@@ -21,7 +21,7 @@ from server.http.peer_signatures import signed_headers
 
 REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
 TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
-KEEP_ALIVE_SECONDS = 30.0  # longer than the interval of witnessing, also when it is slowed down
+KEEP_ALIVE_SECONDS = 30.0  # longer than the countersigning interval, even when slowed down
 # Enough that requests which hang at some peers leave connections for the others.
 LIMITS = httpx.Limits(
     max_connections=500, max_keepalive_connections=20, keepalive_expiry=KEEP_ALIVE_SECONDS
@@ -57,11 +57,11 @@ class PeerBusy(PeerUnavailable):
 
     def __init__(self, code: str, retry_after: object) -> None:
         super().__init__("status 429", code)
-        asked = retry_after if isinstance(retry_after, int) else 1
-        self.retry_after = timedelta(seconds=min(max(asked, 1), MAX_RETRY_AFTER))
+        seconds = retry_after if isinstance(retry_after, int) else 1
+        self.retry_after = timedelta(seconds=min(max(seconds, 1), MAX_RETRY_AFTER))
 
     def delay(self, random: float) -> timedelta:
-        """With jitter, so that those refused together do not return together."""
+        """Returns the requested delay plus jitter, so that refused clients do not retry at once."""
         return self.retry_after * (1 + random / 2)
 
 
@@ -79,14 +79,13 @@ class PeerRefused(Exception):
 
 
 def peer_http_client() -> httpx.AsyncClient:
-    """Proxies and .netrc of the machine must not see what is sent between installations."""
+    """Creates the HTTP client for peers, which ignores the machine's proxies and .netrc."""
     trust = ssl.create_default_context()
     return httpx.AsyncClient(timeout=TIMEOUT, limits=LIMITS, trust_env=False, verify=trust)
 
 
 class PeerClient:
-    """Signs every request with the installation's key. One per process, closed at its end, or for
-    a few questions: `async with`."""
+    """HTTP client that signs each request with the installation's key. Close it after use."""
 
     def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
         self.keys, self.clock = keys, clock
@@ -108,11 +107,11 @@ class PeerClient:
         """
         signed = self._signed(to, "POST", path, data)
         headers = {"content-type": "application/octet-stream", **signed}
-        patience = httpx.Timeout(
+        timeout = httpx.Timeout(
             REQUEST_TIMEOUT + len(data) / MIN_UPLOAD_RATE, connect=CONNECT_TIMEOUT
         )
         response = await send_bounded_request(
-            self.http, "POST", to.url + path, headers, data, patience
+            self.http, "POST", to.url + path, headers, data, timeout
         )
         parse_response(response, Done)
 
@@ -137,7 +136,7 @@ class PeerClient:
         return await self._call("GET", to, path, headers, None, answer)
 
     async def fetch(self, to: PeerAddress, path: str) -> bytes:
-        """A file as the other side has it. Raises PeerUnavailable or PeerRefused."""
+        """Downloads a file from the peer. Raises PeerUnavailable or PeerRefused."""
         headers = self._signed(to, "GET", path, b"")
         response = await send_bounded_request(self.http, "GET", to.url + path, headers, None)
         if not response.is_success:
@@ -148,7 +147,7 @@ class PeerClient:
     async def stream(
         self, to: PeerAddress, path: str, headers: Mapping[str, str]
     ) -> AsyncIterator[httpx.Response]:
-        """A GET whose body is not read yet. Raises PeerUnavailable when it cannot be reached."""
+        """Opens a streaming GET request to the peer. Raises PeerUnavailable if unreachable."""
         signed = {**headers, **self._signed(to, "GET", path, b"")}
         try:
             async with self.http.stream("GET", to.url + path, headers=signed) as response:
@@ -202,25 +201,25 @@ async def send_bounded_request(
     url: str,
     headers: Mapping[str, str],
     body: bytes | None,
-    patience: httpx.Timeout = TIMEOUT,
+    timeout: httpx.Timeout = TIMEOUT,
 ) -> httpx.Response:
     """Send a request and read the response within limits of size and time.
 
     Raises PeerUnavailable.
     """
     # Of the codings that our own side uses, a received chunk grows a thousandfold at most.
-    asked = {**headers, "accept-encoding": "gzip"}
+    with_gzip = {**headers, "accept-encoding": "gzip"}
     data = bytearray()
     try:
-        sent = http.stream(method, url, headers=asked, content=body, timeout=patience)
+        sent = http.stream(method, url, headers=with_gzip, content=body, timeout=timeout)
         async with sent as response:
             if response.headers.get("content-encoding", "gzip") != "gzip":
                 raise PeerUnavailable("unasked coding")
             async with asyncio.timeout(MAX_RESPONSE_SECONDS):
-                async for piece in response.aiter_bytes():
-                    if len(data) + len(piece) > MAX_RESPONSE_BYTES:
+                async for chunk in response.aiter_bytes():
+                    if len(data) + len(chunk) > MAX_RESPONSE_BYTES:
                         raise PeerUnavailable("answer without end")
-                    data += piece
+                    data += chunk
     except (httpx.HTTPError, TimeoutError) as error:
         raise _unreachable(error) from error
     return httpx.Response(response.status_code, content=bytes(data))

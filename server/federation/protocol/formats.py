@@ -1,4 +1,4 @@
-"""The formats that a release can judge and that a session's log needs. Pure."""
+"""The formats that a release supports and a log needs, and a peer's health report. Pure."""
 
 import json
 from typing import Annotated
@@ -79,7 +79,7 @@ def own_formats() -> Formats:
 
 
 def formats_of_log(log: bytes) -> Formats:
-    """What it takes to judge a report of ours with this log."""
+    """Returns the formats that a committee must support to verify a report with this log."""
     entries = [Entry(**json.loads(line)) for line in log.splitlines()]
     convened = entries[0].logged().event
     assert isinstance(convened, e.Convened)

@@ -6,6 +6,7 @@ from server.base.model import Model
 from server.federation.protocol.formats import Name
 
 
+# Sent to the committee above. It deliberately has no free text.
 class HealthReport(Model):
     release: str = Field(pattern=r"^[0-9A-Za-z.+-]{1,30}$")
     backup_at: AwareDatetime | None  # of the last good one

@@ -25,7 +25,7 @@ class NoticeReport(Model):
 def keep_readings(
     before: Sequence[NoticeReader], now: Sequence[NoticeReader]
 ) -> list[NoticeReader]:
-    """`now`, with the readings that a restored cell has forgotten. Members may share a name."""
+    """Returns `now` with the read times that a restored cell has lost. Names may repeat."""
     forgotten = Counter(reader.name for reader in before if reader.read_at)
     forgotten.subtract(reader.name for reader in now if reader.read_at)
     earlier = {reader.name: reader for reader in before if reader.read_at}

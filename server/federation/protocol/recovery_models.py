@@ -1,4 +1,4 @@
-"""Messages with which a restored cell recovers, and with which a cell holds access log heads."""
+"""Messages with which peers compare their data and recover after a restore."""
 
 from typing import Annotated, Any
 
@@ -19,7 +19,7 @@ class SignedRestore(Model):
     signature: Signature
 
     def statement(self, installation: str) -> dict[str, str]:
-        """That installation now runs on a backup made at the first time."""
+        """Returns the statement to sign: the installation was restored from this backup."""
         times = {"backup": self.backup, "restored": self.restored}
         return {"purpose": "restore", "installation": installation, **times}
 
@@ -53,7 +53,7 @@ class AccessHead(Model):
     signature: Signature
 
     def statement(self, session: str) -> dict[str, Any]:
-        """The committee's access log of that session has this entry."""
+        """Returns the statement to sign: the session's access log contains this entry."""
         return {"purpose": "access-head", "session": session} | self.model_dump(
             exclude={"signature"}
         )

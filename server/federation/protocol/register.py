@@ -1,4 +1,4 @@
-"""The messages with which a cell keeps the committee's register up to date."""
+"""Messages about a cell's roster and leaders, and about revocations of access."""
 
 import hashlib
 from typing import Annotated, Literal
@@ -50,9 +50,9 @@ class CellRoster(Model):
     @field_validator("members")
     @classmethod
     def _each_once_in_order(cls, members: list[RosterMember]) -> list[RosterMember]:
-        if len({one.id for one in members}) < len(members):
+        if len({member.id for member in members}) < len(members):
             raise ValueError("two members have one id")
-        return sorted(members, key=lambda one: one.id)
+        return sorted(members, key=lambda member: member.id)
 
     @property
     def is_empty(self) -> bool:

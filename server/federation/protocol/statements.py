@@ -11,7 +11,7 @@ from server.base.times import to_text
 
 
 def countersignature(session: str, seq: int, head: str, received_at: datetime) -> dict[str, Any]:
-    """The upper committee has this head, and it extends every earlier one."""
+    """Builds the statement that the committee has this log head, extending all earlier ones."""
     return {
         "purpose": "countersignature",
         "session": session,
@@ -24,7 +24,7 @@ def countersignature(session: str, seq: int, head: str, received_at: datetime) -
 def receipt(
     session: str, sha256: str, number: str, committee: str, received_at: datetime
 ) -> dict[str, Any]:
-    """The upper committee has the report with this SHA-256, under this running number."""
+    """Builds the statement that the committee received this report under this number."""
     return {
         "purpose": "report-receipt",
         "session": session,
@@ -38,7 +38,7 @@ def receipt(
 def review(
     session: str, sha256: str, state: str, note: str, reviewed_at: datetime
 ) -> dict[str, Any]:
-    """What the upper committee's officer decided about that report: accepted, or returned."""
+    """Builds the statement that the committee's officer accepted or returned the report."""
     return {
         "purpose": "report-review",
         "session": session,
@@ -52,7 +52,7 @@ def review(
 def hello(
     code: str, installation: str, name: str, kind: str, url: str, spki: str
 ) -> dict[str, str]:
-    """An installation shows itself to another that has given it a one-time code."""
+    """Builds the statement with which an installation identifies itself during pairing."""
     return {
         "purpose": "enrolment",
         "code": code,
@@ -67,8 +67,7 @@ def hello(
 def key_acceptance(
     installation: str, former: str, spki: str, time: datetime, by: str
 ) -> dict[str, str]:
-    """That installation's key gave way to another without its signature: an administrator of ours
-    has compared the fingerprint. Keys as SPKI in base64url."""
+    """Builds the statement that an administrator accepted a peer's new key by its fingerprint."""
     return {
         "purpose": "key-acceptance",
         "installation": installation,

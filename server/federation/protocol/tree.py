@@ -78,7 +78,7 @@ class BindingRuling(Model):
 
 
 class TreeAbove(Model):
-    """All that the committee says to one peer. Each answer replaces the last."""
+    """The bodies, placements and rulings that a committee sends a peer, replacing earlier ones."""
 
     receiver: RowId
     nonce: RowId
@@ -92,21 +92,21 @@ class TreeAbove(Model):
 
     @model_validator(mode="after")
     def _names_only_its_bodies(self) -> Self:
-        parents = {one.id: one.parent for one in self.bodies}
-        named = {self.paired, *self.joined.values(), *(one.body for one in self.cells.values())}
-        named |= {*parents.values(), *(one.successor for one in self.bodies)} - {""}
+        parents = {body.id: body.parent for body in self.bodies}
+        named = {self.paired, *self.joined.values(), *(at.body for at in self.cells.values())}
+        named |= {*parents.values(), *(body.successor for body in self.bodies)} - {""}
         if not named <= parents.keys():
             raise ValueError("it names a body that it does not describe")
-        if any(len(self.chain(one, parents)) > MAX_DEPTH for one in parents):
+        if any(len(self.chain(body_id, parents)) > MAX_DEPTH for body_id in parents):
             raise ValueError("its bodies are no tree")
         return self
 
     @staticmethod
     def chain(body_id: str, parents: Mapping[str, str]) -> list[str]:
-        found = [body_id]
-        while parents[found[-1]] and len(found) <= MAX_DEPTH:
-            found.append(parents[found[-1]])
-        return found
+        path = [body_id]
+        while parents[path[-1]] and len(path) <= MAX_DEPTH:
+            path.append(parents[path[-1]])
+        return path
 
 
 class TreeAnswer(Model):

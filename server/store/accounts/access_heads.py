@@ -22,7 +22,7 @@ def reaches_access_head(conn: Connection, session_id: str) -> bool:
 
 
 def advance_access_head(conn: Connection, line: AccessLineRow) -> None:
-    """Only to an entry that follows it, so that a later access hides no loss."""
+    """Moves the stored log head only to its direct successor, so that no loss is hidden."""
     this = {"session_id": line.session_id}
     values: dict[str, Any] = {"seq": line.seq, "head": line.hash}
     moved = access_head.update().filter_by(**this, head=line.prev).values(**values)

@@ -65,7 +65,7 @@ def count_administrators(conn: Connection) -> int:
 
 
 def leaders_of(conn: Connection, cell_id: str) -> Sequence[str]:
-    """Accounts of the secretary and deputies."""
+    """Returns the account ids of a cell's secretary and deputies."""
     query = select(role.c.account_id).where(
         role.c.cell_id == cell_id,
         role.c.role.in_(("secretary", "deputy")),
@@ -75,13 +75,13 @@ def leaders_of(conn: Connection, cell_id: str) -> Sequence[str]:
 
 
 def create_link(conn: Connection, values: Mapping[str, Any]) -> None:
-    """Replaces every unused link of the account, whatever it was for."""
+    """Stores a one-time link and invalidates all other unused links of the account."""
     end_links(conn, values["account_id"], values["created_at"])
     conn.execute(insert(one_time_link).values(**values))
 
 
 def end_links(conn: Connection, account_id: str | None, now: datetime) -> None:
-    """Without an account, those for the first administrator."""
+    """Invalidates an account's unused one-time links; for None, the first-administrator ones."""
     conn.execute(
         update(one_time_link)
         .where(one_time_link.c.account_id == account_id, one_time_link.c.used_at.is_(None))
@@ -90,7 +90,7 @@ def end_links(conn: Connection, account_id: str | None, now: datetime) -> None:
 
 
 def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:
-    """The link, now used up; None when unknown, expired or used."""
+    """Consumes a one-time link and returns it, or None if it is unknown, expired or used."""
     done = conn.execute(
         update(one_time_link)
         .where(
@@ -121,7 +121,7 @@ def was_reset(conn: Connection, account_id: str) -> bool:
 def resets(
     conn: Connection, only: str | None = None, among: CompoundSelect[Any] | None = None
 ) -> Sequence[NamedReset]:
-    """Open ones first, then the newest. `among` selects the accounts."""
+    """Lists account resets, pending ones first, then newest first. `among` filters accounts."""
     secretary, administrator = account.alias(), account.alias()
     query = (
         select(
@@ -147,7 +147,7 @@ def resets(
 
 
 def approve_reset(conn: Connection, reset_id: str, administrator_id: str, now: datetime) -> bool:
-    """False when it is not waiting, or the same person asked for it."""
+    """Approves a reset. Returns False if it is not pending or the approver requested it."""
     done = conn.execute(
         update(reset)
         .where(
@@ -168,11 +168,11 @@ def administrator_ids(conn: Connection) -> Sequence[str]:
 
 
 def notify(conn: Connection, notices: list[dict[str, Any]], *, push: bool = True) -> None:
-    """`notices`: id, account_id, code, params, created_at."""
+    """Inserts notices (id, account_id, code, params, created_at) and optionally pushes them."""
     if notices:
         conn.execute(insert(notice), notices)
     if notices and push:
-        push_notice(conn, [one["account_id"] for one in notices], notices[0]["created_at"])
+        push_notice(conn, [row["account_id"] for row in notices], notices[0]["created_at"])
 
 
 def replace_notices(
@@ -184,10 +184,10 @@ def replace_notices(
     *,
     push: bool = True,
 ) -> None:
-    """One notice for each account, in place of its earlier ones with that code."""
+    """Sends each account a notice, deleting its earlier notices with the same code."""
     conn.execute(delete(notice).filter_by(code=code).where(notice.c.account_id.in_(account_ids)))
     same = {"code": code, "params": params, "created_at": now}
-    notify(conn, [{"id": new_id(), "account_id": one, **same} for one in account_ids], push=push)
+    notify(conn, [{"id": new_id(), "account_id": id_, **same} for id_ in account_ids], push=push)
 
 
 def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
@@ -199,10 +199,10 @@ def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
     return fetch_all(conn, NoticeRow, query)
 
 
-def seen_notices(conn: Connection, account_id: str, most: int) -> Sequence[NoticeRow]:
-    """The newest first."""
+def seen_notices(conn: Connection, account_id: str, limit: int) -> Sequence[NoticeRow]:
+    """Returns the notices that the account has read, newest first."""
     query = select(notice).filter_by(account_id=account_id).where(notice.c.seen_at.is_not(None))
-    return fetch_all(conn, NoticeRow, query.order_by(notice.c.created_at.desc()).limit(most))
+    return fetch_all(conn, NoticeRow, query.order_by(notice.c.created_at.desc()).limit(limit))
 
 
 def mark_notices_seen(
@@ -231,7 +231,7 @@ def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str])
 
 
 def installation_id(conn: Connection) -> str | None:
-    """Also of a database of an earlier version."""
+    """Returns the installation's id. Also works on the schema of an earlier release."""
     return conn.execute(select(installation.c.id)).scalar()
 
 
@@ -240,13 +240,13 @@ def installation_row(conn: Connection) -> InstallationRow | None:
 
 
 def forget_secrets(conn: Connection, now: datetime) -> None:
-    """Nobody is signed in, or can be, until they set a password by a link."""
+    """Revokes all passwords, second factors, sign-ins, SSO identities and one-time links."""
     conn.execute(update(account).values(password_hash=None))
     conn.execute(outside_identity.delete())
     for table in (factor, sign_in):
         conn.execute(update(table).where(table.c.revoked_at.is_(None)).values(revoked_at=now))
-    open_ones = one_time_link.c.used_at.is_(None)
-    conn.execute(update(one_time_link).where(open_ones).values(used_at=now))
+    unused = one_time_link.c.used_at.is_(None)
+    conn.execute(update(one_time_link).where(unused).values(used_at=now))
 
 
 def create_installation(conn: Connection, values: Mapping[str, Any]) -> None:

@@ -91,7 +91,7 @@ def read_organisation(
     sheets_are_units = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     for table in tables:
         reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
-    parsed = reading.found
+    parsed = reading.listing
     if unread:
         parsed.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
     parsed.notes = list(dict.fromkeys(parsed.notes))[:20]
@@ -129,13 +129,13 @@ def _refused(code: str) -> Organisation:
 
 class _Reading:
     def __init__(self, today: date, kind: MemberKind | None, officers: bool) -> None:
-        self.found = Organisation()
+        self.listing = Organisation()
         self._today, self._kind, self._officers = today, kind, officers
         self._owners: dict[str, Place] = {}  # by code
         self._first: dict[Place, Place] = {}  # as it was first written
 
     def read(self, table: Table, tracker: PlaceTracker) -> None:
-        parsed, sheet = self.found, shorten(table.sheet, 40)
+        parsed, sheet = self.listing, shorten(table.sheet, 40)
         if table.twice:
             text = say("csv.column_twice", column=shorten(table.twice, 40))
             parsed.findings.append(Finding("error", Source(sheet), text))
@@ -161,15 +161,15 @@ class _Reading:
         parsed.asks_kind |= reader.asks_kind
 
     def refuse(self, source: Source, code: str, /, **words: object) -> None:
-        self.found.findings.append(Finding("error", source, say(f"list.{code}", **words)))
+        self.listing.findings.append(Finding("error", source, say(f"list.{code}", **words)))
 
     def _add_place(self, place: Place, row: Row, source: Source) -> None:
         commune, base = Place(place.commune), Place(place.commune, place.base)
         for level in (commune, base, place):
-            if level not in self.found.places and level != Place():
-                self.found.places[level] = replace(source, name="")
+            if level not in self.listing.places and level != Place():
+                self.listing.places[level] = replace(source, name="")
                 if is_lossy([str(level)]):
-                    self.found.findings.append(Finding("error", source, say("csv.letters_lost")))
+                    self.listing.findings.append(Finding("error", source, say("csv.letters_lost")))
                 unit = level.cell or level.base or level.commune
                 if unit and _FORMULA_ERROR.search(unit.name):
                     self.refuse(source, "formula_error", value=shorten(unit.name, 40))
@@ -179,7 +179,7 @@ class _Reading:
         for column, level in (("commune_code", commune), ("base_code", base), ("code", place)):
             text = row.cells.get(column, "")
             named = place.base if column == "base_code" else level != Place()
-            if named and text and text != self.found.codes.get(level) and text != "nt":
+            if named and text and text != self.listing.codes.get(level) and text != "nt":
                 self._add_code(level, text, source)
 
     def _add_code(self, place: Place, text: str, source: Source) -> None:
@@ -189,13 +189,13 @@ class _Reading:
             self.refuse(source, "bad_code", value=shorten(text, 40))
         elif (other := self._owners.setdefault(code, place)) != place:
             self.refuse(source, "code_twice", value=code, other=str(other))
-        elif (first := self.found.codes.setdefault(place, code)) != code:
+        elif (first := self.listing.codes.setdefault(place, code)) != code:
             self.refuse(source, "two_codes", place=str(place), one=first, other=code)
 
     def _add_person(
         self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
     ) -> None:
-        listing, written = self.found, row.cells.get("office", "")[:300]
+        listing, written = self.listing, row.cells.get("office", "")[:300]
         offices = _offices(written)
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
