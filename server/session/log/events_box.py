@@ -47,7 +47,7 @@ class KeySignature:
 
 @dataclass(frozen=True, slots=True)
 class BoxKeyed:
-    """Every trustee has found its part in `trustees`, and has signed both texts."""
+    """The ballot box's key is ready: every trustee has checked and signed both texts."""
 
     TYPE: ClassVar[str] = "box-keyed"
     motion: str
@@ -59,7 +59,7 @@ class BoxKeyed:
 
 @dataclass(frozen=True, slots=True)
 class SlipShown:
-    """Their camera and microphone pause until `slip-hidden` or the end of the vote."""
+    """A voter's screen shows the secret ballot; their camera and microphone pause meanwhile."""
 
     TYPE: ClassVar[str] = "slip-shown"
     motion: str
@@ -75,9 +75,10 @@ class SlipHidden:
 
 @dataclass(frozen=True, slots=True)
 class BoxBallot:
-    """`ballot` is the signed statement, whose `choice` is the hash of the encrypted ballot.
+    """A member cast an encrypted ballot.
 
-    `hash` is that of the statement, `credential` the public key inside the encrypted ballot.
+    `ballot` is the signed statement, whose `choice` is the encrypted ballot's hash. `hash` is the
+    statement's hash, and `credential` the public key inside the encrypted ballot.
     """
 
     TYPE: ClassVar[str] = "box-ballot"
@@ -112,7 +113,7 @@ class BoxShare:
 
 @dataclass(frozen=True, slots=True)
 class BoxCounted:
-    """`tally` is the encrypted sum itself, `sheet` the `result` in the form of a paper count."""
+    """The box was decrypted: `tally` is the encrypted sum, `sheet` the result as on paper."""
 
     TYPE: ClassVar[str] = "box-counted"
     motion: str

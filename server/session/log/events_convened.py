@@ -63,7 +63,7 @@ class DocumentLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Authorisation:
-    """The upper committee's permission. Dates are ISO dates."""
+    """The upper committee's permission to meet online. Dates are ISO dates."""
 
     issuer: str
     number: str
@@ -73,7 +73,7 @@ class Authorisation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EligibilitySum:
-    """03-HD/TW II.1.1 as it was reckoned at convening."""
+    """The figures of the test for meeting online (03-HD/TW II.1.1), as of the convening."""
 
     members: int
     denominator: int
@@ -85,7 +85,7 @@ class EligibilitySum:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Convened:
-    """The first event. `rules` is `RuleSet.to_data()`: a recount needs no other table."""
+    """The log's first event: roster, agenda and the full rules, so that it is self-contained."""
 
     TYPE: ClassVar[str] = "convened"
     installation: str
@@ -116,12 +116,12 @@ class Convened:
     answers: tuple[AnswerLine, ...] = ()
 
     def under_law(self, version: int) -> bool:
-        """Whether the session is bound by a refusal that this version added to the law."""
+        """Whether the session runs under this version of the session law or a later one."""
         return self.law >= version
 
     @property
     def accepted_wordings(self) -> tuple[int, ...]:
-        """The wordings that its documents may have, beginning with the one that we write.
+        """The wording versions that the session's documents may use, the current one first.
 
         A session of release 0.1.0 has wording 0 in what was written before the upgrade.
         """
@@ -129,12 +129,12 @@ class Convened:
 
     @property
     def one_room(self) -> bool:
-        """Nobody takes part remotely, and nothing is recorded."""
+        """Whether the session is held in one room, without remote members or a recording."""
         return self.mode == ONE_ROOM
 
     @property
     def rehearsal(self) -> bool:
-        """It counts for nothing, is not recorded, and is deleted after its end."""
+        """Whether this is a practice session: not binding, not recorded, and deleted afterwards."""
         return self.kind == REHEARSAL
 
     @property
@@ -166,10 +166,10 @@ class DocumentWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class Rescheduled:
-    """Another time, another place or both, before anybody gathered.
+    """The session's time or place was changed before anybody gathered.
 
-    Eligibility as it is reckoned for the new day. `rules` (`RuleSet.to_data()`) and their version
-    only when others are in force on that day than the log had: from here on they are its rules.
+    Eligibility is recalculated for the new day. `rules` and `rule_version` are set only if other
+    rules are in force on that day, and apply from this entry on.
     """
 
     TYPE: ClassVar[str] = "rescheduled"
@@ -184,7 +184,7 @@ class Rescheduled:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SummonsAmended:
-    """Before the opening: the whole roster anew, in place of that of the convening.
+    """The session's roster was replaced before the opening.
 
     Members keep their pseudonyms. Standings that `StandingNoted` gave are not in `roster`, and
     stay in force; `eligibility` is calculated with them.

@@ -23,7 +23,7 @@ class WaitingOpened:
 
 @dataclass(frozen=True, slots=True)
 class Opened:
-    """With what the recorder had confirmed, and when; empty when no recording is asked for."""
+    """The session was opened, with the recorder's confirmation if a recording is required."""
 
     TYPE: ClassVar[str] = "opened"
     recorder: Literal["recording", ""]
@@ -96,7 +96,7 @@ class Concluded:
 
 @dataclass(frozen=True, slots=True)
 class MinutesRead:
-    """The text as it was shown and read out, and its SHA-256.
+    """The minutes were read out; holds their text and its SHA-256.
 
     `verbatim`: the sealed minutes hold it word for word. Earlier versions sealed other words.
     """
@@ -115,8 +115,7 @@ class MinutesAgreed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Closed:
-    """The session's figures as claimed at the close, of the whole roster with its guests; the
-    verifier reckons them anew."""
+    """The session was closed. The verifier recomputes these figures, which include guests."""
 
     TYPE: ClassVar[str] = "closed"
     members: int
@@ -136,7 +135,7 @@ class Adjourned:
 
 @dataclass(frozen=True, slots=True)
 class Abandoned:
-    """`leaderless_since`: nobody entitled to the chair was connected; empty for the chair's act."""
+    """The session was broken off; `leaderless_since` is set if it was for lack of a chair."""
 
     TYPE: ClassVar[str] = "abandoned"
     reason: str
@@ -145,7 +144,7 @@ class Abandoned:
 
 @dataclass(frozen=True, slots=True)
 class ChairAsked:
-    """Whether that person, who holds the chair, is still there."""
+    """The chair was asked whether they are still there."""
 
     TYPE: ClassVar[str] = "chair-asked"
     person: str
@@ -159,7 +158,7 @@ class ChairAnswered:
 
 @dataclass(frozen=True, slots=True)
 class ChairTaken:
-    """By the deputy, after the chair had been away or not answered."""
+    """The deputy took over the chair, after its holder was away or did not answer."""
 
     TYPE: ClassVar[str] = "chair-taken"
     person: str

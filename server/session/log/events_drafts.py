@@ -44,7 +44,7 @@ class DraftRevised:
 
 @dataclass(frozen=True, slots=True)
 class DraftWithdrawn:
-    """The item has no draft any more. A later one continues the numbering of versions."""
+    """An item's draft resolution was withdrawn. A later draft continues its version numbers."""
 
     TYPE: ClassVar[str] = "draft-withdrawn"
     item: str
@@ -52,7 +52,7 @@ class DraftWithdrawn:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AmendmentProposed:
-    """`part` is changed or deleted; a new point follows it, or comes first if it is None."""
+    """A member proposed to change or delete `part`, or to add a point after it (None: first)."""
 
     TYPE: ClassVar[str] = "amendment-proposed"
     id: str
@@ -73,7 +73,7 @@ class AmendmentWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class AmendmentSetAside:
-    """If it had been taken in, a version that restores the part follows."""
+    """An amendment was declined. If it had been accepted, a version that reverts it follows."""
 
     TYPE: ClassVar[str] = "amendment-set-aside"
     amendment: str

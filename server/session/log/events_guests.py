@@ -6,7 +6,7 @@ from typing import ClassVar
 
 @dataclass(frozen=True, slots=True)
 class GuestAsked:
-    """`name` and `committee` as the committee signed them in that `dispatch`."""
+    """An officer asked to attend as a guest; the committee signed the names in `dispatch`."""
 
     TYPE: ClassVar[str] = "guest-asked"
     guest: str
@@ -17,7 +17,7 @@ class GuestAsked:
 
 @dataclass(frozen=True, slots=True)
 class GuestAnswered:
-    """Let in, turned away, or asked to go."""
+    """The chair admitted a guest, refused them, or asked them to leave."""
 
     TYPE: ClassVar[str] = "guest-answered"
     guest: str

@@ -1,4 +1,4 @@
-"""Log events for the agenda and the floor."""
+"""Log events for the agenda, the floor, and the attachment that the chair shows."""
 
 from dataclasses import dataclass
 from typing import ClassVar, Literal

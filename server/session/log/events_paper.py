@@ -8,7 +8,7 @@ from voting.paper import Sheet, Verdict
 
 @dataclass(frozen=True, slots=True)
 class CountEntered:
-    """Takes the place of what was entered before, and of its confirmations."""
+    """A paper vote's counts were entered, replacing earlier counts and their confirmations."""
 
     TYPE: ClassVar[str] = "count-entered"
     motion: str
@@ -17,8 +17,7 @@ class CountEntered:
 
 @dataclass(frozen=True, slots=True)
 class SheetPhotographed:
-    """The signed tally sheet. It stands in the log itself, base64, so that it goes wherever the log
-    goes and is kept as long."""
+    """A photograph of the signed tally sheet, in base64 so that it stays with the log."""
 
     TYPE: ClassVar[str] = "sheet-photographed"
     motion: str
@@ -28,7 +27,7 @@ class SheetPhotographed:
 
 @dataclass(frozen=True, slots=True)
 class CountConfirmed:
-    """`statement` holds names, figures and the photograph's hash, signed by their device."""
+    """A counting board member confirmed names, counts and photograph with a device signature."""
 
     TYPE: ClassVar[str] = "count-confirmed"
     motion: str
@@ -39,7 +38,7 @@ class CountConfirmed:
 
 @dataclass(frozen=True, slots=True)
 class CountAnnounced:
-    """The result, with a verdict for each row of the slip."""
+    """A secret vote's result was announced, with a verdict for each row of the ballot."""
 
     TYPE: ClassVar[str] = "count-announced"
     motion: str

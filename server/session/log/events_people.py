@@ -1,4 +1,4 @@
-"""Log events for attendance: connections, device keys, check-ins, absences, removal."""
+"""Log events for attendance: connections, device keys, check-ins, absences, removal, guests."""
 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
@@ -31,7 +31,7 @@ class Disconnected:
 
 @dataclass(frozen=True, slots=True)
 class DeviceCertified:
-    """`by`: the second factor, or chair and secretary who vouched."""
+    """A member's device key was certified for the session, by second factor or vouching."""
 
     TYPE: ClassVar[str] = "device-certified"
     person: str
@@ -45,7 +45,7 @@ class DeviceCertified:
 
 @dataclass(frozen=True, slots=True)
 class DeviceKeyRevoked:
-    """Nothing signed by that key after this entry counts; what stands before it stays valid.
+    """A device key was revoked. Signatures logged before this entry stay valid.
 
     `by`: the member on a device of theirs, or the two people who reset the member's factors.
     """
@@ -58,7 +58,7 @@ class DeviceKeyRevoked:
 
 @dataclass(frozen=True, slots=True)
 class CheckedIn:
-    """`statement` and `signature` only when the device signed; the actor is who did it.
+    """A member was checked in by the actor; `statement` and `signature` only if a device signed.
 
     `all_along`: they sat in the meeting room when the roll marked them absent by mistake.
     `sso`: only when they checked in themselves, and had not signed in with the password.
@@ -76,7 +76,7 @@ class CheckedIn:
 
 @dataclass(frozen=True, slots=True)
 class CheckInStruck:
-    """The secretary's last entry of that person in the meeting room was a mistake: as if never."""
+    """The secretary's mistaken check-in of a person in the meeting room was undone."""
 
     TYPE: ClassVar[str] = "check-in-struck"
     person: str
@@ -101,7 +101,7 @@ class MarkedAbsent:
 
 @dataclass(frozen=True, slots=True)
 class Left:
-    """Went before the end, of one's own will or as the secretary noted."""
+    """A member left before the end, as they reported or as the secretary noted."""
 
     TYPE: ClassVar[str] = "left"
     person: str
@@ -117,8 +117,10 @@ class Removed:
 
 @dataclass(frozen=True, slots=True)
 class StandingNoted:
-    """From this entry on the person takes no part and is in no base; `prosecuted` also means
-    indicted or detained. `as_convened` takes the last note back, `document` then tells why."""
+    """A member was suspended or prosecuted (also: indicted, detained) and no longer takes part.
+
+    `as_convened` retracts the last such note, and `document` then gives the reason.
+    """
 
     TYPE: ClassVar[str] = "standing-noted"
     person: str

@@ -6,7 +6,7 @@ from typing import ClassVar, Literal
 
 @dataclass(frozen=True, slots=True)
 class RecorderChanged:
-    """`since`: its last report, if that is earlier than the change was noticed; else empty."""
+    """The recorder started or stopped. `since` is its last report, if noticed only later."""
 
     TYPE: ClassVar[str] = "recorder-changed"
     state: Literal["recording", "stopped"]
@@ -48,7 +48,7 @@ class Checkpointed:
 
 @dataclass(frozen=True, slots=True)
 class HeadWitnessed:
-    """The upper committee's countersignature of a head."""
+    """The upper committee countersigned the log's head."""
 
     TYPE: ClassVar[str] = "head-witnessed"
     seq: int
@@ -81,7 +81,7 @@ class TranscriptMade:
 
 @dataclass(frozen=True, slots=True)
 class ReportSealed:
-    """Each file of the report by name, and the installation's signature over the report's hash."""
+    """The report was sealed: its files' hashes, and the installation's signature."""
 
     TYPE: ClassVar[str] = "report-sealed"
     sha256: str
@@ -103,7 +103,7 @@ class ReportReceived:
 
 @dataclass(frozen=True, slots=True)
 class DocumentsNumbered:
-    """Numbers from the cell's register begun in that year, before the documents are written."""
+    """The session's documents got their numbers from the cell's register begun in `year`."""
 
     TYPE: ClassVar[str] = "documents-numbered"
     year: int

@@ -6,7 +6,7 @@ from typing import ClassVar
 
 @dataclass(frozen=True, slots=True)
 class PaperShown:
-    """At the picture of a page, or at a block of its text.
+    """The chair showed everybody an attachment, at a page or at a block of its text.
 
     `mark` is a 16-bit checksum of the block's first letters. It finds the block again in a text
     that was extracted anew, as the committee's is, and says nothing of its content.

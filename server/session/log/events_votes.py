@@ -13,7 +13,7 @@ Choice = Literal["approve", "disapprove", "abstain"]
 
 @dataclass(frozen=True, slots=True)
 class MotionProposed:
-    """`repeats` names the void motion that this one puts again, or the proposal that it amends."""
+    """A motion was proposed. `repeats` names the void motion or proposal that it replaces."""
 
     TYPE: ClassVar[str] = "motion-proposed"
     motion: str
@@ -30,8 +30,7 @@ class MotionProposed:
 
 @dataclass(frozen=True, slots=True)
 class VoteOpened:
-    """The base as it stands at opening stays with the motion; who is `if_voting` is in it only if
-    they vote."""
+    """A vote was opened, which fixes its base. Members in `if_voting` count only if they vote."""
 
     TYPE: ClassVar[str] = "vote-opened"
     motion: str
@@ -59,7 +58,7 @@ class VoteExtended:
 
 @dataclass(frozen=True, slots=True)
 class BallotCast:
-    """`ballot` is the signed statement, `hash` the SHA-256 of its canonical JSON."""
+    """A member cast an open ballot: the signed statement and its canonical JSON's SHA-256."""
 
     TYPE: ClassVar[str] = "ballot-cast"
     ballot: dict[str, Any]
@@ -77,7 +76,7 @@ class HandEntered:
 
 @dataclass(frozen=True, slots=True)
 class HandStruck:
-    """A hand was entered for somebody who had raised none."""
+    """A vote by show of hands that had been entered by mistake was removed."""
 
     TYPE: ClassVar[str] = "hand-struck"
     motion: str

@@ -32,7 +32,7 @@ class AnswerLine:
 
 @dataclass(frozen=True, slots=True)
 class TaskGiven:
-    """`motion`: the passed one that it follows from; None when the chair's conclusion gives it."""
+    """A task was assigned, by the passed `motion` or (None) by the chair's conclusion."""
 
     TYPE: ClassVar[str] = "task-given"
     id: str
@@ -44,7 +44,7 @@ class TaskGiven:
 
 @dataclass(frozen=True, slots=True)
 class TaskWithdrawn:
-    """A task of this session was entered by mistake."""
+    """A task that had been entered by mistake in this session was withdrawn."""
 
     TYPE: ClassVar[str] = "task-withdrawn"
     task: str
@@ -52,7 +52,7 @@ class TaskWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class TaskReviewed:
-    """What became of a task that was brought back; the last such entry counts."""
+    """An earlier session's task was reviewed; the latest such entry counts."""
 
     TYPE: ClassVar[str] = "task-reviewed"
     task: str
@@ -63,7 +63,7 @@ class TaskReviewed:
 
 @dataclass(frozen=True, slots=True)
 class PetitionMade:
-    """To the upper committee: a member's, or without `person` the session's own."""
+    """A petition to the upper committee, by `person` or (None) by the whole session."""
 
     TYPE: ClassVar[str] = "petition-made"
     id: str
@@ -79,7 +79,7 @@ class PetitionWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class ScoreClaimed:
-    """Takes the place of an earlier claim, and of the agreement to it."""
+    """The session's self-assessed score, replacing any earlier score and its approval."""
 
     TYPE: ClassVar[str] = "score-claimed"
     lines: tuple[ScoreLine, ...]
@@ -88,7 +88,7 @@ class ScoreClaimed:
 
     @property
     def points(self) -> dict[str, int]:
-        """What was judged and not measured."""
+        """The points of the criteria that people score, as opposed to measured ones, by key."""
         return {line.key: line.points for line in self.lines if not line.whole}
 
 
@@ -107,7 +107,7 @@ class StepBegun:
 
 @dataclass(frozen=True, slots=True)
 class NoteCorrected:
-    """The minutes take these words instead; none strike the note. The log keeps both."""
+    """A note's text for the minutes was replaced; an empty text deletes the note."""
 
     TYPE: ClassVar[str] = "note-corrected"
     note: str

@@ -43,7 +43,7 @@ from voting.rules import RuleSet, rules_of_log
 
 
 class BrokenLog(Exception):
-    """The log does not begin, continue or name things as it must."""
+    """Raised when a log cannot be folded: a wrong first event, sequence or rule version."""
 
 
 def fold(session: str, log: Iterable[LoggedEvent]) -> State | None:
@@ -89,7 +89,7 @@ def _rules(first: e.Convened, data: dict[str, Any], version: str) -> RuleSet:
 
 
 def apply(state: State, logged: LoggedEvent) -> State:
-    """The next state. Raises BrokenLog when the event is not the next one."""
+    """Returns the state after one event. Raises BrokenLog if it is out of sequence."""
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
     changed = put_away_if_over(state, _changed(state, logged), logged.time)
@@ -137,13 +137,13 @@ def _to(state: State, stage: Stage, **more: Any) -> State:
 
 
 def _course(state: State, logged: LoggedEvent) -> State | None:
-    """Events that move the session on, or end it."""
+    """Applies an event that changes the session's stage or chair; None for other events."""
     match logged.event:
         case e.WaitingOpened():
             return _to(state, Stage.WAITING, waiting_at=logged.time)
-        case e.Opened(said):
+        case e.Opened(status):
             recorder = replace(
-                state.recorder, stage=RecorderStage(said or "off"), since=logged.time
+                state.recorder, stage=RecorderStage(status or "off"), since=logged.time
             )
             return _to(state, Stage.OPEN, opened_at=logged.time, recorder=recorder)
         case e.SecretaryNamed(person):
@@ -208,8 +208,7 @@ def _with_recess_over(state: State, at: datetime) -> State:
 
 
 def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) -> State:
-    """An office passes on. Minutes name who held it while the session was held, so minutes that
-    were read and not yet agreed are read again."""
+    """Records the outgoing chair or secretary, and marks unapproved minutes to be read again."""
     if chair and state.opened_at is not None:
         state = replace(state, chairs=(*state.chairs, state.chair))
     if secretary and state.roll_seq and state.secretary is not None:
@@ -218,7 +217,7 @@ def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) ->
 
 
 def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
-    """Attendance stops at the end, so that intervals are closed for good."""
+    """Moves the session to an ended stage and closes every member's presence interval."""
     return _to(
         state,
         stage,
@@ -231,13 +230,15 @@ def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
 
 
 def _record(state: State, logged: LoggedEvent) -> State | None:
-    """Attachments, the appointed time, notes, chat, and events of recorder and committee."""
+    """Applies an event on attachments, schedule, notes, chat, recording or report; else None."""
     match logged.event:
         case e.DocumentAdded(document):
             return replace(state, added=(*state.added, document))
         case e.DocumentWithdrawn(document, reason, replaced_by):
-            gone = AttachmentWithdrawal(document, logged.actor, reason, replaced_by, logged.time)
-            return replace(state, withdrawn=(*state.withdrawn, gone))
+            withdrawal = AttachmentWithdrawal(
+                document, logged.actor, reason, replaced_by, logged.time
+            )
+            return replace(state, withdrawn=(*state.withdrawn, withdrawal))
         case e.Rescheduled() as to:
             return _moved(state, to, logged)
         case e.SummonsAmended() as amendment:
@@ -253,8 +254,8 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
         case e.RecorderChanged(new, reason, since):
             at = from_text(since) if since else logged.time
             return replace(state, recorder=_recorder(state.recorder, new, reason, at))
-        case e.RecordingGap() as told:
-            return replace(state, recorder=_with_gap(state.recorder, told))
+        case e.RecordingGap() as gap:
+            return replace(state, recorder=_with_gap(state.recorder, gap))
         case e.Checkpointed(nonce=nonce):
             recorder = replace(
                 state.recorder,
@@ -278,7 +279,7 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
         case e.ReportReviewed() as event:
             return replace(state, review=event)
         case e.ReportCorrected(version, corrects, text):
-            made = Correction(
+            correction = Correction(
                 version,
                 corrects,
                 state.review.note if state.review else "",
@@ -288,7 +289,7 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
                 logged.seq,
                 logged.hash,
             )
-            return replace(state, corrections=(*state.corrections, made))
+            return replace(state, corrections=(*state.corrections, correction))
         case _:
             return None
 
@@ -326,13 +327,12 @@ def _recorder(old: Recorder, new: str, reason: str, at: datetime) -> Recorder:
     return replace(old, stage=stage, since=at, reason=reason, gaps=gaps)
 
 
-def _with_gap(old: Recorder, told: e.RecordingGap) -> Recorder:
-    """The recorder knows from when to when media of everybody are missing, the application only
-    when it heard nothing of it: its report replaces what was seen of the same gap."""
-    new = replace(old, gaps_told=told.number)
-    if told.track:
+def _with_gap(old: Recorder, event: e.RecordingGap) -> Recorder:
+    """Adds a gap reported by the recorder, replacing the server's less exact overlapping ones."""
+    new = replace(old, gaps_told=event.number)
+    if event.track:
         return new
-    start, end = (datetime.fromtimestamp(ms / 1000, UTC) for ms in (told.from_ms, told.to_ms))
+    start, end = (datetime.fromtimestamp(ms / 1000, UTC) for ms in (event.from_ms, event.to_ms))
     others = [gap for gap in old.gaps if gap.start >= end or (gap.end and gap.end <= start)]
-    gaps = sorted((*others, Gap(start, end, told.reason)), key=lambda gap: gap.start)
+    gaps = sorted((*others, Gap(start, end, event.reason)), key=lambda gap: gap.start)
     return replace(new, gaps=tuple(gaps))

@@ -24,9 +24,9 @@ def amended(state: State, event: e.SummonsAmended, actor: str, at: datetime) -> 
         chair=event.chair,
         deputy=event.deputy,
         cell_members=event.cell_members,
-        tasks=tuple(replace(one, name=names.get(one.member_id, one.name)) for one in before.tasks),
+        tasks=tuple(replace(row, name=names.get(row.member_id, row.name)) for row in before.tasks),
     )
-    made = Amendment(event, before.roster, before.chair, actor, at)
+    amendment = Amendment(event, before.roster, before.chair, actor, at)
     after = replace(
         state,
         convened=convened,
@@ -34,7 +34,7 @@ def amended(state: State, event: e.SummonsAmended, actor: str, at: datetime) -> 
         former=former,
         deputy=event.deputy,
         eligibility=event.eligibility,
-        amendments=(*state.amendments, made),
+        amendments=(*state.amendments, amendment),
     )
     # Whoever took the chair in the waiting room keeps it, unless the amendment decides otherwise.
     presiding = members.get(state.chair)

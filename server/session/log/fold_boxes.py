@@ -12,25 +12,25 @@ from voting.ballot import Ballot
 
 
 def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies a ballot box event to the state; returns None for any other event."""
     match logged.event:
         case e.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
-            asked = (logged.seq, logged.time, logged.actor)
-            box = Box(name, attempt, slip, board, threshold, *asked, board_of(state), opens)
+            request = (logged.seq, logged.time, logged.actor)
+            box = Box(name, attempt, slip, board, threshold, *request, board_of(state), opens)
             return _motion(state, motion, box=box, boxes_requested=attempt)
         case e.BoxKeyed(motion, _, election, trustees):
             key = {"election": election, "trustees": trustees, "keyed_seq": logged.seq}
-            return _changed(state, motion, stage=BoxStage.READY, **key)
+            return _change_box(state, motion, stage=BoxStage.READY, **key)
         case e.SlipShown(motion, person):
             box = _box(state, motion)
             marking, paused = box.marking | {person}, box.paused | {person}
-            return _changed(state, motion, marking=marking, paused=paused)
+            return _change_box(state, motion, marking=marking, paused=paused)
         case e.SlipHidden(motion, person):
-            return _changed(state, motion, marking=_box(state, motion).marking - {person})
+            return _change_box(state, motion, marking=_box(state, motion).marking - {person})
         case e.BoxBallot():
-            return _cast(state, logged.event, logged)
+            return _cast_encrypted(state, logged.event, logged)
         case e.BoxClosed(motion):
-            return _changed(state, motion, stage=BoxStage.CLOSED, marking=frozenset())
+            return _change_box(state, motion, stage=BoxStage.CLOSED, marking=frozenset())
         case e.BoxShare(motion, _, trustee) as share:
             box = _box(state, motion)
             box = replace(box, shares={**box.shares, trustee: share})
@@ -39,13 +39,13 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
         case e.BoxCounted(motion, sheet=sheet):
             counting = replace(state.motions[motion].counting, sheet=sheet, shown=(sheet,))
             return _motion(
-                _changed(state, motion, stage=BoxStage.COUNTED), motion, counting=counting
+                _change_box(state, motion, stage=BoxStage.COUNTED), motion, counting=counting
             )
         case _:
             return None
 
 
-def _cast(state: State, event: e.BoxBallot, logged: LoggedEvent) -> State:
+def _cast_encrypted(state: State, event: e.BoxBallot, logged: LoggedEvent) -> State:
     ballot, box = Ballot.from_statement(event.ballot), _box(state, event.motion)
     person, ballots = ballot.member, dict(box.ballots)
     before = ballots.pop(person, None)
@@ -65,7 +65,7 @@ def _box(state: State, motion: str) -> Box:
     return box
 
 
-def _changed(state: State, motion: str, **change: Any) -> State:
+def _change_box(state: State, motion: str, **change: Any) -> State:
     return _motion(state, motion, box=replace(_box(state, motion), **change))
 
 

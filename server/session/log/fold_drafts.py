@@ -13,7 +13,7 @@ from voting.decision import DecisionKind
 
 
 def apply_draft_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies a draft resolution event to the state; returns None for any other event."""
     match logged.event:
         case e.DraftRevised() as event:
             draft = _revised(state.drafts.get(event.item), event, logged)
@@ -39,7 +39,7 @@ def apply_draft_event(state: State, logged: LoggedEvent) -> State | None:
 
 
 def with_vote_result(state: State, motion_id: str) -> State:
-    """What an announced result means for the draft. A change of its text is an entry of its own."""
+    """Records an announced vote's outcome on the draft. A text change is a separate entry."""
     motion = state.motions[motion_id]
     if (question := motion.draft) is None or motion.result is None:
         return state
@@ -61,7 +61,7 @@ def _with(state: State, draft: Draft) -> State:
 
 
 def _without_text(state: State, item: str) -> tuple[str, ...]:
-    """The item's motions that stand for its resolution, but name no draft."""
+    """Returns the ids of the item's resolution motions that refer to no draft."""
     planned = state.items[item].line.motion
     return tuple(
         motion.id
@@ -72,12 +72,12 @@ def _without_text(state: State, item: str) -> tuple[str, ...]:
 
 
 def _holding(state: State, amendment: str) -> Draft:
-    """Raises KeyError."""
-    return {one.id: draft for draft in state.drafts.values() for one in draft.amendments}[amendment]
+    """Returns the draft that has this amendment. Raises KeyError."""
+    return {row.id: draft for draft in state.drafts.values() for row in draft.amendments}[amendment]
 
 
 def _amendment(draft: Draft, name: str, **change: Any) -> Draft:
-    changed = (replace(one, **change) if one.id == name else one for one in draft.amendments)
+    changed = (replace(old, **change) if old.id == name else old for old in draft.amendments)
     return replace(draft, amendments=tuple(changed))
 
 

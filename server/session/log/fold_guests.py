@@ -8,7 +8,7 @@ from server.session.log.state import Guest, State
 
 
 def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies a guest event to the state; returns None for any other event."""
     match logged.event:
         case e.GuestAsked(guest, name, committee):
             old = state.guests.get(guest, Guest(name, committee))

@@ -1,4 +1,4 @@
-"""The fold of agenda and floor events."""
+"""Applies events about the agenda, the floor, shown attachments, tasks and the score."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -11,12 +11,12 @@ from server.session.log.state import Interval, ItemStage, State, Turn
 
 
 def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies an agenda, floor or mute event to the state; returns None for any other."""
     now = logged.time
     match logged.event:
         case e.ItemStarted(item):
-            found, current = state.items[item], replace(state, current=item)
-            started, spans = found.started_at or now, (*found.spans, Interval(now, None))
+            before, current = state.items[item], replace(state, current=item)
+            started, spans = before.started_at or now, (*before.spans, Interval(now, None))
             return _item(current, item, stage=ItemStage.CURRENT, started_at=started, spans=spans)
         case e.ItemFinished(item, conclusion):
             left, spans = replace(state, current=None), _ended(state, item, now)
@@ -40,8 +40,8 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
         case e.FloorGiven(person):
             turn = Turn(person, state.current, now, None)
             queue = tuple(p for p in state.queue if p != person)
-            given = replace(state, floor=turn, turns=(*state.turns, turn), queue=queue)
-            return _asked(given, person, None)
+            speaking = replace(state, floor=turn, turns=(*state.turns, turn), queue=queue)
+            return _asked(speaking, person, None)
         case e.FloorEnded(person):
             return remove_from_floor(state, person, now)
         case e.AllMuted() as order:
@@ -60,7 +60,7 @@ def _item(state: State, item: str, **change: Any) -> State:
 
 
 def _ended(state: State, item: str, now: datetime) -> tuple[Interval, ...]:
-    return tuple(replace(one, end=one.end or now) for one in state.items[item].spans)
+    return tuple(replace(span, end=span.end or now) for span in state.items[item].spans)
 
 
 def _asked(state: State, person: str, at: Any) -> State:

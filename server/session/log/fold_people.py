@@ -1,4 +1,4 @@
-"""The fold of attendance: connections, check-ins, absences, device keys, removal."""
+"""Applies events about people: roster, connections, check-ins, device keys, removal, guests."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -21,7 +21,7 @@ from voting.signing import from_base64url
 
 
 def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is not about people."""
+    """Applies an attendance or device key event to the state; returns None for any other."""
     now = logged.time
     match logged.event:
         case e.Connected(person):
@@ -94,7 +94,7 @@ def member_as_convened(line: e.RosterLine, rules: RuleSet) -> Member:
 
 
 def _standing_noted(state: State, event: e.StandingNoted, now: datetime) -> State:
-    """Who takes no part from now on has left; what they did before stays."""
+    """Applies or lifts a suspension or prosecution. A barred member counts as having left."""
     person = event.person
     member = state.members[person]
     line = next(line for line in state.convened.roster if line.id == person)
@@ -166,7 +166,7 @@ def _checked_in(state: State, event: e.CheckedIn, logged: LoggedEvent) -> State:
 
 
 def _unmarked(member: Member, now: datetime) -> Member:
-    """As the roll had that person before the entry; what came from their own devices stays."""
+    """Restores a member's attendance to before a mistaken check-in, keeping device data."""
     if member.unmarked is None:
         raise ValueError("no entry by the secretary to strike")
     before = replace(
@@ -195,7 +195,7 @@ def stop_presence(member: Member, now: datetime) -> Member:
 
 
 def remove_from_floor(state: State, person: str, now: datetime) -> State:
-    """Without that person at the floor or in the queue."""
+    """Ends the person's turn to speak and removes them from the speakers' queue."""
     queue = tuple(p for p in state.queue if p != person)
     if state.floor is None or state.floor.person != person:
         return replace(state, queue=queue)

@@ -10,7 +10,7 @@ from server.session.log.state import Showing, State
 
 
 def apply_showing_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies an event that shows or hides an attachment; returns None for any other."""
     match logged.event:
         case e.PaperShown() as place:
             earlier = _put_away(state, logged.time).showings
@@ -22,7 +22,7 @@ def apply_showing_event(state: State, logged: LoggedEvent) -> State | None:
 
 
 def put_away_if_over(before: State, after: State, now: datetime) -> State:
-    """A showing ends with the item or the stage in which it began; a recess only interrupts it."""
+    """Stops showing an attachment when the item or stage changes, except for a recess."""
     moved = after.stage is not before.stage and Stage.RECESS not in (before.stage, after.stage)
     over = moved or after.stage in ENDED or after.current != before.current
     return _put_away(after, now) if over else after

@@ -20,7 +20,7 @@ from voting.paper import CONFIRMATIONS, Slip
 
 
 def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies a motion or vote event to the state; returns None for any other event."""
     match logged.event:
         case e.MotionProposed():
             return _proposed(state, logged.event)
@@ -67,8 +67,8 @@ def _on_paper(state: State, logged: LoggedEvent) -> State | None:
         case e.SheetPhotographed(motion, photo):
             taken = state.motions[motion].counting.photos + 1
             return _counting(state, motion, photo=photo, photo_seq=logged.seq, photos=taken, **anew)
-        case e.CountConfirmed(motion, person, said):
-            return _confirmed(state, motion, person, said["device"])
+        case e.CountConfirmed(motion, person, statement):
+            return _confirmed(state, motion, person, statement["device"])
         case e.CountAnnounced(motion):
             result = paper_result(state, state.motions[motion])
             state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
@@ -98,7 +98,7 @@ def _with_voters(state: State, motion_id: str) -> State:
 
 
 def _carried_out(state: State, passed: Matter | None) -> State:
-    """What the body has decided about another motion."""
+    """Applies a passed procedural motion to its target: secrecy, a nomination or a withdrawal."""
     if passed is None or passed.of is None:
         return state
     about = state.motions[passed.of].matter
@@ -125,7 +125,7 @@ def proposed_motion(state: State, event: e.MotionProposed) -> Motion:
     rule = decision_rule(DecisionKind(event.decision), state.rules)
     motion = Motion(event.motion, event.item, event.text, event.hash, rule, event.attempt)
     # A text that the cell wanted secret stays so when it is put again.
-    wanted = any(one.slip and _same_question(one, event) for one in state.motions_on(event.item))
+    wanted = any(old.slip and _same_question(old, event) for old in state.motions_on(event.item))
     slip = None
     if wanted or rule.ballot is BallotForm.SECRET:
         slip = event.matter.slip if event.matter else Slip("question")
@@ -134,7 +134,7 @@ def proposed_motion(state: State, event: e.MotionProposed) -> Motion:
 
 
 def _same_question(earlier: Motion, event: e.MotionProposed) -> bool:
-    """To edit a draft does not make its vote another question."""
+    """Whether two motions ask the same question, ignoring the draft's version."""
     if earlier.draft and event.draft:
         return (
             replace(earlier.draft, version=event.draft.version, hash=event.draft.hash)

@@ -10,38 +10,40 @@ from server.session.log.work import StepTaken
 
 
 def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
-    """The next state, or None when the event is about something else."""
+    """Applies a task, petition, score, step or note correction; returns None for other events."""
     work = state.work
     match logged.event:
         case e.TaskGiven() as task:
             tasks = {**work.tasks, task.id: task}
-            return _with(state, tasks=tasks, tasks_given=work.tasks_given + 1)
+            return _with_work(state, tasks=tasks, tasks_given=work.tasks_given + 1)
         case e.TaskWithdrawn(gone):
-            return _with(state, tasks={k: v for k, v in work.tasks.items() if k != gone})
+            return _with_work(state, tasks={k: v for k, v in work.tasks.items() if k != gone})
         case e.TaskReviewed() as review:
-            return _with(state, reviews={**work.reviews, review.task: review})
+            return _with_work(state, reviews={**work.reviews, review.task: review})
         case e.PetitionMade() as petition:
             petitions = {**work.petitions, petition.id: petition}
-            return _with(state, petitions=petitions, petitions_made=work.petitions_made + 1)
+            return _with_work(state, petitions=petitions, petitions_made=work.petitions_made + 1)
         case e.PetitionWithdrawn(gone):
-            return _with(state, petitions={k: v for k, v in work.petitions.items() if k != gone})
+            return _with_work(
+                state, petitions={k: v for k, v in work.petitions.items() if k != gone}
+            )
         case e.ScoreClaimed() as score:
-            return _with(state, score=score, score_agreed=False)
+            return _with_work(state, score=score, score_agreed=False)
         case e.ScoreAgreed():
-            return _with(state, score_agreed=True)
+            return _with_work(state, score_agreed=True)
         case e.StepBegun(item, step):
             taken = StepTaken(item, step, logged.time, len(state.turns))
-            return _with(state, steps=(*work.steps, taken))
+            return _with_work(state, steps=(*work.steps, taken))
         case e.NoteCorrected(note, ""):
-            notes = tuple(one for one in state.notes if one.id != note)
-            return _with(replace(state, notes=notes), notes_struck=work.notes_struck + 1)
+            notes = tuple(old for old in state.notes if old.id != note)
+            return _with_work(replace(state, notes=notes), notes_struck=work.notes_struck + 1)
         case e.NoteCorrected(note, text):
-            notes = tuple(replace(one, text=text) if one.id == note else one for one in state.notes)
-            return _with(replace(state, notes=notes))
+            notes = tuple(replace(old, text=text) if old.id == note else old for old in state.notes)
+            return _with_work(replace(state, notes=notes))
         case _:
             return None
 
 
-def _with(state: State, **change: Any) -> State:
-    """All of it belongs in the minutes."""
+def _with_work(state: State, **change: Any) -> State:
+    """Updates the session's tasks, petitions or score, and marks the minutes as stale."""
     return replace(state, work=replace(state.work, **change), minutes_stale=True)

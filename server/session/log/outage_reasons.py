@@ -16,7 +16,7 @@ _REASONS = {
 
 
 def reason_text(problem: str) -> str:
-    """The recorder's own words, which the log keeps, as a reader's sentence."""
+    """Translates the recorder's logged problem into a sentence for users."""
     if not problem:
         return ""
     code = next((code for start, code in _REASONS.items() if problem.startswith(start)), "other")

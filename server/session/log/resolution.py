@@ -52,7 +52,7 @@ class ResolutionText:
 
     @property
     def characters(self) -> int:
-        texts = (self.title, *(one.text for one in self.parts), *(one.text for one in self.tasks))
+        texts = (self.title, *(row.text for row in self.parts), *(row.text for row in self.tasks))
         return sum(map(len, texts))
 
 
@@ -75,22 +75,22 @@ class Position:
 
 
 def positions(parts: Iterable[Part]) -> dict[str, Position]:
-    """By id. Points and paragraphs are counted anew in each section."""
-    found, counted, section = {}, Counter[PartKind](), ""
+    """Returns each part's number and section by id. Numbering restarts in each section."""
+    by_id, counted, section = {}, Counter[PartKind](), ""
     for part in parts:
         counted[part.kind] += 1
         if part.kind == "section":
             section, counted["point"], counted["paragraph"] = _roman(counted["section"]), 0, 0
-            found[part.id] = Position(part.kind, section, "")
+            by_id[part.id] = Position(part.kind, section, "")
         else:
-            found[part.id] = Position(part.kind, str(counted[part.kind]), section)
-    return found
+            by_id[part.id] = Position(part.kind, str(counted[part.kind]), section)
+    return by_id
 
 
 def labels(parts: Iterable[Part]) -> dict[str, str]:
-    """By id: `I.` for a section, `1.` for a point, nothing for a paragraph."""
-    found = positions(parts).items()
-    return {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in found}
+    """Returns each part's label by id: `I.` for a section, `1.` for a point, else ""."""
+    pairs = positions(parts).items()
+    return {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
 
 
 def _roman(number: int) -> str:
@@ -116,7 +116,7 @@ def with_part(text: ResolutionText, part: Part, after: Iterable[str] = ()) -> Re
 
     A new part follows the first of the ids `after` that the text has, or else comes first.
     """
-    places = {one.id: place for place, one in enumerate(text.parts)}
+    places = {old.id: place for place, old in enumerate(text.parts)}
     if part.id in places:
         start, end = places[part.id], places[part.id] + 1
     else:

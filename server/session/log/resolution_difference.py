@@ -32,7 +32,7 @@ class WordRun:
 
 @dataclass(frozen=True, slots=True)
 class RowChange(Generic[Row]):
-    """A part or a task in both versions. `row` is the new one, or the old one if it was deleted."""
+    """How a part or task changed between versions. `row` is the old one only if deleted."""
 
     row: Row
     old: Row | None
@@ -43,7 +43,7 @@ class RowChange(Generic[Row]):
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """Parts and tasks in the new order, with the deleted ones where they stood."""
+    """The diff of two draft versions, in the new order with deleted rows in their old place."""
 
     title: tuple[WordRun, ...]
     parts: tuple[RowChange[Part], ...]
@@ -108,10 +108,12 @@ def _word_runs(old: str, new: str) -> tuple[WordRun, ...]:
 
 
 def _common_words(old: str, new: str) -> Iterator[tuple[re.Match[str], re.Match[str]]]:
-    """Vietnamese writes each syllable apart, and unrelated words share syllables. So a single one
-    between two changes counts as part of one change."""
+    """Yields the pairs of words that both texts share, skipping a lone match between changes.
+
+    Vietnamese writes each syllable apart, and unrelated words share syllables.
+    """
     before, after = list(_WORD.finditer(old)), list(_WORD.finditer(new))
-    matcher = SequenceMatcher(None, [one[0] for one in before], [one[0] for one in after])
+    matcher = SequenceMatcher(None, [word[0] for word in before], [word[0] for word in after])
     for old_at, new_at, size in matcher.get_matching_blocks():
         at_an_end = (old_at, new_at) in ((0, 0), (len(before) - 1, len(after) - 1))
         if size > 1 or at_an_end:
@@ -119,7 +121,7 @@ def _common_words(old: str, new: str) -> Iterator[tuple[re.Match[str], re.Match[
 
 
 def _replacement(old: str, new: str) -> list[tuple[RunKind, str]]:
-    """A space or line break that both have at an end is kept."""
+    """Returns the diff runs that replace `old` by `new`, keeping shared outer whitespace."""
     lead = old[:1] if old[:1].isspace() and old[:1] == new[:1] else ""
     old, new = old.removeprefix(lead), new.removeprefix(lead)
     trail = old[-1:] if old[-1:].isspace() and old[-1:] == new[-1:] else ""

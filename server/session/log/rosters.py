@@ -11,11 +11,11 @@ COUNTED_FIELDS = ("official", "exempt", "suspended", "prosecuted", "temporary")
 
 @dataclass(frozen=True, slots=True)
 class RosterChanges:
-    """Names, in the order of the rosters."""
+    """The names of members who left, joined or changed status between two rosters."""
 
     gone: tuple[str, ...]
     new: tuple[str, ...]
-    other: tuple[str, ...]  # who stand otherwise
+    other: tuple[str, ...]  # whose status changed
 
 
 def compare_rosters(

@@ -48,11 +48,11 @@ CALLED = COUNTED - {Stage.ROLL_CALL}  # the roll was called: who has not answere
 
 
 class IllegalTransition(Exception):
-    """An event would move the session where the table has no way; a fault, never a refusal."""
+    """Raised for a stage change that TRANSITIONS lacks; a fault, never a user's mistake."""
 
 
 def checked_transition(old: Stage, new: Stage) -> Stage:
-    """`new`, if the table has the move. Raises IllegalTransition."""
+    """Returns `new` if that stage may follow `old`. Raises IllegalTransition."""
     if new not in TRANSITIONS[old]:
         raise IllegalTransition(f"{old} → {new}")
     return new
