@@ -1,4 +1,4 @@
-"""The upper committee follows a running session and countersigns heads that extend the last."""
+"""The committee countersigns each log head of a running session that extends the last."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -26,23 +26,23 @@ from tests.support.witness import say, told
 from voting.signing import PrivateKey, PublicKey, statement_hash, to_base64url
 
 
-async def test_a_countersigned_head_enters_the_log_and_the_board(pair: Pair):
+async def test_countersignature_is_logged_and_session_shows_on_board(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().item("i1")
     await cell_side.hold(m)
     async with cell_side.worker():
-        found = (await until(lambda: cell_side.events("head-witnessed")))[0].event
-    assert m.state.ledger.head_hash(found.seq) == found.head or found.seq > m.state.seq
+        event = (await until(lambda: cell_side.events("head-witnessed")))[0].event
+    assert m.state.ledger.head_hash(event.seq) == event.head or event.seq > m.state.seq
     async with await cell_side.officer("administrator") as administrator:
         peers = ok(await administrator.get("/api/admin/peers"))["peers"]
-    assert peers[0]["key_id"] == found.key_id
+    assert peers[0]["key_id"] == event.key_id
     async with await committee.officer() as officer:
         tile = ok(await officer.get("/api/officer/board"))["tiles"][0]
     assert (tile["state"], tile["item"]) == ("in_session", "1. Kết quả tháng 11")
     assert tile["base"] == 5
 
 
-async def test_an_outage_is_made_up_for_without_a_hole(pair: Pair):
+async def test_countersigning_catches_up_after_committee_outage(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     ok(await say(cell_side, committee, told(m, 0, 5)))
@@ -50,7 +50,7 @@ async def test_an_outage_is_made_up_for_without_a_hole(pair: Pair):
     await cell_side.hold(m.to_items())
 
     async def missed() -> bool:
-        """For the alarm that the committee is away."""
+        """Returns whether the cell has recorded the committee as unreachable."""
         return bool(await cell_side.services.database.read(key_values.get, "committee_away"))
 
     async def back() -> bool:
@@ -65,8 +65,8 @@ async def test_an_outage_is_made_up_for_without_a_hole(pair: Pair):
         assert ok(await officer.get("/api/officer/board"))["tiles"][0]["stage"] == "items"
 
 
-async def test_a_committee_that_holds_another_history_is_not_called_away(pair: Pair):
-    """As after a restore from a backup that was made during the session."""
+async def test_diverged_log_raises_history_alarm_not_outage_alarm(pair: Pair):
+    """Logs diverge when the cell restores a backup made during the session."""
     cell_side, committee = pair
     ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open().roll_call(), 0)))
     await cell_side.hold(meeting_of(cell_side).gather().wait(5).open())
@@ -75,8 +75,8 @@ async def test_a_committee_that_holds_another_history_is_not_called_away(pair: P
     async def alarms() -> list[str]:
         now = services.clock()
         codes = [
-            one.code
-            for one in evaluate_alarms(await check_health(services, ProbeState(), now), now)
+            alarm.code
+            for alarm in evaluate_alarms(await check_health(services, ProbeState(), now), now)
         ]
         return codes if "history_differs" in codes else []
 
@@ -85,8 +85,8 @@ async def test_a_committee_that_holds_another_history_is_not_called_away(pair: P
         assert await services.database.read(key_values.get, "committee_away") is None
 
 
-async def test_a_late_message_leaves_the_number_of_the_report(pair: Pair):
-    """The last of a session may be delayed until its report is there."""
+async def test_late_status_message_keeps_report_number(pair: Pair):
+    """A session's last status message may arrive after its report."""
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     ok(await say(cell_side, committee, told(m, 0, 5)))
@@ -101,7 +101,7 @@ async def test_a_late_message_leaves_the_number_of_the_report(pair: Pair):
     assert row.status["number"] == "Số 01-BC/CB"
 
 
-async def test_a_committee_that_lost_lines_gets_them_again(pair: Pair):
+async def test_log_headers_lost_by_committee_are_resent(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     await cell_side.hold(m)
@@ -122,44 +122,44 @@ async def test_a_committee_that_lost_lines_gets_them_again(pair: Pair):
 
 
 def forget(conn: Connection) -> None:
-    """As after a restored backup."""
+    """Deletes the committee's records of running sessions, as a restore would."""
     conn.execute(followed_header.delete())
     conn.execute(followed.delete())
 
 
-async def test_a_head_that_does_not_extend_the_last_one_is_refused(pair: Pair):
+async def test_forked_log_head_is_not_countersigned(pair: Pair):
     cell_side, committee = pair
-    one = meeting_of(cell_side).gather().open()
+    first = meeting_of(cell_side).gather().open()
     other = meeting_of(cell_side).gather("p02", "p03").open()
-    answer = ok(await say(cell_side, committee, told(one, 0)))
-    assert answer["seq"] == one.state.seq
-    for body in (told(other, 0), told(other, one.state.seq - 3)):
+    answer = ok(await say(cell_side, committee, told(first, 0)))
+    assert answer["seq"] == first.state.seq
+    for body in (told(other, 0), told(other, first.state.seq - 3)):
         refused = await say(cell_side, committee, body)
         assert (refused.status_code, refused.json()["code"]) == (409, "history_differs")
-    shorter = told(one, 0, 4)
+    shorter = told(first, 0, 4)
     assert ok(await say(cell_side, committee, shorter))["seq"] == 4
-    on = told(one.roll_call(), answer["seq"])
-    assert ok(await say(cell_side, committee, on))["seq"] == one.state.seq
+    extended = told(first.roll_call(), answer["seq"])
+    assert ok(await say(cell_side, committee, extended))["seq"] == first.state.seq
 
 
-async def test_the_countersignature_is_over_session_line_and_head(pair: Pair):
+async def test_countersignature_covers_session_sequence_head_and_time(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather()
     answer = ok(await say(cell_side, committee, told(m, 0)))
     key = committee.services.keys.seal.public
     assert answer["key_id"] == key.key_id
     at = datetime.fromisoformat(answer["received_at"]).astimezone(UTC)
-    said = {
+    statement = {
         "purpose": "countersignature",
         "session": "s1",
         "seq": m.state.seq,
         "head": m.state.head,
         "received_at": at.strftime("%Y-%m-%dT%H:%M:%S.") + f"{at.microsecond // 1000:03d}Z",
     }
-    assert PublicKey.from_spki(key.spki).verify(said, answer["signature"])
+    assert PublicKey.from_spki(key.spki).verify(statement, answer["signature"])
 
 
-async def test_a_countersignature_by_another_key_never_enters_the_log(pair: Pair):
+async def test_invalid_countersignature_is_not_logged(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather()
     await cell_side.hold(m)
@@ -183,7 +183,7 @@ async def test_a_countersignature_by_another_key_never_enters_the_log(pair: Pair
     await worker.app.close()
 
 
-def test_links_are_checked_one_by_one(simple_headers: list[dict]):
+def test_hash_chain_check_reports_first_broken_entry(simple_headers: list[dict]):
     check_hash_chain("s1", simple_headers)
     check_hash_chain("s1", simple_headers[3:])
     for change in ({"actor": "p09"}, {"hash": "0" * 64}, {"seq": 9}, {"more": 1}, {"prev": "x"}):
@@ -208,7 +208,7 @@ def simple_headers() -> list[dict]:
     return [header_of(entry) for entry in meeting().gather().entries]
 
 
-def test_the_message_carries_counts_and_no_names():
+def test_live_status_contains_vote_counts_but_no_names():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     body = told(m, 0)
     text = body.model_dump_json()
@@ -223,7 +223,7 @@ def test_the_message_carries_counts_and_no_names():
     assert (body.seq, body.head) == (m.state.seq, m.state.head)
 
 
-async def test_a_member_with_very_many_keys_does_not_end_the_witnessing(pair: Pair):
+async def test_countersigning_copes_with_very_many_device_keys(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather()
     spki, label = to_base64url(PrivateKey.generate().public.spki), "Điện thoại " + "ơ" * 69
@@ -238,8 +238,8 @@ async def test_a_member_with_very_many_keys_does_not_end_the_witnessing(pair: Pa
     assert 2 <= messages <= 4
 
 
-async def test_an_opened_session_cannot_be_talked_off_the_board(pair: Pair):
-    """Its vote was lost, and no report comes: later messages may say what they like."""
+async def test_later_status_cannot_remove_opened_session_from_board(pair: Pair):
+    """A cell might try this to hide a failed vote that it never reports."""
     cell_side, committee = pair
     m = at_vote().voted(p01="disapprove", p02="disapprove", p03="disapprove")
     body = told(m, 0)
@@ -256,7 +256,7 @@ async def test_an_opened_session_cannot_be_talked_off_the_board(pair: Pair):
         assert datetime.fromisoformat(tile["starts_at"]) == body.starts_at
 
 
-async def test_the_end_of_the_recording_does_not_wait_for_the_beat(pair: Pair, monkeypatch):
+async def test_recording_end_is_sent_to_committee_immediately(pair: Pair, monkeypatch):
     monkeypatch.setattr("server.federation.cell.witness.SEND_INTERVAL", timedelta(hours=1))
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()

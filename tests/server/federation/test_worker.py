@@ -1,4 +1,4 @@
-"""The worker as a process: one of several works, and it goes when told to."""
+"""The worker process: one of several holds the lease, and releases it on shutdown."""
 
 import asyncio
 import signal
@@ -24,7 +24,7 @@ def holders(database: Database) -> list[str]:
 SEAT = "0123456789abcdef.committee/worker"
 
 
-async def test_the_worker_stops_when_told_and_leaves_its_lease(tmp_path: Path):
+async def test_worker_exits_on_sigterm_and_releases_lease(tmp_path: Path):
     installation = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ")
     database = Database(installation.config.database_url)
     process = await started(installation)
@@ -46,7 +46,7 @@ async def test_the_worker_stops_when_told_and_leaves_its_lease(tmp_path: Path):
         database.close()
 
 
-async def test_of_two_workers_one_works_until_it_goes(cell_side: Installation):
+async def test_worker_lease_is_exclusive_until_released_or_expired(cell_side: Installation):
     database = cell_side.services.database
     assert await database.write(leases.acquire, "worker", "one", 15)
     assert not await database.write(leases.acquire, "worker", "two", 15)
@@ -58,7 +58,7 @@ async def test_of_two_workers_one_works_until_it_goes(cell_side: Installation):
     assert await database.write(leases.acquire, "worker", "three", 15)
 
 
-async def test_only_the_successor_on_the_same_seat_takes_over_at_once(cell_side: Installation):
+async def test_only_restart_in_same_supervisor_slot_takes_lease_early(cell_side: Installation):
     database = cell_side.services.database
     assert await database.write(leases.acquire, "worker", "a%.worker/one", 15, "a%.worker")
     for other, seat in (("ab.worker/two", "ab.worker"), ("/two", ""), ("a%.work/two", "a%.work")):
@@ -67,8 +67,8 @@ async def test_only_the_successor_on_the_same_seat_takes_over_at_once(cell_side:
     assert holders(database) == ["a%.worker/two"]
 
 
-async def test_a_killed_worker_is_followed_within_its_lease(tmp_path: Path):
-    """Under the same seat, as a supervisor restarts it."""
+async def test_restarted_worker_takes_over_before_lease_expires(tmp_path: Path):
+    """The new worker has the same CHIBO_SEAT, as when a supervisor restarts it."""
     installation = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ")
     database = Database(installation.config.database_url)
     first = await started(installation, CHIBO_SEAT=SEAT)

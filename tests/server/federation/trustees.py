@@ -37,7 +37,7 @@ class Both:
     vote: SecretVote
 
     async def trustee(self) -> CommitteeTrustee:
-        """After storing the log and the ballots as far as the vote has come."""
+        """Stores the vote's log and ballots at the cell; returns a client for the committee."""
         services, vote = self.cell.services, self.vote
         head = await services.database.read(events.head, SESSION)
         if head is None or head[0] < vote.m.state.seq:
@@ -65,7 +65,10 @@ class Both:
 
 @asynccontextmanager
 async def secret_vote_between(cell: Installation, committee: Installation) -> AsyncIterator[Both]:
-    """The cell's application must not run, or it would log that nobody is connected."""
+    """Yields a scripted secret vote between a cell and its committee.
+
+    The cell's application must not run, or it would log that nobody is connected.
+    """
     services = cell.services = build_core(cell.config)
     vote = SecretVote(meeting_of(cell, rules=RULING), services.keys.seal).request()
     async with PeerClient(services.keys, services.clock) as client:

@@ -27,7 +27,7 @@ async def started(
 
 
 async def ended(process: asyncio.subprocess.Process | None) -> None:
-    """Gone, and waited for while the event loop lives: else a later test is told of it."""
+    """Kills the process and waits for it, so that no warning leaks into a later test."""
     if process is not None and process.returncode is None:
         process.kill()
         await process.wait()

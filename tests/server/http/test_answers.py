@@ -18,9 +18,9 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
     (dist / "index.html").write_text("<!doctype html><title>Họp chi bộ</title>")
     (dist / "assets" / "room-a1b2c3.js").write_text(SCRIPT)
     (dist / "assets" / "segmenter.worker-a1b2c3.js").write_text(SCRIPT)
-    made = Site(tmp_path)
-    async with made.running():
-        yield made
+    site = Site(tmp_path)
+    async with site.running():
+        yield site
 
 
 @pytest.fixture
@@ -28,20 +28,20 @@ def browser(site: Site) -> Browser:
     return site.browser()
 
 
-async def test_a_page_address_gets_the_page_that_draws_it(browser: Browser) -> None:
+async def test_client_route_serves_index_html_with_etag(browser: Browser) -> None:
     for path in ("/", "/buoi-hop/abc", "/mot-lan"):
         answer = await browser("GET", path)
         assert answer.status_code == 200
         assert "Họp chi bộ" in answer.text
         assert answer.headers["cache-control"] == "no-cache"
         etag = answer.headers["etag"]
-        for known in (etag, f"W/{etag}", f'"old", W/{etag}'):  # a proxy that packs weakens it
+        for known in (etag, f"W/{etag}", f'"old", W/{etag}'):  # gzip proxies weaken it
             again = await browser("GET", path, headers={"If-None-Match": known})
             assert (again.status_code, again.text) == (304, "")
         assert (await browser("GET", path, headers={"If-None-Match": '"old"'})).text
 
 
-async def test_hashed_files_are_kept_forever_and_sent_compressed(browser: Browser) -> None:
+async def test_hashed_assets_are_immutable_and_gzipped(browser: Browser) -> None:
     answer = await browser("GET", "/assets/room-a1b2c3.js")
     assert answer.text == SCRIPT
     assert answer.headers["content-encoding"] == "gzip"
@@ -53,20 +53,20 @@ async def test_hashed_files_are_kept_forever_and_sent_compressed(browser: Browse
 
 
 @pytest.mark.parametrize("path", ["/assets/gone.js", "/api/nothing", "/x.php"])
-async def test_a_missing_file_is_not_answered_with_the_page(browser: Browser, path: str) -> None:
+async def test_missing_file_returns_404_not_index_html(browser: Browser, path: str) -> None:
     answer = await browser("GET", path)
     assert answer.status_code == 404
     assert answer.json()["code"] == "not_found"
 
 
-async def test_the_page_may_run_only_our_own_scripts(browser: Browser) -> None:
+async def test_content_security_policy_allows_only_own_scripts(browser: Browser) -> None:
     policy = (await browser("GET", "/")).headers["content-security-policy"]
     assert "script-src 'self';" in policy
     assert "connect-src 'self' ws://localhost:7880 http://localhost:7880" in policy
     assert "frame-ancestors 'self'" in policy
 
 
-async def test_only_the_worker_for_blur_may_compile_webassembly(browser: Browser) -> None:
+async def test_only_background_blur_worker_may_compile_webassembly(browser: Browser) -> None:
     async def policy(path: str) -> str:
         return (await browser("GET", path)).headers["content-security-policy"]
 
@@ -77,7 +77,7 @@ async def test_only_the_worker_for_blur_may_compile_webassembly(browser: Browser
         assert "eval" not in await policy(path)
 
 
-async def test_every_answer_says_how_a_browser_must_treat_it(browser: Browser) -> None:
+async def test_every_response_has_security_headers(browser: Browser) -> None:
     for path in ("/", "/api/installation", "/api/nothing", "/healthz"):
         headers = (await browser("GET", path)).headers
         assert headers["x-content-type-options"] == "nosniff"
@@ -87,14 +87,14 @@ async def test_every_answer_says_how_a_browser_must_treat_it(browser: Browser) -
     assert (await browser("GET", "/api/installation")).headers["cache-control"] == "no-store"
 
 
-async def test_under_https_the_cookie_is_bound_to_the_host_and_browsers_stay_on_https(
+async def test_https_enables_host_cookie_and_hsts(
     tmp_path: Path,
 ) -> None:
     url = "https://hop.muongtha.example"
-    made = Site(tmp_path, CHIBO_PUBLIC_URL=url, LIVEKIT_URL="wss://media.example")
-    async with made.running():
-        await made.person("0900000101", "Lò Văn Chung")
-        browser, body = made.browser(), {"phone": "0900000101", "password": "mat khau de thu 1"}
+    site = Site(tmp_path, CHIBO_PUBLIC_URL=url, LIVEKIT_URL="wss://media.example")
+    async with site.running():
+        await site.person("0900000101", "Lò Văn Chung")
+        browser, body = site.browser(), {"phone": "0900000101", "password": "mat khau de thu 1"}
         answer = await browser("POST", "/api/sign-in/password", body, headers={"Origin": url})
     cookie = answer.headers["set-cookie"]
     assert cookie.startswith("__Host-chibo=")
@@ -104,15 +104,15 @@ async def test_under_https_the_cookie_is_bound_to_the_host_and_browsers_stay_on_
     assert answer.headers["strict-transport-security"].startswith("max-age=")
 
 
-async def test_without_a_bundle_the_page_says_how_to_build_it(tmp_path: Path) -> None:
-    made = Site(tmp_path, CHIBO_WEB_DIST=str(tmp_path / "nothing"))
-    async with made.running():
-        answer = await made.browser()("GET", "/")
+async def test_missing_web_bundle_returns_build_instructions(tmp_path: Path) -> None:
+    site = Site(tmp_path, CHIBO_WEB_DIST=str(tmp_path / "nothing"))
+    async with site.running():
+        answer = await site.browser()("GET", "/")
     assert answer.status_code == 503
     assert "make run" in answer.text
 
 
-def test_the_bundles_hash_changes_with_any_file(tmp_path: Path) -> None:
+def test_web_bundle_hash_changes_with_any_file(tmp_path: Path) -> None:
     (tmp_path / "index.html").write_text("a")
     before = Bundle.load(tmp_path).hash
     assert before == Bundle.load(tmp_path).hash
@@ -120,7 +120,7 @@ def test_the_bundles_hash_changes_with_any_file(tmp_path: Path) -> None:
     assert Bundle.load(tmp_path).hash != before
 
 
-async def test_the_description_of_the_interface_names_every_route(browser: Browser) -> None:
+async def test_openapi_document_lists_every_route(browser: Browser) -> None:
     served = await browser.ok("GET", "/api/openapi.json")
     assert served == document(ROUTES, "chibo", "1")
     assert served["openapi"].startswith("3.1")
@@ -142,7 +142,7 @@ def find_references(value: object) -> list[str]:
     return []
 
 
-async def test_an_error_inside_tells_the_reader_nothing_of_the_inside(
+async def test_internal_error_response_leaks_no_details(
     site: Site, browser: Browser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(*_: object, **__: object) -> None:

@@ -1,4 +1,4 @@
-"""Nobody gets more tries, or more of the server, by having many addresses or many connections."""
+"""Rate limits per client address, which rotating IPv6 addresses does not evade."""
 
 import time
 from collections.abc import AsyncIterator
@@ -17,9 +17,9 @@ from tests.support.village import village as village
 
 @pytest.fixture
 async def site(tmp_path: Path) -> AsyncIterator[Site]:
-    made = Site(tmp_path)
-    async with made.running():
-        yield made
+    site = Site(tmp_path)
+    async with site.running():
+        yield site
 
 
 @pytest.mark.parametrize(
@@ -34,11 +34,11 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
         ("", ""),
     ],
 )
-def test_an_address_is_held_to_the_line_behind_it(host: str, held_to: str) -> None:
+def test_client_address_maps_to_ipv4_host_or_ipv6_prefix(host: str, held_to: str) -> None:
     assert network(host) == held_to
 
 
-async def test_another_address_of_the_same_line_gives_no_more_guesses(village: Village) -> None:
+async def test_addresses_in_one_ipv6_prefix_share_password_throttle(village: Village) -> None:
     guess = {"phone": MEMBER, "password": "doan thu xem sao"}
     answers = []
     for n in range(slow.SOURCE_ACCOUNT.free + 2):
@@ -49,7 +49,7 @@ async def test_another_address_of_the_same_line_gives_no_more_guesses(village: V
     assert (await elsewhere("POST", "/api/sign-in/password", guess)).status_code == 401
 
 
-async def test_a_flood_from_an_address_slows_strangers_there_and_nobody_else(
+async def test_flood_throttles_only_anonymous_requests_from_that_address(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(client_addresses, "HELD", 0.1)
@@ -78,19 +78,19 @@ async def test_a_flood_from_an_address_slows_strangers_there_and_nobody_else(
     ],
     ids=["path", "quoted cookie", "long cookie"],
 )
-async def test_no_single_request_of_a_stranger_holds_up_everybody(
+async def test_pathological_path_or_cookie_is_handled_quickly(
     site: Site, path: str, headers: dict[str, str], status: int
 ) -> None:
-    """As long as one may be; the first two took six seconds each."""
+    """Each request has the maximum size; parsing the first two once took six seconds."""
     browser, began = site.browser(), time.process_time()
     assert (await browser("GET", path, headers=headers)).status_code == status
     assert time.process_time() - began < 1
 
 
-async def test_what_is_done_for_strangers_is_done_slowly(
+async def test_anonymous_pairing_attempts_are_rate_limited(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Each code tried is written down, and there is one writer for everybody's ballots."""
+    """Each attempt is a write, and shares the single database writer with ballots."""
     monkeypatch.setattr(village.services.rate_limiter, "_clock", lambda: 1e9)
     flooder = village.browser("203.0.113.7")
     hello = {"code": "AAAA", "id": "a", "name": "a", "kind": "cell", "url": "", "spki": ""}

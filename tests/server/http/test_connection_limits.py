@@ -1,4 +1,4 @@
-"""Connections that ask for nothing, or never finish asking, are given up, and hold up nobody."""
+"""Idle and slow connections time out and do not block other clients."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -35,11 +35,11 @@ async def opened(port: int) -> AsyncIterator[Opened]:
     writer.close()
 
 
-async def ended(line: Opened) -> None:
-    """Raises TimeoutError unless the server ends it soon."""
+async def ended(connection: Opened) -> None:
+    """Waits for the server to close the connection; raises TimeoutError after 5 seconds."""
     async with asyncio.timeout(5):
         with suppress(ConnectionResetError):
-            assert await line[0].read() == b""
+            assert await connection[0].read() == b""
 
 
 async def answers(port: int) -> bool:
@@ -49,7 +49,7 @@ async def answers(port: int) -> bool:
 
 @pytest.fixture
 async def passing(port: int) -> Passing:
-    """Moves the clock of the application's event loop on by so many seconds."""
+    """A function that advances the event loop's clock by a number of seconds."""
     loop = asyncio.get_running_loop()
 
     async def move(seconds: float) -> None:
@@ -61,14 +61,14 @@ async def passing(port: int) -> Passing:
     return move
 
 
-async def test_who_says_nothing_is_not_waited_for(port: int, passing: Passing) -> None:
-    async with opened(port) as line:
+async def test_silent_connection_is_closed_after_timeout(port: int, passing: Passing) -> None:
+    async with opened(port) as connection:
         await passing(HEADER_TIMEOUT)
-        await ended(line)
+        await ended(connection)
 
 
 @pytest.mark.parametrize("answered", [False, True])
-async def test_one_more_header_gives_no_more_time(
+async def test_trickled_headers_do_not_extend_timeout(
     port: int, passing: Passing, answered: bool
 ) -> None:
     async with opened(port) as (reader, writer):
@@ -83,8 +83,10 @@ async def test_one_more_header_gives_no_more_time(
         await ended((reader, writer))
 
 
-async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int, passing: Passing) -> None:
-    """Longer than uvicorn would keep it, which is five seconds."""
+async def test_idle_keep_alive_connection_outlasts_header_timeout(
+    port: int, passing: Passing
+) -> None:
+    """By default uvicorn would close the connection after five seconds."""
     async with opened(port) as (reader, writer):
         for _ in range(2):
             writer.write(ASKING + b"\r\n")
@@ -92,7 +94,7 @@ async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int, passing:
             await passing(HEADER_TIMEOUT + 1)
 
 
-async def test_a_body_may_come_slowly_but_not_without_end(
+async def test_slow_request_body_times_out_only_after_grace_period(
     port: int, passing: Passing, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(dispatch, "BODY_GRACE_SECONDS", 2 * HEADER_TIMEOUT)
@@ -109,12 +111,12 @@ async def test_a_body_may_come_slowly_but_not_without_end(
             assert "sóng khá hơn" in (await reader.readuntil(b"}")).decode()
 
 
-async def test_whoever_holds_many_connections_keeps_nobody_out(
+async def test_per_address_connection_limit_evicts_oldest_connections(
     port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(LimitedConnection, "max_per_address", 20)
     async with AsyncExitStack() as stack:
-        held = [await stack.enter_async_context(opened(port)) for _ in range(25)]
-        for line in held[:5]:
-            await ended(line)
+        connections = [await stack.enter_async_context(opened(port)) for _ in range(25)]
+        for connection in connections[:5]:
+            await ended(connection)
         assert await answers(port)

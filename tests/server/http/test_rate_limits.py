@@ -1,4 +1,4 @@
-"""Nobody floods the server, nobody is slowed by others, and no ballot waits for other traffic."""
+"""Rate limits are per sign-in, and ballots have a limit separate from other traffic."""
 
 import asyncio
 import secrets
@@ -43,9 +43,7 @@ async def town(tmp_path: Path) -> AsyncIterator[Town]:
     rate=st.builds(RateLimit, st.just("any"), st.integers(1, 50), st.floats(0.1, 100)),
     pauses=st.lists(st.floats(0, 30), max_size=200),
 )
-def test_no_pattern_of_asking_gets_more_than_the_burst_and_the_rate(
-    rate: RateLimit, pauses: list[float]
-) -> None:
+def test_token_bucket_never_exceeds_burst_plus_rate(rate: RateLimit, pauses: list[float]) -> None:
     bucket, now, passed = None, 1000.0, 0
     for pause in pauses:
         now += pause
@@ -56,7 +54,7 @@ def test_no_pattern_of_asking_gets_more_than_the_burst_and_the_rate(
 
 
 @given(st.lists(st.floats(0, 0.01), min_size=1, max_size=50))
-def test_asking_too_early_does_not_prolong_the_wait(pauses: list[float]) -> None:
+def test_refused_requests_do_not_extend_rate_limit_wait(pauses: list[float]) -> None:
     rate = RateLimit("any", 1, 1)
     bucket, _ = take_token(None, rate, 0.0)
     now = 0.0
@@ -67,19 +65,19 @@ def test_asking_too_early_does_not_prolong_the_wait(pauses: list[float]) -> None
     assert take_token(bucket, rate, 1.001)[1] == 0
 
 
-def test_a_clock_that_stands_still_or_an_odd_bucket_gives_nothing_away() -> None:
+def test_backward_clock_or_overfull_bucket_grants_no_extra_tokens() -> None:
     assert take_token(TokenBucket(0.0, 50.0), COMMAND_RATE, 40.0)[1] > 0
     assert take_token(TokenBucket(1e9, 0.0), COMMAND_RATE, 1e9)[0].left == COMMAND_RATE.burst - 1
 
 
-def test_a_list_that_is_being_mended_can_be_looked_at_again_and_again() -> None:
+def test_rate_limit_allows_repeated_import_previews() -> None:
     (look,) = (route.rate for route in ROUTES if route.path.endswith("/members/csv/preview"))
     rates = RateLimiter(lambda: 0.0)
     for _ in range(10):
         rates.require("secretary", look)
 
 
-def test_buckets_do_not_fill_the_memory() -> None:
+def test_rate_limiter_memory_is_bounded() -> None:
     now = [0.0]
     rates = RateLimiter(lambda: now[0])
     for n in range(MAX_BUCKETS + 500):
@@ -92,7 +90,7 @@ def test_buckets_do_not_fill_the_memory() -> None:
     assert len(rates) <= 3
 
 
-def test_one_sign_in_does_not_spend_what_is_anothers() -> None:
+def test_rate_limits_are_separate_per_sign_in() -> None:
     rates = RateLimiter(lambda: 0.0)
     for _ in range(COMMAND_RATE.burst):
         rates.require("p02", COMMAND_RATE)
@@ -103,14 +101,14 @@ def test_one_sign_in_does_not_spend_what_is_anothers() -> None:
     rates.require("p03", COMMAND_RATE)
 
 
-def test_ballots_and_check_ins_share_their_rate_with_nothing_else() -> None:
+def test_ballots_and_check_ins_have_dedicated_rate_limit() -> None:
     vital = {route.path.rpartition("/")[2] for route in ROUTES if route.rate is BALLOT_RATE}
     assert vital == {"cast-ballot", "check-in", "check-in-by-code"}
     # 500 ballots of 24 people with a connection each, and of 50 with ten each.
     assert BALLOT_RATE.burst >= 500 / 24 * 4
 
 
-async def test_who_floods_is_told_when_to_come_back_and_slows_nobody_else(town: Town) -> None:
+async def test_flooding_user_gets_retry_after_and_others_are_unaffected(town: Town) -> None:
     flooder, other = town["p02"], town["p03"]
     limits = httpx.Limits(max_connections=20)
     async with httpx.AsyncClient(trust_env=False, limits=limits, timeout=60) as http:
@@ -134,7 +132,7 @@ async def test_who_floods_is_told_when_to_come_back_and_slows_nobody_else(town: 
         assert free.status_code != 429, free.text
 
 
-async def test_one_sign_in_has_so_many_sockets_and_no_more(town: Town) -> None:
+async def test_websockets_are_limited_per_sign_in(town: Town) -> None:
     async with AsyncExitStack() as leaving:
         opened = (leaving.enter_async_context(town["p02"].live()) for _ in range(MAX_SOCKETS))
         sockets = await asyncio.gather(*opened)
@@ -147,8 +145,8 @@ async def test_one_sign_in_has_so_many_sockets_and_no_more(town: Town) -> None:
             await heard(socket, "snapshot")
 
 
-async def test_a_device_that_talks_without_end_is_read_slowly(town: Town) -> None:
-    """What it sends piles up on its own side, and the room goes on."""
+async def test_flooding_websocket_gets_backpressure(town: Town) -> None:
+    """The sender's own buffers fill up, and the session continues for the others."""
     async with town["p02"].live() as loud, town["p03"].live() as other:
         await heard(loud, "snapshot")
         await heard(other, "snapshot")
@@ -162,5 +160,5 @@ async def test_a_device_that_talks_without_end_is_read_slowly(town: Town) -> Non
 
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(talk(), 4)
-        assert sent < 400  # 28 read, and the buffers of the line full; without end it is twice that
+        assert sent < 400  # 28 read, plus full socket buffers; twice that without the limit
         assert (await town["p03"].view())["me"] == "p03"

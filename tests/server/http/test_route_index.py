@@ -1,4 +1,4 @@
-"""The index finds the route that trying all of them in turn would find."""
+"""The route index finds the same route as a linear search of the route table."""
 
 import re
 
@@ -9,12 +9,12 @@ from server.http.route_index import RouteIndex
 from server.routes import ROUTES
 
 
-def test_every_address_leads_where_the_order_of_the_table_says() -> None:
-    routes = [Route(one.path, Response(), methods=[one.method]) for one in ROUTES]
+def test_route_index_matches_linear_route_search() -> None:
+    routes = [Route(route.path, Response(), methods=[route.method]) for route in ROUTES]
     index = RouteIndex(routes)
-    for path in {"/api/nowhere", *(re.sub(r"\{\w+\}", "live", one.path) for one in ROUTES)}:
+    for path in {"/api/nowhere", *(re.sub(r"\{\w+\}", "live", route.path) for route in ROUTES)}:
         for method in ("GET", "POST"):
             scope = {"type": "http", "method": method, "path": path}
-            first = {one.matches(scope)[0]: one for one in reversed(routes)}
+            first = {route.matches(scope)[0]: route for route in reversed(routes)}
             expected = first.get(Match.FULL) or first.get(Match.PARTIAL)
             assert index.matches(scope)[1].get("route") is expected, (method, path)

@@ -16,7 +16,9 @@ from tests.support.waiting import until
 
 
 @pytest.mark.parametrize("path", [route.path for route in ROUTES if route.method == "WS"])
-async def test_a_failure_is_logged_and_closes_with_1011(path, tmp_path, monkeypatch, caplog):
+async def test_websocket_handler_error_is_logged_and_closes_with_1011(
+    path, tmp_path, monkeypatch, caplog
+):
     async def fail(*_: object) -> None:
         raise RuntimeError("injected fault")
 

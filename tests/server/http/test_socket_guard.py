@@ -1,4 +1,4 @@
-"""An open socket ends with what it was opened by, whoever ended that and wherever."""
+"""An open WebSocket closes when its sign-in, account, membership or role ends."""
 
 import asyncio
 import time
@@ -32,7 +32,7 @@ async def town(tmp_path: Path) -> AsyncIterator[tuple[dict[str, Person], Service
 
 
 def ended(table: Any, key: str, **values: Any) -> Any:
-    """As another instance, or the command line, would write it."""
+    """Returns a transaction that updates one row directly, as another process would."""
 
     def write(conn: Connection) -> None:
         conn.execute(update(table).where(table.c.id == key).values(**values))
@@ -44,11 +44,13 @@ NOW = datetime.now(UTC)
 
 
 async def looked(services: Services) -> None:
-    """Until the guard has had its first look at every open socket."""
+    """Waits until the revocation guard has checked every open socket once."""
 
     async def seen() -> bool:
         return all(
-            one.seen != ("never",) for each in services.revocations.open_sockets() for one in each
+            socket.seen != ("never",)
+            for group in services.revocations.open_sockets()
+            for socket in group
         )
 
     await until(seen, SOON)
@@ -64,7 +66,7 @@ async def looked(services: Services) -> None:
     ],
     ids=["revoked", "expired", "disabled", "left"],
 )
-async def test_a_socket_closes_within_seconds_of_its_revocation(town: Any, what: Any, code: int):
+async def test_revocation_closes_socket_within_seconds(town: Any, what: Any, code: int):
     people, services = town
     async with people["p02"].live() as socket, people["p03"].live() as other:
         await heard(socket, "snapshot")
@@ -79,11 +81,11 @@ async def test_a_socket_closes_within_seconds_of_its_revocation(town: Any, what:
         assert other.close_code is None
 
 
-async def test_a_leader_who_is_not_summoned_watches_no_longer_than_the_role_lasts(town: Any):
+async def test_unsummoned_leaders_socket_closes_when_role_ends(town: Any):
     people, services = town
 
     def enter(conn: Connection) -> None:
-        """A deputy who came to the cell after the convening, in the place of p06."""
+        """Turns p06's account into a deputy who joined the cell after the convening."""
         conn.execute(update(member).where(member.c.id == "member6").values(account_id=None))
         values = {"id": "late", "cell_id": "cell1", "account_id": "account6", "name": "p06"}
         values |= {"phone": "0911111111", "kind": "official", "created_at": NOW}
@@ -100,13 +102,13 @@ async def test_a_leader_who_is_not_summoned_watches_no_longer_than_the_role_last
         assert socket.close_code == 4404
 
 
-async def test_a_revocation_on_the_way_in_is_not_missed(town: Any):
-    """It comes after the permission was checked and before anybody watches it."""
+async def test_revocation_during_handshake_closes_socket(town: Any):
+    """The revocation comes after the permission check, before the socket is monitored."""
     people, services = town
-    held = live_socket.LiveConnection.__init__
+    original = live_socket.LiveConnection.__init__
 
-    def late(self: live_socket.LiveConnection, *given: Any) -> None:
-        held(self, *given)
+    def late(self: live_socket.LiveConnection, *args: Any) -> None:
+        original(self, *args)
         services.database.write_blocking(ended(sign_in, "signin2", revoked_at=NOW))
 
     live_socket.LiveConnection.__init__ = late  # type: ignore[method-assign]
@@ -114,12 +116,12 @@ async def test_a_revocation_on_the_way_in_is_not_missed(town: Any):
         async with people["p02"].live() as socket, asyncio.timeout(SOON):
             await socket.wait_closed()
     finally:
-        live_socket.LiveConnection.__init__ = held  # type: ignore[method-assign]
+        live_socket.LiveConnection.__init__ = original  # type: ignore[method-assign]
     assert socket.close_code == 4401
 
 
-async def test_a_line_that_takes_nothing_more_ends_all_the_same(tmp_path: Path):
-    """Else whoever stops reading would stay present, and would not be put out."""
+async def test_revocation_closes_stalled_socket(tmp_path: Path):
+    """Otherwise a client that stops reading could stay present and evade removal."""
     config = Config.load(settings(tmp_path))
     tokens = await settle(config)
     app = create_app(config)
@@ -134,10 +136,10 @@ async def test_a_line_that_takes_nothing_more_ends_all_the_same(tmp_path: Path):
         "subprotocols": [],
         "state": {},
     }
-    stuck, said = asyncio.Event(), [{"type": "websocket.connect"}]
+    stuck, incoming = asyncio.Event(), [{"type": "websocket.connect"}]
 
     async def receive() -> Any:
-        return said.pop() if said else await asyncio.Event().wait()
+        return incoming.pop() if incoming else await asyncio.Event().wait()
 
     async def send(message: Any) -> None:
         if message["type"] != "websocket.accept":
@@ -145,15 +147,15 @@ async def test_a_line_that_takes_nothing_more_ends_all_the_same(tmp_path: Path):
             await asyncio.Event().wait()
 
     async with app.router.lifespan_context(app):
-        line = asyncio.create_task(app(scope, receive, send))
+        handler = asyncio.create_task(app(scope, receive, send))
         async with asyncio.timeout(SOON):
             await stuck.wait()
         await services.database.write(ended(sign_in, "signin2", revoked_at=NOW))
         async with asyncio.timeout(SOON + CLOSING):
-            await line
+            await handler
 
 
-async def test_who_was_put_out_reads_it_in_the_list_of_sessions(town: Any):
+async def test_session_list_shows_member_that_they_were_removed(town: Any):
     people, _ = town
     async with people["p01"].live() as socket:
         await heard(socket, "snapshot")

@@ -51,7 +51,7 @@ def services(
 
 
 async def backup_number(number: int, folder: Path) -> list[str]:
-    """The process ids of that backup, once it has begun."""
+    """Waits for the backup with this number to start, and returns its process ids."""
 
     async def begun() -> list[str]:
         return "".join((folder / "pids").read_text().splitlines()[number - 1 : number]).split()
@@ -81,12 +81,12 @@ async def backing_up(services: CoreServices, folder: Path) -> AsyncIterator[list
 
 
 def take_over(conn: Connection) -> None:
-    """As another worker does once the lease of a paused one has expired."""
+    """Gives the worker lease to another holder, as happens when it expires."""
     conn.execute(update(job_lease).where(job_lease.c.name == "worker").values(holder="other"))
     assert leases.acquire(conn, "worker", "other", 600)
 
 
-async def test_a_running_backup_ends_with_the_lease_and_begins_again_with_it(
+async def test_backup_is_killed_on_lease_loss_and_restarts_on_regain(
     services: CoreServices, tmp_path: Path
 ) -> None:
     async with backing_up(services, tmp_path) as first:
@@ -97,7 +97,7 @@ async def test_a_running_backup_ends_with_the_lease_and_begins_again_with_it(
     await have_ended(second)
 
 
-async def test_work_outlasts_a_failed_renewal_but_not_the_lease(
+async def test_jobs_survive_failed_renewal_until_lease_expires(
     services: CoreServices, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     acquire, refusals = leases.acquire, 0

@@ -1,4 +1,4 @@
-"""The scheduler on a real database: what wakes a job, and what is stored of it."""
+"""The scheduler on a real database: what wakes a job, and how its status is stored."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
@@ -40,7 +40,7 @@ def services(
 
 
 class Runs(list[float]):
-    """A job's function that notes when it ran."""
+    """A fake job function that records the times of its runs."""
 
     async def __call__(self) -> None:
         self.append(monotonic())
@@ -52,7 +52,7 @@ class Runs(list[float]):
         await until(reached, 20)
 
     async def settle(self) -> None:
-        """Waits until it runs no more, and forgets the runs so far."""
+        """Waits until the job stops being run, and clears the recorded runs."""
         async with asyncio.timeout(20):
             await self.reach(1)
             while self:
@@ -81,17 +81,17 @@ def add_cell_and_fail(conn: Connection) -> None:
 
 
 async def stored(database: Database, name: str, failing: bool = False) -> JobStatus:
-    async def found() -> JobStatus | None:
-        for one in await database.read(store.all_statuses):
-            if one.name == name and (one.failures or one.last_success_at):
-                return one if bool(one.failures) == failing else None
+    async def matching() -> JobStatus | None:
+        for job in await database.read(store.all_statuses):
+            if job.name == name and (job.failures or job.last_success_at):
+                return job if bool(job.failures) == failing else None
         return None
 
-    status: JobStatus = await until(found, 20)
+    status: JobStatus = await until(matching, 20)
     return status
 
 
-async def test_a_job_is_woken_by_committed_changes_to_its_tables_and_by_nothing_else(
+async def test_job_wakes_only_on_committed_changes_to_its_tables(
     services: CoreServices, database: Database
 ) -> None:
     """`database` has connections of its own, like another process."""
@@ -111,7 +111,7 @@ async def test_a_job_is_woken_by_committed_changes_to_its_tables_and_by_nothing_
         await runs.reach(2)
 
 
-async def test_a_job_wakes_others_but_not_itself(services: CoreServices) -> None:
+async def test_job_writes_wake_other_jobs_but_not_itself(services: CoreServices) -> None:
     writes, reads = Runs(), Runs()
 
     async def write() -> None:
@@ -128,7 +128,7 @@ async def test_a_job_wakes_others_but_not_itself(services: CoreServices) -> None
     assert len(writes) == 1
 
 
-async def test_a_burst_of_changes_becomes_few_runs_and_the_last_change_is_not_missed(
+async def test_burst_of_changes_is_debounced_without_missing_last(
     services: CoreServices,
 ) -> None:
     runs, wrote = Runs(), 0.0
@@ -145,7 +145,7 @@ async def test_a_burst_of_changes_becomes_few_runs_and_the_last_change_is_not_mi
     assert all(later - earlier > 0.25 for earlier, later in pairwise(runs))
 
 
-async def test_a_job_runs_when_it_said_and_at_its_longest_interval(services: CoreServices) -> None:
+async def test_job_reruns_at_requested_time_or_maximum_interval(services: CoreServices) -> None:
     soon, late = Runs(), Runs()
 
     async def due_soon() -> datetime:
@@ -164,7 +164,7 @@ async def test_a_job_runs_when_it_said_and_at_its_longest_interval(services: Cor
     assert soon[2] - soon[0] > 0.15
 
 
-async def test_a_failing_job_backs_off_stops_no_other_and_its_error_outlives_the_worker(
+async def test_failing_job_backs_off_alone_and_error_is_persisted(
     services: CoreServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scheduler, "FIRST_BACKOFF", 0.05)
@@ -188,14 +188,14 @@ async def test_a_failing_job_backs_off_stops_no_other_and_its_error_outlives_the
     assert status.last_success_at
     assert status.last_error_at < status.last_success_at
     assert status.due_at - status.last_success_at == timedelta(minutes=5)
-    assert [one.name for one in await services.database.read(store.all_statuses)] == ["bad"]
+    assert [job.name for job in await services.database.read(store.all_statuses)] == ["bad"]
 
 
-def test_the_backoff_doubles_up_to_half_a_minute() -> None:
+def test_job_backoff_doubles_up_to_thirty_seconds() -> None:
     assert [retry_backoff(n) for n in (1, 2, 3, 7, 10**6)] == [0.5, 1, 2, 30, 30]
 
 
-async def test_runs_that_change_nothing_are_not_stored_one_by_one(services: CoreServices) -> None:
+async def test_job_status_is_not_rewritten_on_every_run(services: CoreServices) -> None:
     runs = Runs()
     async with running(services, Job("often", runs, [], 0.01, 0)):
         await stored(services.database, "often")
@@ -205,10 +205,10 @@ async def test_runs_that_change_nothing_are_not_stored_one_by_one(services: Core
         assert await stored(services.database, "often") == first
 
 
-async def test_jobs_are_polled_while_notifications_do_not_work(
+async def test_jobs_fall_back_to_polling_without_notifications(
     services: CoreServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As behind a connection pooler, or on a file system without named pipes."""
+    """Notifications fail behind a connection pooler, or without named pipes."""
     monkeypatch.setattr(changes, "pipe_path", lambda url: f"{url.database}/no/such/folder")
     monkeypatch.setattr(notifications, "_notify", lambda conn, channel, payload: None)
     monkeypatch.setattr(notifications, "PING_TIMEOUT", 0.1)
@@ -217,7 +217,7 @@ async def test_jobs_are_polled_while_notifications_do_not_work(
         await runs.reach(4)
 
 
-async def test_a_part_that_hangs_or_fails_holds_up_no_other(services: CoreServices) -> None:
+async def test_hanging_or_failing_job_partition_blocks_no_other(services: CoreServices) -> None:
     runs = Runs()
 
     async def parts() -> list[str]:

@@ -1,4 +1,4 @@
-"""The worker's table of jobs, and what operators see of it."""
+"""The worker's list of jobs, and their status in the admin API and metrics."""
 
 import asyncio
 from pathlib import Path
@@ -21,7 +21,7 @@ from tests.support.site import Site
 from tests.support.waiting import until
 
 
-async def test_every_job_has_a_title_and_is_woken_by_what_is_published(tmp_path: Path) -> None:
+async def test_every_job_has_title_and_valid_wake_topics(tmp_path: Path) -> None:
     site = Site(tmp_path)
     async with site.running(), Worker(site.services, lambda: 0.0) as worker:
         jobs = worker.scheduler.jobs
@@ -31,7 +31,7 @@ async def test_every_job_has_a_title_and_is_woken_by_what_is_published(tmp_path:
     assert {topic for job in jobs.values() for topic in job.woken_by} <= published
 
 
-async def test_the_administrator_and_prometheus_see_which_job_fails(
+async def test_failing_job_shows_in_admin_api_and_metrics(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def storage_is_away(_services: object) -> None:
@@ -45,12 +45,12 @@ async def test_the_administrator_and_prometheus_see_which_job_fails(
 
         async def all_have_run() -> dict[str, Any]:
             jobs = (await browser.ok("GET", "/api/admin/jobs"))["jobs"]
-            ran = all(one["last_success_at"] or one["failures"] for one in jobs)
-            return {one["name"]: one for one in jobs} if ran else {}
+            ran = all(job["last_success_at"] or job["failures"] for job in jobs)
+            return {job["name"]: job for job in jobs} if ran else {}
 
         shown = await until(all_have_run)
         text = (await browser("GET", "/metrics")).text
-    assert [name for name, one in shown.items() if one["failures"]] == ["fixity_checks"]
+    assert [name for name, job in shown.items() if job["failures"]] == ["fixity_checks"]
     assert shown["fixity_checks"]["title"] == "Kiểm tra hồ sơ lưu trữ còn nguyên vẹn"
     assert shown["fixity_checks"]["last_error"] == "Kho tài liệu không trả lời"
     values = {
@@ -67,10 +67,10 @@ async def test_the_administrator_and_prometheus_see_which_job_fails(
     assert values["due_timestamp_seconds", "films"] == pytest.approx(now + 300, abs=60)
 
 
-async def test_an_idle_installation_asks_the_database_for_nothing_but_its_leases(
+async def test_idle_installation_runs_only_lease_queries(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Application and worker together, for three seconds on end, once they have started."""
+    """Watches the application and the worker for three seconds after startup."""
     monkeypatch.setattr("server.jobs.leadership.RENEW", 1.0)
     site, statements = Site(tmp_path), list[str]()
     async with site.running(), Worker(site.services, lambda: 0.0):

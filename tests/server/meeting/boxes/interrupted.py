@@ -17,7 +17,10 @@ async def interrupted_vote(
     interrupt: Callable[[str], Awaitable[None]],
     work_until: Callable[[Check], Awaitable[None]],
 ) -> None:
-    """Asserts that it ends in the right result, with every entry once and nothing left over."""
+    """Runs a secret vote, calling `interrupt` before each step.
+
+    Asserts the right result, no duplicate log entries and no leftover secrets.
+    """
 
     async def reach(key_round: str) -> None:
         async def reached() -> bool:

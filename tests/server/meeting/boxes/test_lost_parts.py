@@ -1,4 +1,4 @@
-"""What the chair sees when a board member's device lacks their part of the key."""
+"""What the chair sees when a counting board member's device lacks its part of the key."""
 
 from pathlib import Path
 
@@ -9,7 +9,7 @@ from tests.support.voting_cell import PATIENCE, VotingCell, voting_cell
 
 
 async def report(cell: VotingCell, person: str, held: bool) -> str:
-    """Returns the code that then blocks the chair's step."""
+    """Reports whether a device has its key part; returns the code that blocks the chair."""
     await cell.phones[person].member.send(f"boxes/{cell.box}/part", None, {"held": held})
     await cell.chair.until(
         lambda view: (person in view["motions"][-1]["box"]["without_part"]) != held, PATIENCE
@@ -17,7 +17,7 @@ async def report(cell: VotingCell, person: str, held: bool) -> str:
     return str((cell.chair.view["next"]["blocked"] or {}).get("code", ""))
 
 
-async def test_the_chair_is_told_who_cannot_open_and_what_to_do(tmp_path: Path) -> None:
+async def test_chair_is_told_of_lost_ballot_key_parts_and_remedy(tmp_path: Path) -> None:
     async with voting_cell(tmp_path) as cell:
         await cell.propose("classify", "p01", "p02")
         with pytest.raises(ServerRefused) as outsider:

@@ -1,4 +1,4 @@
-"""The committee's board shows a secret vote while it runs."""
+"""The officers' board shows the stage of a running secret vote."""
 
 from pathlib import Path
 
@@ -6,7 +6,7 @@ from tests.support.installations import officers_board, send_once
 from tests.support.voting_cell import voting_cell
 
 
-async def test_from_the_key_to_the_count(tmp_path: Path) -> None:
+async def test_officer_board_shows_each_stage_of_secret_vote(tmp_path: Path) -> None:
     async with voting_cell(tmp_path) as cell:
 
         async def shown() -> str:

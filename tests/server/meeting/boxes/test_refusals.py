@@ -1,4 +1,4 @@
-"""What a box refuses, with a sentence and without changing anything, and what ends one."""
+"""Invalid input to a ballot box is refused without effect, and ended boxes are erased."""
 
 import json
 import os
@@ -24,7 +24,7 @@ SUMS = ((4, 1, 0, 0), (0, 3, 1, 0))
 
 
 async def held(site: Installation, box: str) -> tuple[set[str], set[str]]:
-    """The names of its secrets, and the hashes of its ballots."""
+    """Returns the names of a ballot box's stored secrets and the hashes of its ballots."""
     database, keys = site.services.database, site.services.keys
     return set(await database.read(secrets.of_box, keys, box)), await database.read(
         ballots.hashes, box
@@ -33,8 +33,8 @@ async def held(site: Installation, box: str) -> tuple[set[str], set[str]]:
 
 async def refusal(cell: VotingCell, act: Awaitable[Any]) -> str:
     async def stored() -> object:
-        ours = [one["type"] for one in cell.chair.headers if one["type"].startswith("box-")]
-        return ours, await held(cell.cell, cell.box)
+        types = [row["type"] for row in cell.chair.headers if row["type"].startswith("box-")]
+        return types, await held(cell.cell, cell.box)
 
     before = await stored()
     with pytest.raises(ServerRefused) as caught:
@@ -50,7 +50,7 @@ def post(cell: VotingCell, person: str, route: str, body: dict[str, Any]) -> Awa
     return cell.phones[person].member.send(f"boxes/{cell.box}/{route}", None, body)
 
 
-async def test_wrong_rounds_ballots_and_shares_are_refused_and_the_vote_goes_on(
+async def test_invalid_keys_ballots_and_shares_do_not_disrupt_secret_vote(
     tmp_path: Path,
 ) -> None:
     async with voting_cell(tmp_path) as cell:
@@ -132,14 +132,14 @@ async def wrong_shares(cell: VotingCell) -> None:
         cell.cell.services.database,
         (await cell.state()).motions[cell.motion["id"]].box.counted[0],
     )
-    kept = await database.read(ballots.of_box, cell.box)
+    stored = await database.read(ballots.of_box, cell.box)
     change = update(box_ballot).where(box_ballot.c.hash == counted)
-    other = next(text for digest, text in kept.items() if digest != counted)
+    other = next(text for digest, text in stored.items() if digest != counted)
     await database.write(lambda conn: conn.execute(change.values(text=other)))
     await cell.work()
     status = await cell.status()
     assert (status["problem"], status["waiting"][0]) == (say("refused.box_ballots_lost"), "cell")
-    await database.write(lambda conn: conn.execute(change.values(text=kept[counted])))
+    await database.write(lambda conn: conn.execute(change.values(text=stored[counted])))
     await cell.work()
 
     assert await refusal(cell, post(cell, "p01", "shares", share)) == "box_board_only"
@@ -152,7 +152,7 @@ async def wrong_shares(cell: VotingCell) -> None:
     assert (await cell.status())["waiting"] == ["committee"]
 
 
-async def test_the_chair_is_told_what_holds_a_box_up_and_an_ended_one_leaves_nothing(
+async def test_stalled_ballot_box_shows_cause_and_cancelled_box_is_erased(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def older(*_: object) -> object:
@@ -190,7 +190,7 @@ async def test_the_chair_is_told_what_holds_a_box_up_and_an_ended_one_leaves_not
         await cell.vote(SLIPS[:3])
         await cell.work()
         void = cell.box
-        assert [len(one) for one in await held(cell.committee, void)] == [1, 3]
+        assert [len(stored) for stored in await held(cell.committee, void)] == [1, 3]
         await cell.on_motion("void-vote", reason="Máy hỏng")
         await assert_erased(void)
 
@@ -202,7 +202,7 @@ async def test_the_chair_is_told_what_holds_a_box_up_and_an_ended_one_leaves_not
         assert await cell.cell.services.database.read(cell_boxes.all_boxes) == []
 
 
-async def test_a_restored_server_has_no_key_part_and_the_vote_is_repeated(tmp_path: Path) -> None:
+async def test_restore_loses_key_part_so_secret_vote_is_repeated(tmp_path: Path) -> None:
     async with voting_cell(tmp_path) as cell:
 
         async def repeat_because(code: str) -> None:

@@ -1,4 +1,4 @@
-"""A vote outlasts a worker that dies after any of its acts, and servers that start anew."""
+"""A secret vote survives worker crashes and server restarts at any step."""
 
 import asyncio
 from collections.abc import Callable
@@ -18,7 +18,7 @@ class Died(Exception):
 
 
 def dying_after(acts: int) -> Callable[[Any], Any]:
-    """Wraps functions so that the call of that number takes effect, and its answer is lost."""
+    """Returns a decorator that raises Died after the `acts`-th call has taken effect."""
     calls = count(1)
 
     def wrap(function: Any) -> Any:
@@ -38,7 +38,7 @@ async def restart(site: Installation) -> None:
     await site.start()
 
 
-async def test_a_vote_ends_in_its_result_whenever_worker_and_servers_stop(tmp_path: Path) -> None:
+async def test_secret_vote_survives_crashes_at_every_step(tmp_path: Path) -> None:
     deaths = 0
     async with voting_cell(tmp_path) as cell:
         database = Database(cell.cell.config.database_url)

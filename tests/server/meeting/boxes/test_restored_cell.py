@@ -1,4 +1,4 @@
-"""A cell's server that is restored in mid-vote: what the chair reads, and what then works."""
+"""Restoring a cell's server during a secret vote: the chair's messages and recovery."""
 
 import os
 from contextlib import AsyncExitStack
@@ -27,7 +27,7 @@ async def restore(cell: VotingCell, backup: Path | None = None) -> None:
 
 
 async def on_new_devices(cell: VotingCell, leaving: AsyncExitStack) -> None:
-    """A device that saw the lost entries signs nothing more."""
+    """Rejoins everyone on new devices, since one that saw lost entries refuses to sign."""
     for person, phone in cell.phones.items():
         await phone.member.leave()
         member = HeadlessMember(phone.member.account, SESSION)
@@ -37,11 +37,11 @@ async def on_new_devices(cell: VotingCell, leaving: AsyncExitStack) -> None:
 
 async def problem(cell: VotingCell) -> str | None:
     await cell.work()
-    found: str | None = (await cell.status())["problem"]
-    return found
+    message: str | None = (await cell.status())["problem"]
+    return message
 
 
-async def test_after_witnessed_entries_were_lost_no_box_opens_and_the_chair_reads_why(
+async def test_loss_of_countersigned_entries_blocks_secret_votes_with_explanation(
     tmp_path: Path,
 ) -> None:
     async with voting_cell(tmp_path) as cell, AsyncExitStack() as leaving:
@@ -67,8 +67,8 @@ async def test_after_witnessed_entries_were_lost_no_box_opens_and_the_chair_read
         assert await above.database.read(secrets.of_box, above.keys, first) == {}
 
 
-async def test_a_box_that_was_not_open_yet_is_prepared_again(tmp_path: Path) -> None:
-    """A key for the old request would hide a lost history until the count."""
+async def test_unopened_ballot_box_must_be_requested_again_after_restore(tmp_path: Path) -> None:
+    """Reusing the old request would hide lost log entries until the count."""
     async with voting_cell(tmp_path) as cell:
         await cell.propose("classify", "p01", "p02")
         for stage in ("keying", "ready"):

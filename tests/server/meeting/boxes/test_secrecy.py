@@ -1,4 +1,4 @@
-"""Whoever has all that the cell's server stores, logs, sends and receives can read no ballot."""
+"""Nothing that the cell's server stores, logs, sends or receives reveals a secret ballot."""
 
 import asyncio
 import json
@@ -31,7 +31,7 @@ SLIPS = [[0, 3], [0, None], [1, 2], [0, 2], [None, 2]]
 
 @pytest.fixture
 def traffic(monkeypatch: pytest.MonkeyPatch) -> list[bytes]:
-    """Every request, answer and live message, between phones, application, worker and committee."""
+    """Captures all HTTP and WebSocket traffic between phones, app, worker and committee."""
     seen: list[bytes] = []
     send, pieces, take = httpx.AsyncClient.send, httpx.Response.aiter_bytes, HeadlessMember._take
 
@@ -55,7 +55,10 @@ def traffic(monkeypatch: pytest.MonkeyPatch) -> list[bytes]:
 
 
 def disk(site: Installation) -> bytes:
-    """Read by another process: closing a file here would release SQLite's locks on it."""
+    """Returns the contents of all of an installation's data files.
+
+    A subprocess reads them: closing a file here would release SQLite's locks on it.
+    """
     files = [path for path in site.config.data_dir.rglob("*") if path.is_file()]
     return subprocess.run(["cat", *files], check=True, capture_output=True).stdout
 
@@ -71,57 +74,57 @@ async def key_rows(site: Installation) -> list[bytes]:
 
 
 def scalars(data: bytes) -> dict[str, str]:
-    """Each number that could be a key or a ballot's randomness, by its public point."""
+    """Finds numbers in `data` that could be keys or randomness; maps public point to number."""
     numbers = {int(digits) for digits in re.findall(rb"[0-9]{60,77}", data)}
     return {power(G, number % Q): str(number) for number in numbers}
 
 
-def opened(box: belenios.Box, found: dict[str, str], texts: Iterable[str]) -> list[str]:
-    """Those single ballots that the found numbers decrypt, as results."""
-    parts = {owner: found[key] for owner, key in enumerate(box.keys, 1) if key in found}
+def opened(box: belenios.Box, keys: dict[str, str], texts: Iterable[str]) -> list[str]:
+    """Returns the results of the individual ballots that the candidate keys can decrypt."""
+    parts = {owner: keys[key] for owner, key in enumerate(box.keys, 1) if key in keys}
     results = []
     for text in texts:
-        one = belenios.add_up(box, [text])
-        shares = {n: belenios.make_share(box, one, part, os.urandom) for n, part in parts.items()}
+        tally = belenios.add_up(box, [text])
+        shares = {n: belenios.make_share(box, tally, part, os.urandom) for n, part in parts.items()}
         with suppress(BoxInvalid):
-            results.append(belenios.result(box, one, shares, 1))
+            results.append(belenios.result(box, tally, shares, 1))
     return results
 
 
-async def test_the_cells_server_has_no_choice_and_keeps_no_key_part(
+async def test_cell_server_cannot_decrypt_ballots_and_erases_its_key_part(
     tmp_path: Path, traffic: list[bytes], caplog: pytest.LogCaptureFixture
 ) -> None:
     caplog.set_level("INFO")
     with capture_logs() as logged:
         async with voting_cell(tmp_path) as cell, cell.cell.worker():
-            ours, theirs = cell.cell, cell.committee
+            below, above = cell.cell, cell.committee
             await cell.propose("classify", "p01", "p02")
-            await asyncio.gather(*(cell.phones[one].make_key(cell.motion) for one in cell.board))
+            await asyncio.gather(*(cell.phones[id_].make_key(cell.motion) for id_ in cell.board))
             await cell.on_motion("open-vote")
             await cell.vote(SLIPS)
-            await until(lambda: _holds_all(theirs, cell.box))  # before anybody asks for a count
+            await until(lambda: _holds_all(above, cell.box))  # before anybody asks for a count
             box = await cell.phones["p01"].election(cell.motion)
-            texts = await ours.services.database.read(ballots.of_box, box.id)
-            while_open, own_part = disk(ours), await decrypted(ours, box.id)
-            committees_part = await decrypted(theirs, box.id)
-            rows = {site.url: await key_rows(site) for site in (ours, theirs)}
-            backups = [(await backed_up(site)).read_bytes() for site in (ours, theirs)]
+            texts = await below.services.database.read(ballots.of_box, box.id)
+            while_open, own_part = disk(below), await decrypted(below, box.id)
+            committees_part = await decrypted(above, box.id)
+            rows = {site.url: await key_rows(site) for site in (below, above)}
+            backups = [(await backed_up(site)).read_bytes() for site in (below, above)]
             await cell.on_motion("close-vote")
             await cell.open_box()
             await cell.chair.until(lambda _: cell.motion["box"]["stage"] == "counted", PATIENCE)
             assert await cell.sums() == ((3, 1, 0, 0), (0, 0, 3, 1))
             await cell.on_motion("announce")
-            afterwards = disk(ours) + disk(theirs)
+            afterwards = disk(below) + disk(above)
 
     logs = (repr(logged) + caplog.text).encode()
     everything = b"\n".join([while_open, own_part, backups[0], logs, *traffic])
     assert all(json.dumps(text).encode() in b"".join(traffic) for text in texts.values())
-    found = scalars(everything + afterwards)
-    assert [key in found for key in box.keys] == [True, False, False, False, False]
-    assert opened(box, found, texts.values()) == []
+    candidates = scalars(everything + afterwards)
+    assert [key in candidates for key in box.keys] == [True, False, False, False, False]
+    assert opened(box, candidates, texts.values()) == []
     alphas = set(re.findall(r'"alpha":"(\w+)"', "".join(texts.values())))
     assert len(alphas) == 40
-    assert not alphas & set(found), "the randomness of a ballot opens it"
+    assert not alphas & set(candidates), "the randomness of a ballot opens it"
     for phone in cell.phones.values():
         for secret in (*phone.seeds.values(), *phone.credentials.values()):
             assert secret.encode() not in everything
@@ -129,16 +132,16 @@ async def test_the_cells_server_has_no_choice_and_keeps_no_key_part(
         assert json.dumps(marks).replace(" ", "").encode() not in everything.replace(b" ", b"")
 
     # The control: with the other trustees' parts, the same search reads every ballot.
-    board = json.dumps([cell.phones[one].parts[box.id] for one in cell.board[:2]]).encode()
-    assert opened(box, found | scalars(committees_part), texts.values()) == []
-    read = opened(box, found | scalars(committees_part + board), texts.values())
+    board = json.dumps([cell.phones[id_].parts[box.id] for id_ in cell.board[:2]]).encode()
+    assert opened(box, candidates | scalars(committees_part), texts.values()) == []
+    read = opened(box, candidates | scalars(committees_part + board), texts.values())
     plain = [[[int(mark == column) for column in range(4)] for mark in slip] for slip in SLIPS]
-    assert sorted(json.loads(one)["result"] for one in read) == sorted(plain)
+    assert sorted(json.loads(text)["result"] for text in read) == sorted(plain)
 
     # Stored encrypted, in no backup, and afterwards nowhere on either disk.
-    assert found[box.keys[0]].encode() not in while_open + logs + b"".join(traffic)
-    assert all(row[:32] in while_open for row in rows[ours.url])
-    for row in (*rows[ours.url], *rows[theirs.url]):
+    assert candidates[box.keys[0]].encode() not in while_open + logs + b"".join(traffic)
+    assert all(row[:32] in while_open for row in rows[below.url])
+    for row in (*rows[below.url], *rows[above.url]):
         assert row[:32] not in afterwards + b"".join(backups)
 
 

@@ -20,7 +20,7 @@ LATER = STARTS + timedelta(days=7)
 
 @pytest.fixture
 async def held(cell: Cell) -> str:
-    """A convened session, to which member 3 has answered."""
+    """The id of a convened session, whose summons member 3 has answered."""
     await cell.desk.services.database.write(a_committee)
     await cell.authorise()
     draft = await cell.draft()
@@ -47,7 +47,7 @@ async def cancel(cell: Cell, session_id: str, reason: str = "Bão số 12") -> A
 
 
 async def told(cell: Cell, n: int) -> list[str]:
-    """What member n reads of sessions on their next screen; the deputy reads of the office too."""
+    """Returns the texts of member n's notices, except those about roles."""
     before = cell.desk.principal
     cell.become(n)
     notices = (await cell.desk("GET", "/api/me/notices")).notices
@@ -56,7 +56,7 @@ async def told(cell: Cell, n: int) -> list[str]:
 
 
 async def log_of(cell: Cell, session_id: str) -> list[str]:
-    """Types of the log's lines, after the independent verifier has found nothing wrong in it."""
+    """Verifies a session's log and returns the types of its entries."""
     entries = await cell.desk.services.database.read(event_store.entries_after, session_id, 0)
     findings = Findings()
     log = read_log([canonical_bytes(_exported_entry(entry)) for entry in entries], findings)

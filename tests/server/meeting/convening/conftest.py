@@ -1,4 +1,4 @@
-"""A cell that may convene, its people, and documents made on the spot."""
+"""Fixtures: a cell that may convene sessions, generated PDFs, and rule overrides."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -15,7 +15,7 @@ __all__ = ["cell", "pdf"]
 
 @pytest.fixture
 def ruled(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Any]:
-    """What is in force when the next thing is prepared, and nothing else."""
+    """A function that overrides the rules used to prepare sessions; `__` stands for a dot."""
 
     def in_force(**settings: Any) -> None:
         changed = {key.replace("__", "."): value for key, value in settings.items()}

@@ -10,7 +10,7 @@ LEVY, LABOUR = "Mỗi đảng viên góp 500.000 đồng.", "Mỗi đảng viên
 
 
 def text(cell: Cell, levy: str = LEVY, person: int = 4) -> dict[str, Any]:
-    """An empty `levy` leaves that point out."""
+    """Returns the text of a draft resolution; an empty `levy` omits that point."""
     points = {"pipe": "Lắp ống nước.", "levy": levy}
     due = f"{STARTS + timedelta(days=20):%Y-%m-%d}"
     return {

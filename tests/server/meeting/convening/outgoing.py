@@ -17,7 +17,7 @@ from tests.support.sms_gateway import SmsGateway
 
 
 class Sent:
-    """A cell whose members 0 to 2 have e-mail, and the servers that carry what it sends."""
+    """A test cell with fake mail and SMS servers. Members 0 to 2 have e-mail addresses."""
 
     def __init__(self, cell: Cell, office: PostOffice, gateway: SmsGateway) -> None:
         self.cell, self.office, self.gateway = cell, office, gateway
@@ -33,7 +33,7 @@ class Sent:
         )
 
     async def at(self, now: datetime) -> list[Any]:
-        """What new e-mail the worker has sent when it has looked at that time."""
+        """Sends the e-mails and SMS due at `now`, and returns the new e-mails."""
         services = replace(self.cell.desk.services, config=self.config, clock=lambda: now)
         before = len(self.office.taken)
         await send_due(services, "email")
@@ -55,13 +55,13 @@ class Sent:
         return list(shown.summons)
 
     async def resend(self, session_id: str) -> None:
-        body = {"member_ids": [one.member_id for one in await self.summons(session_id)]}
+        body = {"member_ids": [row.member_id for row in await self.summons(session_id)]}
         await self.cell.desk("POST", SESSION + "/resend", body, session_id=session_id)
 
     async def alarms(self, now: datetime) -> dict[str, str]:
         failing = await self.cell.desk.services.database.read(failing_channels, now)
-        found = evaluate_alarms(HealthStatus(failing_channels=failing), now)
-        return {alarm.code: describe_alarm(alarm).todo for alarm in found}
+        alarms = evaluate_alarms(HealthStatus(failing_channels=failing), now)
+        return {alarm.code: describe_alarm(alarm).todo for alarm in alarms}
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ NAMES = ("Lò Văn An", "Vi Thị Bình", "Hà Văn Cường", "Tòng Thị Dung
 
 
 async def a_cell(site: Site, administrator: Browser) -> tuple[str, Browser, Browser]:
-    """A cell of five from a spreadsheet; its id, its secretary and a member, signed in."""
+    """Imports a cell of five; returns its id and browsers of its secretary and a member."""
     body = {"name": "Chi bộ bản Phiêng Lót", "committee": "Đảng ủy xã Mường Tha"}
     cell = await administrator.ok("POST", "/api/cells", body)
     rows = [f"{name};091200000{n};chính thức;lam xa\n" for n, name in enumerate(NAMES)]
@@ -44,8 +44,8 @@ async def a_draft(site: Site, secretary: Browser, cell_id: str) -> str:
         "mode": "online",
         "items": [{"kind": "report", "title": "Báo cáo tháng", "minutes": 15}],
     }
-    made = await secretary.ok("POST", f"/api/cells/{cell_id}/sessions", body)
-    return str(made["id"])
+    draft = await secretary.ok("POST", f"/api/cells/{cell_id}/sessions", body)
+    return str(draft["id"])
 
 
 async def send(browser: Browser, session_id: str, data: bytes, **fields: str) -> httpx.Response:

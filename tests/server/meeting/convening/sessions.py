@@ -10,7 +10,7 @@ SECRET = {**TALK, "title": "Phương án phòng thủ", "contents": ["state_secr
 
 
 async def hold(cell: Cell, month: int, *acts: tuple[str, dict[str, Any]], **more: Any) -> State:
-    """To its close; p07 stays away."""
+    """Convenes a session and runs it to its close, with member p07 absent."""
     hour = STARTS.replace(year=2027, month=month, day=3)
     state: State = await convened(cell, starts_at=hour.isoformat(), **more)
     cell.desk.now = hour
