@@ -1,6 +1,6 @@
-"""A cell's leaders read the verdict's first two answers, and explain a session to the officer.
+"""Shows a cell's leaders the verdict on a session, and sends their explanation to the officer.
 
-The third answer never reaches the cell: it would reveal what members told the committee.
+They see whether it is lawful and intact. The witness part would reveal what members reported.
 """
 
 import asyncio
@@ -38,28 +38,28 @@ class LeadersAnswers(FirstAnswers):
 
 
 async def answer_peer(call: Call) -> FirstAnswers:
-    """At the committee. Raises NotFound until the caller's newest report has been checked."""
+    """Gives a cell the lawful and intact verdicts. Raises NotFound until its report is checked."""
     session = (call.principal.peer_id or "", call.path["session_id"])
-    found = await call.services.database.read(verdicts.cell_answers, *session)
-    if found is None:
+    answers = await call.services.database.read(verdicts.cell_answers, *session)
+    if answers is None:
         raise NotFound
-    return FirstAnswers(lawful=found.lawful, intact=found.intact)
+    return FirstAnswers(lawful=answers.lawful, intact=answers.intact)
 
 
 async def show_answers(call: Call) -> LeadersAnswers:
-    """The committee's own answers, or this installation's if the committee gives none."""
-    if theirs := await _ask_committee(call):
-        return LeadersAnswers(lawful=theirs.lawful, intact=theirs.intact, from_committee=True)
-    ours = (await verify_stored_session(call.services, call.path["session_id"], call.now)).answers
-    if ours is None:
+    """Returns the committee's verdict on a session, or else one computed locally."""
+    if remote := await _ask_committee(call):
+        return LeadersAnswers(lawful=remote.lawful, intact=remote.intact, from_committee=True)
+    own = (await verify_stored_session(call.services, call.path["session_id"], call.now)).answers
+    if own is None:
         raise NotFound
-    return LeadersAnswers(lawful=ours.lawful, intact=ours.intact, from_committee=False)
+    return LeadersAnswers(lawful=own.lawful, intact=own.intact, from_committee=False)
 
 
 async def _ask_committee(call: Call) -> FirstAnswers | None:
     services, path = call.services, f"/api/peer/sessions/{call.path['session_id']}/answers"
-    asked = call.path["session_id"], call.actor.today
-    if committee := await services.database.read(routing.committee_of_session, *asked):
+    args = call.path["session_id"], call.actor.today
+    if committee := await services.database.read(routing.committee_of_session, *args):
         with suppress(PeerUnavailable, PeerRefused, TimeoutError):
             async with PeerClient(services.keys, services.clock) as client:
                 asking = client.get(address(committee), path, FirstAnswers)
@@ -72,8 +72,8 @@ async def list_explanations(call: Call) -> Threads:
 
 
 def _explanations(conn: Connection, session_id: str) -> Threads:
-    found = dispatches.find(conn, session_id=session_id, kind="explanation")
-    return Threads(threads=dispatch_envelopes.build_threads(found))
+    envelopes = dispatches.find(conn, session_id=session_id, kind="explanation")
+    return Threads(threads=dispatch_envelopes.build_threads(envelopes))
 
 
 async def explain(call: Call[DispatchAnswerBody]) -> Threads:
@@ -114,7 +114,7 @@ def _receiver(conn: Connection, session_id: str, today: date) -> str:
     committee = routing.bind_session(conn, session_id, today)
     if committee is None:
         raise Conflict("explanation_unpaired")
-    theirs = announced_formats(conn, committee.id)
-    if theirs and theirs.lacks(EXPLANATIONS):
-        raise Conflict("explanation_older", release=theirs.release)
+    formats = announced_formats(conn, committee.id)
+    if formats and formats.lacks(EXPLANATIONS):
+        raise Conflict("explanation_older", release=formats.release)
     return committee.id

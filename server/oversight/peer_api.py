@@ -1,4 +1,4 @@
-"""HTTP handlers for the peer API and for the administrator's peer enrolment page."""
+"""HTTP handlers for the peer API and for the page on which installations are paired."""
 
 import contextlib
 from collections.abc import Mapping
@@ -62,31 +62,31 @@ from voting.signing import from_base64url
 
 
 async def list_peers(call: Call) -> Peers:
-    ours = fingerprint(call.services.keys.seal.public.spki)
+    own_fingerprint = fingerprint(call.services.keys.seal.public.spki)
     read, at_committee = (
         call.services.database.read,
         call.services.config.installation_kind != "cell",
     )
     bodies = await read(hierarchy.pairable_bodies, call.actor.today) if at_committee else ()
-    return Peers(ours=ours, peers=await read(_peers_with_outbox), bodies=bodies)
+    return Peers(ours=own_fingerprint, peers=await read(_peers_with_outbox), bodies=bodies)
 
 
 def _peers_with_outbox(conn: Connection) -> list[Peer]:
-    """Every peer, with what waits for it and why."""
+    """Lists all peers with their undelivered outbox messages and the reasons."""
     proposed = peer_keys.proposals(conn)
-    failing, recordings, found = outbox.failing(conn), handovers.count_waiting(conn), []
+    failing, recordings, views = outbox.failing(conn), handovers.count_waiting(conn), []
     for row in store.peers(conn):
         backoff = outbox.backoff(conn, row.id)
-        waiting = tuple(_waiting_message(one) for one in failing if one.peer_id == row.id)
+        waiting = tuple(_waiting_message(msg) for msg in failing if msg.peer_id == row.id)
         more: dict[str, object] = {
             "unreachable_since": backoff and backoff.since,
             "outbox": waiting,
         }
         if row.id in recordings:
-            why = next((one.why for one in waiting if one.kind == RECORDING), "")
+            why = next((message.why for message in waiting if message.kind == RECORDING), "")
             more["recordings"] = RecordingsWaiting(sessions=recordings[row.id], why=why)
-        found.append(_peer_view(row, proposed).model_copy(update=more))
-    return found
+        views.append(_peer_view(row, proposed).model_copy(update=more))
+    return views
 
 
 def _waiting_message(row: TitledMessage) -> WaitingMessage:
@@ -103,7 +103,7 @@ def _waiting_message(row: TitledMessage) -> WaitingMessage:
 
 
 async def create_enrolment_code(call: Call) -> EnrolmentCode:
-    """A code for the other side's administrator, made for `?body=`; it ends that body's last."""
+    """Creates a pairing code for the Party body in `?body=`, replacing its previous code."""
     services, body_id = call.services, call.request.query_params.get("body", "")
     expires_at = call.now + enrolment.CODE_TTL
     code = await services.database.write(enrolment.issue_code, call.actor, body_id, expires_at)
@@ -120,7 +120,7 @@ async def enrol(call: Call[EnrolBody]) -> Peer:
 
 
 async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
-    """The administrator has compared the fingerprint with what the other side reads out."""
+    """Confirms a pairing after the administrator has compared the peer's key fingerprint."""
     peer_id = call.path["peer_id"]
     await call.services.database.write(enrolment.confirm, call.actor, peer_id, call.body)
     return await _peer(call, peer_id)
@@ -144,7 +144,7 @@ async def remove_peer(call: Call[RemovalBody]) -> Peer:
 
 
 async def set_peer_contact(call: Call[ContactBody]) -> Peer:
-    """Whom officers phone when a report of that installation is late."""
+    """Sets the person whom officers phone when that installation's report is late."""
     name, phone = one_line(call.body.name), call.body.phone.strip()
     number = normalise_phone(phone) or ""
     if phone and not number:
@@ -222,7 +222,7 @@ async def receive_key_rotation(call: Call[KeyRotations]) -> Done:
 
 
 async def accept_key(call: Call[NewKeyBody]) -> Peer:
-    """The administrator types what the other side read out of its new key."""
+    """Accepts a peer's new key if the fingerprint that the administrator typed matches it."""
     peer_id, typed = call.path["peer_id"], call.body.fingerprint
     if not await call.services.database.write(
         key_rotation.accept, call.services.keys, call.actor, peer_id, typed
@@ -237,7 +237,7 @@ async def refuse_key(call: Call) -> Peer:
 
 
 async def exchange_formats(call: Call[Formats]) -> Formats:
-    """Stores which formats the caller writes, and answers with those that we can judge."""
+    """Stores the data formats that a peer supports, and returns ours."""
     peer_id = call.principal.peer_id or ""
     await call.services.database.write(remember_formats, peer_id, call.body, call.now)
     return own_formats()
@@ -279,7 +279,7 @@ async def receive_worker_event(call: Call[WorkerNote]) -> Done:
 
 
 async def peer_recording(call: Call) -> PeerRecording:
-    """For the upper committee's officers, whose installation asks for them."""
+    """Describes a session's recording to the upper committee's installation, for playback."""
     return PeerRecording.from_row(await build_recording(call.services, call.path["session_id"]))
 
 
@@ -288,7 +288,7 @@ async def peer_recording_file(call: Call) -> Response:
 
 
 async def peer_evidence(call: Call) -> Response:
-    """What the recorder left, for the committee to check by itself."""
+    """Serves a recording's evidence file, so that the committee can verify it independently."""
     return await open_evidence(call.services, call.path["session_id"], call.path["file"])
 
 
@@ -321,17 +321,17 @@ async def show_access(call: Call) -> SessionAccess:
     recording's transfer.
     """
     services, session_id = call.services, call.path["session_id"]
-    ours = build_access_log(await services.database.read(audit_log.list_entries, session_id))
+    cell_log = build_access_log(await services.database.read(audit_log.list_entries, session_id))
     committee = await services.database.read(
         routing.committee_of_session, session_id, call.actor.today
     )
-    theirs = await _committees_readings(call, committee) if committee else None
+    committee_log = await _committees_readings(call, committee) if committee else None
     row = await services.database.read(handovers.get_handover, session_id)
     if row is None or not leads(call.principal, call.principal.cell_id or ""):
-        return SessionAccess(cell=ours, committee=theirs)
+        return SessionAccess(cell=cell_log, committee=committee_log)
     errors = await services.database.read(outbox.errors, RECORDING, session_id)
     handover = _handover(row, errors.get(session_id, ""))
-    return SessionAccess(cell=ours, committee=theirs, handover=handover)
+    return SessionAccess(cell=cell_log, committee=committee_log, handover=handover)
 
 
 async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:

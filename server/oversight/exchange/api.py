@@ -162,10 +162,10 @@ def _step(conn: Connection, call: Call[m.ReferralBody], tree: Tree, body_id: str
 
 
 def _from_above(conn: Connection, call: Call) -> Envelope:
-    found = committee_dispatches.received(conn, None, id=call.path["dispatch_id"])
-    if not found or call.path["body_id"] != own_body(conn):
+    envelopes = committee_dispatches.received(conn, None, id=call.path["dispatch_id"])
+    if not envelopes or call.path["body_id"] != own_body(conn):
         raise NotFound
-    return found[0]
+    return envelopes[0]
 
 
 async def download_received(call: Call) -> Response:

@@ -1,1 +1,1 @@
-"""A body's monthly figures, and the signed summary that goes to the body above."""
+"""A Party body's monthly statistics, and the signed monthly summary that it sends upwards."""

@@ -1,4 +1,4 @@
-"""HTTP handlers for a body's monthly figures, and for drafting and signing its summary."""
+"""HTTP handlers for a Party body's monthly statistics, and for signing its monthly summary."""
 
 from starlette.responses import Response
 
@@ -38,31 +38,31 @@ from server.store.oversight.months import ReportedPetition
 
 
 async def list_own_bodies(call: Call) -> OwnBodies:
-    asked = call.principal.account_id or "", call.actor.today
-    return OwnBodies(bodies=await call.services.database.read(views.own_bodies, *asked))
+    args = call.principal.account_id or "", call.actor.today
+    return OwnBodies(bodies=await call.services.database.read(views.own_bodies, *args))
 
 
 async def list_due(call: Call) -> DueSummaries:
-    asked = call.principal.account_id or "", call.actor.today
-    return DueSummaries(due=await call.services.database.read(views.due_summaries, *asked))
+    args = call.principal.account_id or "", call.actor.today
+    return DueSummaries(due=await call.services.database.read(views.due_summaries, *args))
 
 
 async def show_month(call: Call) -> BodyMonth:
-    asked = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
-    return await call.services.database.read(views.body_month, *asked)
+    args = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    return await call.services.database.read(views.body_month, *args)
 
 
 async def show_earlier(call: Call) -> EarlierMonths:
-    asked = call.path["body_id"], _month(call), call.actor.today
-    return await call.services.database.read(views.earlier_months, *asked)
+    args = call.path["body_id"], _month(call), call.actor.today
+    return await call.services.database.read(views.earlier_months, *args)
 
 
 async def show_cells(call: Call) -> ShownCells:
-    """The cells and sessions behind one figure."""
+    """Lists the cells and sessions that make up one of a month's statistics."""
     if (figure := call.path["figure"]) not in FIGURES:
         raise NotFound
-    asked = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
-    return ShownCells(cells=await call.services.database.read(views.cells_behind, *asked, figure))
+    args = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    return ShownCells(cells=await call.services.database.read(views.cells_behind, *args, figure))
 
 
 async def show_draft(call: Call) -> SummaryDraft:
@@ -82,7 +82,7 @@ async def write_draft(call: Call[SummaryEdit]) -> SummaryDraft:
 
 
 async def read_draft(call: Call) -> Response:
-    """The draft with the hash in the path, which is the only one that can be signed."""
+    """Renders the draft monthly summary. Raises Conflict if its hash is not the one requested."""
     content, form = (await _draft(call, call.path["sha256"])).content, call.path["form"]
     data = await in_thread_pool(files.render, content, form)
     await _log_reading(call, content.body_name, content.month)
@@ -90,7 +90,7 @@ async def read_draft(call: Call) -> Response:
 
 
 async def sign_here(call: Call[SummarySignature]) -> Done:
-    """With the personal key on the server, or a token that is plugged in there."""
+    """Signs a monthly summary with the officer's server-held key or a token on the server."""
     draft, body = await _draft(call, call.body.sha256), call.body
     await call.services.database.read(drafting.require_signable, draft)
     ways = await _ways(call)
@@ -100,7 +100,7 @@ async def sign_here(call: Call[SummarySignature]) -> Done:
 
 
 async def take_signed(call: Call) -> Done:
-    """The draft's PDF as the officer's own program has signed it."""
+    """Accepts a monthly summary's PDF that the officer signed with an external program."""
     data = await signed_upload(call)
     draft = await _draft(call, call.path["sha256"])
     if not data.startswith(b"%PDF"):
@@ -123,12 +123,12 @@ async def read_summary(call: Call) -> Response:
 
 async def list_topics(call: Call) -> PetitionTopics:
     session_id = (await dossiers.access_dossier(call)).session_id
-    found = await call.services.database.read(months.petitions_of, session_id)
-    return PetitionTopics(petitions=[_with_topic(one) for one in found])
+    petitions = await call.services.database.read(months.petitions_of, session_id)
+    return PetitionTopics(petitions=[_with_topic(row) for row in petitions])
 
 
 async def choose_topic(call: Call[TopicChoice]) -> PetitionTopics:
-    if call.body.petition not in {one.id for one in (await list_topics(call)).petitions}:
+    if call.body.petition not in {row.id for row in (await list_topics(call)).petitions}:
         raise NotFound
     chosen = call.path["session_id"], call.body.petition, call.body.topic
     await call.services.database.write(months.choose_topic, *chosen)
@@ -148,7 +148,7 @@ def _month(call: Call) -> str:
 
 
 async def _draft(call: Call, shown: str | None = None) -> Draft:
-    """Raises Conflict if it no longer has the hash `shown`."""
+    """Loads the draft monthly summary. Raises Conflict if its hash is no longer `shown`."""
     read, month = call.services.database.read, _month(call)
     signer = await read(name_of, call.principal.account_id or "")
     draft = await read(drafting.load_draft, call.path["body_id"], month, call.actor.today, signer)
@@ -163,6 +163,6 @@ async def _ways(call: Call) -> list[Way]:
 
 
 async def _log_reading(call: Call, body_name: str, month: str) -> None:
-    """A summary has the figures of all cells, also of those that other officers follow."""
+    """Logs the reading of a monthly summary, which also covers other officers' cells."""
     about = say("monthly.read", name=body_name, month=month_vi(month))
     await audit_log.log_cross_session_access(call, "tabled", about)

@@ -1,4 +1,4 @@
-"""Turns stored facts into a month's rows, and decides which body each counts for. Pure."""
+"""Builds a month's session and cell rows, and attributes each to a Party body. Pure."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -43,27 +43,27 @@ class KnownCell:
 
 
 class PlacementHistory:
-    """`Placements` for any day. `unplaced` has the bodies of cells outside their periods."""
+    """Which Party body each cell belonged to on any day. `unplaced` gives the default."""
 
     def __init__(self, periods: Iterable[CellPeriod], unplaced: Placements) -> None:
         self._periods, self._unplaced = defaultdict[Cell, list[CellPeriod]](list), unplaced
-        for one in periods:
-            self._periods[one.peer_id, one.cell_id].append(one)
+        for period in periods:
+            self._periods[period.peer_id, period.cell_id].append(period)
 
     def body_of(self, cell: Cell, day: date) -> str:
-        for one in self._periods.get(cell, ()):
-            if one.since <= day and (one.until is None or day < one.until):
-                return one.body_id
+        for period in self._periods.get(cell, ()):
+            if period.since <= day and (period.until is None or day < period.until):
+                return period.body_id
         return self._unplaced.body_of(cell)
 
     def counted_in(self, tree: Tree, cell: Cell, day: date) -> str:
-        """The cell's body on that day, or its heir if the tree no longer has it."""
+        """Returns the cell's Party body on that day, or its successor if it has ended since."""
         heir = tree.heir(self.body_of(cell, day))
         return heir if heir in tree.parents else tree.root
 
     def bodies_of(self, cell: Cell) -> set[str]:
-        """All that it may ever have been in."""
-        return {self._unplaced.body_of(cell), *(one.body_id for one in self._periods.get(cell, ()))}
+        """Returns every Party body that the cell may ever have belonged to."""
+        return {self._unplaced.body_of(cell), *(row.body_id for row in self._periods.get(cell, ()))}
 
 
 def session_rows(
@@ -71,62 +71,65 @@ def session_rows(
     petitions: Iterable[ReportedPetition],
     disputes: Iterable[Dispute],
 ) -> dict[Cell, list[CountedSession]]:
-    """Sessions that were called off before they began have no row."""
-    asked, disputed = defaultdict(list), defaultdict(list)
+    """Builds each cell's session rows, omitting sessions cancelled before they opened."""
+    raised, disputed = defaultdict(list), defaultdict(list)
     for petition in petitions:
-        asked[petition.session_id].append(petition)
+        raised[petition.session_id].append(petition)
     for dispute in disputes:
         disputed[dispute.session_id].append(dispute)
-    found = defaultdict[Cell, list[CountedSession]](list)
-    for one in sessions:
-        if progress := _progress(one):
+    by_cell = defaultdict[Cell, list[CountedSession]](list)
+    for session in sessions:
+        if progress := _progress(session):
             row = _row(
-                one, progress, asked.get(one.session_id, ()), disputed.get(one.session_id, ())
+                session,
+                progress,
+                raised.get(session.session_id, ()),
+                disputed.get(session.session_id, ()),
             )
-            found[one.peer_id, one.cell_id].append(row)
-    return found
+            by_cell[session.peer_id, session.cell_id].append(row)
+    return by_cell
 
 
-def _progress(one: AnnouncedSession) -> Progress | None:
-    if one.reported:
-        return "broken_off" if one.stage in BROKEN_OFF else "reported"
-    if one.stage in GATHERING:
+def _progress(row: AnnouncedSession) -> Progress | None:
+    if row.reported:
+        return "broken_off" if row.stage in BROKEN_OFF else "reported"
+    if row.stage in GATHERING:
         return "convened"
-    return "unreported" if one.stage in RUNNING or (one.status or {}).get("opened") else None
+    return "unreported" if row.stage in RUNNING or (row.status or {}).get("opened") else None
 
 
 def _row(
-    one: AnnouncedSession,
+    session: AnnouncedSession,
     progress: Progress,
     petitions: Sequence[ReportedPetition],
     disputes: Sequence[Dispute],
 ) -> CountedSession:
     return CountedSession(
-        session_id=one.session_id,
-        day=vietnam_day(one.starts_at),
+        session_id=session.session_id,
+        day=vietnam_day(session.starts_at),
         progress=progress,
-        kind=one.kind or "",
-        expected=one.expected,
-        attended=one.attended,
-        score=one.score,
-        tasks_due=one.tasks_due,
-        tasks_done=one.tasks_done,
-        verdict=_judged(one.marks),
-        disputes=len({each.confirmation_id for each in disputes}),
-        disputes_open=len({each.confirmation_id for each in disputes if not each.outcome}),
-        petitions=[_topic(each) for each in petitions],
-        petitions_open=sum(not each.answered for each in petitions),
+        kind=session.kind or "",
+        expected=session.expected,
+        attended=session.attended,
+        score=session.score,
+        tasks_due=session.tasks_due,
+        tasks_done=session.tasks_done,
+        verdict=_judged(session.marks),
+        disputes=len({dispute.confirmation_id for dispute in disputes}),
+        disputes_open=len({row.confirmation_id for row in disputes if not row.outcome}),
+        petitions=[_topic(petition) for petition in petitions],
+        petitions_open=sum(not petition.answered for petition in petitions),
     )
 
 
 def _topic(petition: ReportedPetition) -> Topic:
     if petition.topic:
-        return next((one for one in TOPICS if one == petition.topic), "other")
+        return next((topic for topic in TOPICS if topic == petition.topic), "other")
     return classify(petition.text)[0]
 
 
 def _judged(marks: Sequence[Mapping[str, str]] | None) -> Judged:
-    tones = {one["tone"] for one in marks or ()}
+    tones = {mark["tone"] for mark in marks or ()}
     if "bad" in tones:
         return "bad"
     if "doubt" in tones:
@@ -142,32 +145,32 @@ def cell_rows(
     known: Mapping[Cell, KnownCell],
     sessions: Mapping[Cell, Sequence[CountedSession]],
 ) -> dict[str, list[MonthCell]]:
-    """The rows of each body, without those below it. `tree` is that of the day `end`.
+    """Groups a month's cell rows by their direct Party body. `tree` is as of the day `end`.
 
     A session counts for the body that its cell was in on its day, or for that body's heir if it
     ended within the month. A cell counts once: where it first met, or else where it is at the end.
     """
-    found, span = defaultdict[str, list[MonthCell]](list), month_span(month)
-    for cell, about in known.items():
+    grouped, span = defaultdict[str, list[MonthCell]](list), month_span(month)
+    for cell, info in known.items():
         held = sessions.get(cell, ())
-        if not held and not about.is_expected_in(*span):
+        if not held and not info.is_expected_in(*span):
             continue
-        met_on = next((one.day for one in held if one.is_regular), end)
+        met_on = next((session.day for session in held if session.is_regular), end)
         home = history.counted_in(tree, cell, met_on)
         by_body: dict[str, list[CountedSession]] = {home: []}
-        for one in held:
-            by_body.setdefault(history.counted_in(tree, cell, one.day), []).append(one)
+        for session in held:
+            by_body.setdefault(history.counted_in(tree, cell, session.day), []).append(session)
         for body_id, rows in by_body.items():
             row = MonthCell(
                 peer_id=cell[0],
                 cell_id=cell[1],
-                name=shorten(about.name, MAX_NAME),
+                name=shorten(info.name, MAX_NAME),
                 body_name=shorten(tree.bodies[body_id].name, MAX_NAME),
                 progress=progress_of(held) if body_id == home else "moved",
                 sessions=rows,
             )
-            found[body_id].append(row)
-    return found
+            grouped[body_id].append(row)
+    return grouped
 
 
 def trend_counts(
@@ -178,22 +181,22 @@ def trend_counts(
     known: Mapping[Cell, KnownCell],
     meetings: Iterable[MeasuredMeeting],
 ) -> dict[str, MonthCounts]:
-    """What `cell_rows` would add up to in the fields of `MonthTrend`, without making the rows."""
+    """Returns each Party body's sums for a month's trend, without building the cell rows."""
     sums, met_in = defaultdict[str, Counter[str]](Counter), dict[Cell, str]()
-    for one in meetings:
-        if (cell := (one.peer_id, one.cell_id)) in known:
-            body_id = history.counted_in(tree, cell, vietnam_day(one.starts_at))
+    for meeting in meetings:
+        if (cell := (meeting.peer_id, meeting.cell_id)) in known:
+            body_id = history.counted_in(tree, cell, vietnam_day(meeting.starts_at))
             of_body = sums[body_id]
-            of_body["expected"] += one.expected
-            of_body["attended"] += one.attended
-            of_body["scored"] += one.score is not None
-            of_body["score_sum"] += one.score or 0
-            if one.kind in REGULAR:
+            of_body["expected"] += meeting.expected
+            of_body["attended"] += meeting.attended
+            of_body["scored"] += meeting.score is not None
+            of_body["score_sum"] += meeting.score or 0
+            if meeting.kind in REGULAR:
                 met_in.setdefault(cell, body_id)
     span = month_span(month)
-    for cell, about in known.items():
-        if cell in met_in or about.is_expected_in(*span):
+    for cell, info in known.items():
+        if cell in met_in or info.is_expected_in(*span):
             of_body = sums[met_in.get(cell) or history.counted_in(tree, cell, end)]
             of_body["cells"] += 1
             of_body["met"] += cell in met_in
-    return {body_id: MonthCounts.model_validate(found) for body_id, found in sums.items()}
+    return {body_id: MonthCounts.model_validate(sum_) for body_id, sum_ in sums.items()}

@@ -9,7 +9,7 @@ MONTH_PATTERN = r"^20[0-9]{2}-(0[1-9]|1[0-2])$"
 
 
 def is_month(text: str) -> bool:
-    """Not in the pattern's first year, so that the months before it match too."""
+    """Checks for a `YYYY-MM` month from 2001 on, so that the preceding months are valid too."""
     return re.fullmatch(MONTH_PATTERN, text) is not None and text >= "2001"
 
 

@@ -40,9 +40,9 @@ def _text(key: str, **params: object) -> str:
 
 
 def proposed_assessment(counts: MonthCounts) -> str:
-    """Without numbers, so that an edited copy never contradicts later figures in them."""
+    """Drafts the summary's assessment, without numbers that could go stale once it is edited."""
     complete = counts.cells and counts.met == counts.cells and not counts.bodies_missing
-    found = {
+    cases = {
         "nothing": not counts.cells and not counts.bodies_missing,
         "all_met": complete,
         "not_met": counts.met < counts.cells,
@@ -52,17 +52,17 @@ def proposed_assessment(counts: MonthCounts) -> str:
         "disputes": counts.disputes_open,
         "tasks": counts.tasks_done < counts.tasks_due,
     }
-    return " ".join(_text(f"assessment.{key}") for key, holds in found.items() if holds)
+    return " ".join(_text(f"assessment.{key}") for key, holds in cases.items() if holds)
 
 
 def proposed_proposals(counts: MonthCounts) -> str:
-    found = {
+    cases = {
         "remind": counts.met < counts.cells or counts.bodies_missing,
         "examine": counts.bad or counts.doubtful or counts.disputes_open,
         "answer": counts.petitions_open,
         "go_on": True,
     }
-    return "\n".join(_text(f"proposal.{key}") for key, holds in found.items() if holds)
+    return "\n".join(_text(f"proposal.{key}") for key, holds in cases.items() if holds)
 
 
 def signature_lines(content: SummaryContent) -> tuple[str, ...]:
@@ -123,7 +123,7 @@ def _typed(text: str) -> list[Paragraph]:
 
 def _results(figures: MonthFigures, month: str) -> Iterator[Block]:
     counts = figures.counts
-    before = next((one for one in figures.earlier if one.month == shifted(month, -1)), None)
+    before = next((row for row in figures.earlier if row.month == shifted(month, -1)), None)
     parts = {
         "meetings": _meetings(counts),
         "attendance": _attendance(counts, before),
@@ -136,13 +136,13 @@ def _results(figures: MonthFigures, month: str) -> Iterator[Block]:
     if figures.earlier:
         yield Heading(_text("lead.earlier"))
         rows = [MonthTrend.from_row(counts, month=month), *figures.earlier]
-        yield _table("earlier", (3, 4, 5, 4), [_trend_row(one) for one in rows])
+        yield _table("earlier", (3, 4, 5, 4), [_trend_row(trend) for trend in rows])
     if figures.bodies:
         yield Heading(_text("lead.bodies"))
-        yield _table("bodies", (7, 3, 3, 3, 3, 4), [_body_row(one) for one in figures.bodies])
+        yield _table("bodies", (7, 3, 3, 3, 3, 4), [_body_row(body) for body in figures.bodies])
     if figures.own_cells:
         yield Heading(_text("lead.cells"))
-        rows_of_cells = [row for one in figures.own_cells for row in _cell_rows(one)]
+        rows_of_cells = [row for cell in figures.own_cells for row in _cell_rows(cell)]
         yield _table("cells", (7, 6, 3, 2, 5), rows_of_cells)
 
 
@@ -179,8 +179,8 @@ def _verdicts(counts: MonthCounts) -> Iterator[str]:
     if not counts.sessions:
         yield _text("no_reports")
         return
-    found = ((getattr(counts, one), _text(f"verdict.{one}").lower()) for one in get_args(Judged))
-    parts = ", ".join(f"{n} {words}" for n, words in found if n)
+    tally = ((getattr(counts, key), _text(f"verdict.{key}").lower()) for key in get_args(Judged))
+    parts = ", ".join(f"{n} {words}" for n, words in tally if n)
     yield _text("verdicts", sessions=counts.sessions, parts=parts)
     if counts.disputes:
         yield _text("disputes", n=counts.disputes, open=counts.disputes_open)
@@ -200,7 +200,7 @@ def _petitions(counts: MonthCounts) -> Iterator[str]:
     if not counts.petitions:
         yield _text("no_petitions" if counts.sessions > counts.unmeasured else "unknown_sentence")
         return
-    most_first = sorted(counts.petitions.items(), key=lambda one: -one[1])
+    most_first = sorted(counts.petitions.items(), key=lambda pair: -pair[1])
     topics = "; ".join(f"{_text(f'topic.{topic}').lower()}: {n}" for topic, n in most_first)
     whole = sum(counts.petitions.values())
     yield _text("petitions", n=whole, open=counts.petitions_open, topics=topics)
@@ -210,49 +210,49 @@ def _table(name: str, weights: tuple[int, ...], rows: Sequence[tuple[str, ...]])
     return Table(weights, tuple(_text(f"head.{name}").split("|")), tuple(rows))
 
 
-def _met(of: MonthCounts | MonthTrend) -> str:
-    if not of.cells:
+def _met(row: MonthCounts | MonthTrend) -> str:
+    if not row.cells:
         return _text("unknown")
-    return _text("met_partly" if of.bodies_missing else "met_of", met=of.met, cells=of.cells)
+    return _text("met_partly" if row.bodies_missing else "met_of", met=row.met, cells=row.cells)
 
 
-def _share(of: MonthCounts | MonthTrend) -> str:
-    return percent_vi(of.attended, of.expected) if of.expected else _text("unknown")
+def _share(row: MonthCounts | MonthTrend) -> str:
+    return percent_vi(row.attended, row.expected) if row.expected else _text("unknown")
 
 
-def _score(of: MonthCounts | MonthTrend) -> str:
-    return f"{of.score_sum / of.scored:.1f}".replace(".", ",") if of.scored else _text("unknown")
+def _score(row: MonthCounts | MonthTrend) -> str:
+    return f"{row.score_sum / row.scored:.1f}".replace(".", ",") if row.scored else _text("unknown")
 
 
-def _trend_row(one: MonthTrend) -> tuple[str, ...]:
-    return month_vi(one.month), _met(one), _share(one), _score(one)
+def _trend_row(trend: MonthTrend) -> tuple[str, ...]:
+    return month_vi(trend.month), _met(trend), _share(trend), _score(trend)
 
 
-def _body_row(one: LowerBody) -> tuple[str, ...]:
-    counts = one.counts
+def _body_row(body: LowerBody) -> tuple[str, ...]:
+    counts = body.counts
     checked = counts.sessions > counts.unchecked
     flagged = str(counts.bad + counts.doubtful) if checked else _text("unknown")
-    signed = one.summary_number or _text("no_summary")
-    return one.name, _met(counts), _share(counts), _score(counts), flagged, signed
+    signed = body.summary_number or _text("no_summary")
+    return body.name, _met(counts), _share(counts), _score(counts), flagged, signed
 
 
 def _cell_rows(cell: MonthCell) -> Iterator[tuple[str, ...]]:
     if not cell.sessions:
         yield cell.name, _text(f"cell.{cell.progress}"), "", "", ""
-    for one in cell.sessions:
-        when = " ".join(filter(None, (f"{one.day:%d/%m}", session_note(one))))
-        if not one.is_reported:
+    for row in cell.sessions:
+        when = " ".join(filter(None, (f"{row.day:%d/%m}", session_note(row))))
+        if not row.is_reported:
             yield cell.name, when, "", "", ""
             continue
-        came = _text("unknown") if one.expected is None else f"{one.attended}/{one.expected}"
-        score = "" if one.score is None else str(one.score)
-        yield cell.name, when, came, score, _text(f"verdict.{one.verdict}")
+        came = _text("unknown") if row.expected is None else f"{row.attended}/{row.expected}"
+        score = "" if row.score is None else str(row.score)
+        yield cell.name, when, came, score, _text(f"verdict.{row.verdict}")
 
 
-def session_note(one: CountedSession) -> str:
-    """How a session differs from a reported regular one; empty if it does not."""
-    if one.is_regular:
+def session_note(session: CountedSession) -> str:
+    """Returns a label for a session's status or kind; empty for a reported regular session."""
+    if session.is_regular:
         return ""
-    if one.progress != "reported":
-        return _text(f"session.{one.progress}")
-    return _text(f"kind.{one.kind if one.kind in get_args(SessionKind) else 'unknown'}")
+    if session.progress != "reported":
+        return _text(f"session.{session.progress}")
+    return _text(f"kind.{session.kind if session.kind in get_args(SessionKind) else 'unknown'}")

@@ -1,4 +1,4 @@
-"""The draft of a body's monthly summary: today's figures, with what its officers have written."""
+"""Drafts and signs a Party body's monthly summary: current statistics and edited text."""
 
 import re
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ from server.store.oversight.monthly_summaries import StoredSummary
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """`content` is what would be signed now."""
+    """An unsigned monthly summary. `content` is what would be signed now."""
 
     content: SummaryContent
     proposed: SummaryText
@@ -35,14 +35,14 @@ class Draft:
 
 
 def upper_name(conn: Connection, tree: Tree, body_id: str) -> str:
-    """Of the body that receives this one's summaries. Empty if there is none."""
+    """Returns the name of the Party body that receives this one's summaries, or ''."""
     if body_id == tree.root:
-        return next((one.name for one in peers.higher_committees(conn)), "")
+        return next((peer.name for peer in peers.higher_committees(conn)), "")
     return tree.bodies[tree.chain(body_id)[1]].name
 
 
 def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: str) -> Draft:
-    """Raises Conflict for a body that has no summary of that month to write here."""
+    """Builds a month's draft summary. Raises Conflict for a nonexistent or remote Party body."""
     loaded = load_months(conn, body_id, month, today)
     if not loaded[0].exists(body_id):
         raise Conflict("summary_no_body")
@@ -70,9 +70,9 @@ def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: 
 def _proposed(
     conn: Connection, body: Body, last: StoredSummary | None, counts: MonthCounts
 ) -> SummaryText:
-    """A correction keeps its number. Another month takes the next after the last new one."""
+    """Proposes a summary's text and document number. A correction keeps its earlier number."""
     before = store.find(conn, body_id=body.id)
-    firsts = [one.number for one in before if one.version == 1]
+    firsts = [summary.number for summary in before if summary.version == 1]
     suffix = say(f"monthly.suffix.{'province' if body.level == 'province' else 'committee'}")
     parts = re.fullmatch(r"([0-9]{1,6})(\D.{0,20})", firsts[-1] if firsts else "")
     following = f"{int(parts[1]) + 1:02d}{parts[2]}" if parts else f"{len(firsts) + 1:02d}{suffix}"
@@ -87,7 +87,7 @@ def _proposed(
 
 
 def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str | None) -> None:
-    """Stores what differs from the proposed text; the rest goes on following the figures."""
+    """Saves the summary's edited fields. Unedited ones stay generated from the statistics."""
     body_id, month = draft.content.body_id, draft.content.month
     store.lock(conn, body_id)
     require_revision(revision, revision_of(store.written(conn, body_id, month)))
@@ -96,7 +96,7 @@ def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str |
 
 
 def require_signable(conn: Connection, draft: Draft) -> None:
-    """Raises Conflict. Call it again in the transaction that stores the summary."""
+    """Raises Conflict if the draft cannot be signed. Call again when storing the summary."""
     content = draft.content
     if draft.is_unchanged:
         raise Conflict("summary_unchanged")
@@ -105,11 +105,11 @@ def require_signable(conn: Connection, draft: Draft) -> None:
     if not content.text.number:
         raise Conflict("summary_no_number")
     signed = store.find(conn, body_id=content.body_id)
-    last = next((one.id for one in reversed(signed) if one.month == content.month), None)
+    last = next((row.id for row in reversed(signed) if row.month == content.month), None)
     if last != (draft.last.id if draft.last else None):
         raise Conflict("summary_changed")
-    others = (one for one in signed if one.month != content.month)
+    others = (row for row in signed if row.month != content.month)
     if any(
-        (one.number, one.month[:4]) == (content.text.number, content.month[:4]) for one in others
+        (row.number, row.month[:4]) == (content.text.number, content.month[:4]) for row in others
     ):
         raise Conflict("summary_number_taken", number=content.text.number)

@@ -52,19 +52,21 @@ class CountedSession(Model):
 
     @property
     def is_meeting(self) -> bool:
-        """Whether the whole cell was summoned to it, and it was held to its end."""
+        """Whether this is a reported, completed session of the whole cell."""
         return self.progress == "reported" and self.kind not in PARTIAL
 
     @property
     def is_regular(self) -> bool:
-        """Whether it is the session that a cell owes each month. No other kind replaces that."""
+        """Whether this is the cell's reported regular monthly session, which no other replaces."""
         return self.progress == "reported" and self.kind in REGULAR
 
 
 class MonthCell(Model):
-    """`met`: its regular session is reported. `unread`: a report's kind is not known yet.
-    `partial`: it reported only other or broken-off sessions. `moved`: it held these sessions in
-    this body, and is counted in another."""
+    """A cell's reporting status and sessions in one month.
+
+    `met`: its regular session is reported. `unread`: a report's kind is not known yet. `partial`:
+    only other or broken-off sessions. `moved`: it met in this Party body, but counts in another.
+    """
 
     peer_id: Ident
     cell_id: Ident
@@ -119,7 +121,7 @@ class LowerBody(Model):
 
 
 class MonthFigures(Model):
-    """Of a body with all below it."""
+    """A month's statistics for a Party body and everything below it."""
 
     counts: MonthCounts
     earlier: list[MonthTrend] = Field(max_length=12)  # the latest first
@@ -133,15 +135,15 @@ class MonthFigures(Model):
 
 
 def progress_of(sessions: Sequence[CountedSession]) -> CellProgress:
-    """How far a cell with these sessions has come in the month."""
-    if any(one.is_regular for one in sessions):
+    """Returns a cell's reporting status for the month, given its sessions."""
+    if any(session.is_regular for session in sessions):
         return "met"
-    if any(one.progress == "reported" and not one.kind for one in sessions):
+    if any(session.progress == "reported" and not session.kind for session in sessions):
         return "unread"
-    found = {one.progress for one in sessions}
-    if "unreported" in found:
+    statuses = {session.progress for session in sessions}
+    if "unreported" in statuses:
         return "unreported"
-    return "convened" if "convened" in found else "partial" if found else "silent"
+    return "convened" if "convened" in statuses else "partial" if statuses else "silent"
 
 
 def count(cells: Iterable[MonthCell], bodies_missing: int = 0) -> MonthCounts:
@@ -149,29 +151,29 @@ def count(cells: Iterable[MonthCell], bodies_missing: int = 0) -> MonthCounts:
     for cell in cells:
         sums["cells"] += cell.progress != "moved"
         sums["met"] += cell.progress == "met"
-        for one in cell.sessions:
-            sums["unreported"] += one.progress == "unreported"
-            if one.is_reported:
-                _count_session(sums, one)
-                for topic in one.petitions:
+        for session in cell.sessions:
+            sums["unreported"] += session.progress == "unreported"
+            if session.is_reported:
+                _count_session(sums, session)
+                for topic in session.petitions:
                     topics[topic] += 1
     return _counts(sums, topics)
 
 
-def _count_session(sums: Counter[str], one: CountedSession) -> None:
+def _count_session(sums: Counter[str], session: CountedSession) -> None:
     sums["sessions"] += 1
-    sums[one.verdict] += 1
-    sums["unmeasured"] += one.expected is None
-    if one.is_meeting:
-        sums["expected"] += one.expected or 0
-        sums["attended"] += one.attended or 0
-        sums["scored"] += one.score is not None
-        sums["score_sum"] += one.score or 0
-    sums["tasks_due"] += one.tasks_due or 0
-    sums["tasks_done"] += one.tasks_done or 0
-    sums["disputes"] += one.disputes
-    sums["disputes_open"] += one.disputes_open
-    sums["petitions_open"] += one.petitions_open
+    sums[session.verdict] += 1
+    sums["unmeasured"] += session.expected is None
+    if session.is_meeting:
+        sums["expected"] += session.expected or 0
+        sums["attended"] += session.attended or 0
+        sums["scored"] += session.score is not None
+        sums["score_sum"] += session.score or 0
+    sums["tasks_due"] += session.tasks_due or 0
+    sums["tasks_done"] += session.tasks_done or 0
+    sums["disputes"] += session.disputes
+    sums["disputes_open"] += session.disputes_open
+    sums["petitions_open"] += session.petitions_open
 
 
 def total(parts: Iterable[MonthCounts]) -> MonthCounts:
@@ -188,7 +190,7 @@ def _counts(sums: Counter[str], topics: Counter[Topic]) -> MonthCounts:
 
 
 def urgency(counts: MonthCounts, summary_late: bool) -> tuple[object, ...]:
-    """Sorts first the bodies with faults or open disputes, then late or unknown ones, and so on."""
+    """Returns a sort key that puts Party bodies with faults or disputes first, then late ones."""
     return (
         not (counts.bad or counts.disputes_open),
         not summary_late,
@@ -198,21 +200,21 @@ def urgency(counts: MonthCounts, summary_late: bool) -> tuple[object, ...]:
     )
 
 
-def _asks_about(topic: Topic, one: CountedSession) -> bool:
-    return topic in one.petitions
+def _asks_about(topic: Topic, session: CountedSession) -> bool:
+    return topic in session.petitions
 
 
 _SESSIONS_BEHIND: dict[str, Callable[[CountedSession], object]] = {
-    "attendance": lambda one: one.is_meeting and one.expected is not None,
-    "score": lambda one: one.is_meeting and one.score is not None,
-    "unmeasured": lambda one: one.expected is None,
-    "sound": lambda one: one.verdict == "sound",
-    "unchecked": lambda one: one.verdict == "unchecked",
-    "doubtful": lambda one: one.verdict == "doubtful",
-    "bad": lambda one: one.verdict == "bad",
-    "disputes": lambda one: one.disputes,
-    "tasks": lambda one: (one.tasks_done or 0) < (one.tasks_due or 0),
-    "petitions": lambda one: one.petitions,
+    "attendance": lambda session: session.is_meeting and session.expected is not None,
+    "score": lambda session: session.is_meeting and session.score is not None,
+    "unmeasured": lambda session: session.expected is None,
+    "sound": lambda session: session.verdict == "sound",
+    "unchecked": lambda session: session.verdict == "unchecked",
+    "doubtful": lambda session: session.verdict == "doubtful",
+    "bad": lambda session: session.verdict == "bad",
+    "disputes": lambda session: session.disputes,
+    "tasks": lambda session: (session.tasks_done or 0) < (session.tasks_due or 0),
+    "petitions": lambda session: session.petitions,
     **{topic: partial(_asks_about, topic) for topic in TOPICS},
 }
 _CELLS_BEHIND: dict[str, Callable[[MonthCell], bool]] = {
@@ -225,12 +227,12 @@ C = TypeVar("C", bound=MonthCell)
 
 
 def behind(figure: str, cells: Iterable[C]) -> list[C]:
-    """The cells and sessions that one of `FIGURES` is made of."""
+    """Filters cells and their sessions to those that contribute to the named statistic."""
     if figure in _CELLS_BEHIND:
         return list(filter(_CELLS_BEHIND[figure], cells))
     counts_in = _SESSIONS_BEHIND[figure]
     chosen = (
-        (cell, [one for one in cell.sessions if one.is_reported and counts_in(one)])
+        (cell, [row for row in cell.sessions if row.is_reported and counts_in(row)])
         for cell in cells
     )
-    return [cell.model_copy(update={"sessions": found}) for cell, found in chosen if found]
+    return [cell.model_copy(update={"sessions": rows}) for cell, rows in chosen if rows]

@@ -34,7 +34,7 @@ STORED_TYPES = {**RENDERED_TYPES, "json": "application/json"}
 
 
 def render(content: SummaryContent, form: str) -> bytes:
-    """The same content always gives the same PDF. Raises NotFound for an unknown form."""
+    """Renders a monthly summary in a file format, or raises NotFound. The PDF is reproducible."""
     from server.documents.render.docx import render_docx  # few requests need these
     from server.documents.render.pdf import render_pdf
 
@@ -57,7 +57,7 @@ def signer_of(content: SummaryContent) -> Signer:
 def expectations(
     services: CoreServices, content: SummaryContent, size: int, authority: bytes, now: datetime
 ) -> SignatureExpectations:
-    """What the PDF's signature is validated against. Its first `size` bytes are unsigned."""
+    """Returns the criteria for validating a summary's signature. `size` is the unsigned length."""
     settings, signers = services.config.signing, (signer_of(content),)
     return SignatureExpectations(
         size, signers, now, settings.trust_dir, (authority,), settings.revocation_cache
@@ -67,7 +67,7 @@ def expectations(
 async def store_files(
     services: CoreServices, envelope: Envelope, content: SummaryContent, pdf: bytes
 ) -> None:
-    """A received summary's page, DOCX and XLSX are made here too, and are no peer's bytes."""
+    """Stores a signed summary's files. HTML, DOCX and XLSX are always rendered locally."""
     files = {"json": envelope.model_dump_json().encode(), "pdf": pdf}
     for form in ("html", "docx", "xlsx"):
         files[form] = await in_thread_pool(render, content, form)
@@ -87,13 +87,13 @@ def row_of(
         "signed_at": record.signed_at,
         "digest": content.digest,
         "counts": content.figures.counts.model_dump(),
-        "cells": [one.model_dump(mode="json") for one in content.figures.cells],
-        "findings": [asdict(one) for one in findings],
+        "cells": [cell.model_dump(mode="json") for cell in content.figures.cells],
+        "findings": [asdict(finding) for finding in findings],
     }
 
 
 async def read_file(services: CoreServices, summary_id: str, form: str) -> bytes:
-    """Raises Unavailable if the file is lost, or the PDF or the record is not what was signed."""
+    """Returns a signed summary's file. Raises Unavailable if lost, or if PDF or JSON changed."""
     if form not in STORED_TYPES:
         raise NotFound
     data = await read_issued_blob(services, blob_name(summary_id, form))

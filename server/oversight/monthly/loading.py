@@ -1,4 +1,4 @@
-"""Reads the months of one body and of all below it."""
+"""Loads the monthly statistics of a Party body and of those below it."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -39,7 +39,7 @@ EARLIER_MONTHS = 3
 
 @dataclass(frozen=True)
 class LoadedMonth:
-    """Complete for the body that it was loaded for, and for those below it."""
+    """One month's statistics and summaries, complete for the subtree it was loaded for."""
 
     month: str
     tree: Tree
@@ -55,120 +55,123 @@ class LoadedMonth:
         return self._newest.get(body_id)
 
     def received(self, body_id: str) -> Sequence[StoredSummary]:
-        """The summaries from other installations that count for this body."""
+        """Returns the monthly summaries from other installations that count for this Party body."""
         return self._received.get(body_id, ())
 
     def counts(self, body_id: str) -> MonthCounts:
-        """With all below it."""
+        """Returns the month's totals for the Party body and everything below it."""
         bodies = self.tree.subtree([body_id])
-        missing = sum(one in self.remote and not self.received(one) for one in bodies)
-        here = (self.sums[one] for one in bodies if one in self.sums)
-        carried = (MonthCounts(**sent.counts) for one in bodies for sent in self.received(one))
+        missing = sum(id_ in self.remote and not self.received(id_) for id_ in bodies)
+        here = (self.sums[id_] for id_ in bodies if id_ in self.sums)
+        carried = (MonthCounts(**sent.counts) for id_ in bodies for sent in self.received(id_))
         return total([MonthCounts(bodies_missing=missing), *here, *carried])
 
     def trend(self, body_id: str) -> MonthTrend | None:
-        """None for a month of which nothing is known."""
+        """Returns the Party body's trend figures for the month, or None if it had no cells."""
         counts = self.counts(body_id)
         return MonthTrend.from_row(counts, month=self.month) if counts.cells else None
 
     def lacks_summary(self, body_id: str) -> bool:
-        """Whether the body has something to report and has signed nothing."""
+        """Checks if the Party body has something to report but no signed monthly summary."""
         if not self.exists(body_id) or self.newest_summary(body_id):
             return False
         counts = self.counts(body_id)
         return bool(counts.cells or counts.bodies_missing)
 
     def differs_from_summary(self, body_id: str) -> bool:
-        """Whether any sum is no longer the one that the body signed last."""
+        """Checks if the current totals differ from the Party body's last signed summary."""
         signed = self.newest_summary(body_id)
         return signed is not None and MonthCounts(**signed.counts) != self.counts(body_id)
 
     def needs_correction(self, body_id: str) -> bool:
-        """Whether reports have come or moved away, or a lower summary has come, since it signed."""
+        """Checks if the session count changed, or a lower summary arrived, after signing."""
         if (signed := self.newest_summary(body_id)) is None:
             return False
         then, now = MonthCounts(**signed.counts), self.counts(body_id)
         return now.sessions != then.sessions or now.bodies_missing < then.bodies_missing
 
     def children(self, body_id: str) -> list[str]:
-        """By name. The bodies below one on another installation are counted in its summary."""
-        found = self.tree.children(body_id)
+        """Returns the child Party bodies by name. A remote one's count only if they have cells."""
+        ids = self.tree.children(body_id)
         if body_id in self.remote:
-            found = [one for one in found if self.counts(one).cells]
-        return sorted(found, key=lambda one: (title_order(self.tree.bodies[one].name), one))
+            ids = [child for child in ids if self.counts(child).cells]
+        return sorted(ids, key=lambda id_: (title_order(self.tree.bodies[id_].name), id_))
 
     def below(self, body_id: str) -> list[str]:
-        """At any depth, each after its parent."""
-        return [one for child in self.children(body_id) for one in (child, *self.below(child))]
+        """Returns the ids of all descendant Party bodies, each after its parent."""
+        return [id_ for child in self.children(body_id) for id_ in (child, *self.below(child))]
 
     def own_cells(self, body_id: str) -> list[MonthCell]:
-        found = self.local.get(body_id, ())
-        return sorted(found, key=lambda one: (title_order(one.name), one.peer_id, one.cell_id))
+        cells = self.local.get(body_id, ())
+        return sorted(cells, key=lambda row: (title_order(row.name), row.peer_id, row.cell_id))
 
     @cached_property
     def _newest(self) -> dict[str, StoredSummary]:
-        return {one.body_id: one for one in self.summaries}
+        return {summary.body_id: summary for summary in self.summaries}
 
     @cached_property
     def _received(self) -> dict[str, list[StoredSummary]]:
-        found = defaultdict[str, list[StoredSummary]](list)
-        for one in {one.body_id: one for one in self.summaries if one.peer_id}.values():
-            found[self.tree.heir(one.body_id)].append(one)
-        return found
+        by_body = defaultdict[str, list[StoredSummary]](list)
+        for summary in {row.body_id: row for row in self.summaries if row.peer_id}.values():
+            by_body[self.tree.heir(summary.body_id)].append(summary)
+        return by_body
 
 
 def load_months(
     conn: Connection, body_id: str, month: str, today: date, earlier: int = EARLIER_MONTHS
 ) -> list[LoadedMonth]:
-    """The month, then earlier ones. Those have no rows, and only the sums of a trend."""
+    """Loads a month's statistics in full, followed by only the totals of earlier months."""
     wanted = [shifted(month, -back) for back in range(earlier + 1)]
-    ends = {one: min(last_day(one), today) for one in wanted}
-    trees = {one: _tree_of(conn, one, ends[one]) for one in wanted}
+    ends = {period: min(last_day(period), today) for period in wanted}
+    trees = {period: _tree_of(conn, period, ends[period]) for period in wanted}
     paired = peers.peers(conn)
-    unplaced = Placements(trees[month].root, {}, {one.id: one.body_id for one in paired})
+    unplaced = Placements(trees[month].root, {}, {peer.id: peer.body_id for peer in paired})
     history = PlacementHistory(months.cell_periods(conn), unplaced)
     known = _known_cells(conn, paired)
     if body_id != unplaced.root:
-        bodies = {one for tree in trees.values() for one in _with_merged(tree, body_id)}
-        known = {cell: one for cell, one in known.items() if history.bodies_of(cell) & bodies}
+        bodies = {id_ for tree in trees.values() for id_ in _with_merged(tree, body_id)}
+        known = {cell: info for cell, info in known.items() if history.bodies_of(cell) & bodies}
     signed = monthly_summaries.of_months(conn, wanted)
-    remote = {one.body_id for one in paired if one.kind == "lower_committee" and one.confirmed_at}
+    remote = {row.body_id for row in paired if row.kind == "lower_committee" and row.confirmed_at}
 
-    def load(one: str) -> LoadedMonth:
-        span = months.Span(*month_span(one), {cell[1] for cell in known})
-        frame, local = (one, ends[one], trees[one], history, known), dict[str, list[MonthCell]]()
-        if one == month:
+    def load(period: str) -> LoadedMonth:
+        span = months.Span(*month_span(period), {cell[1] for cell in known})
+        frame, local = (
+            (period, ends[period], trees[period], history, known),
+            dict[str, list[MonthCell]](),
+        )
+        if period == month:
             facts = months.petitions(conn, span), months.disputes(conn, span)
             local = cell_rows(*frame, session_rows(months.sessions(conn, span), *facts))
             sums = {body: count(cells) for body, cells in local.items()}
         else:
             sums = trend_counts(*frame, months.meetings(conn, span))
-        summaries = [each for each in signed if each.month == one]
-        return LoadedMonth(one, trees[one], local, sums, summaries, frozenset(remote))
+        summaries = [summary for summary in signed if summary.month == period]
+        return LoadedMonth(period, trees[period], local, sums, summaries, frozenset(remote))
 
     with months.joining_by_key(conn):
-        return [load(one) for one in wanted]
+        return [load(period) for period in wanted]
 
 
 def carried_cells(conn: Connection, loaded: LoadedMonth, body_id: str) -> list[MonthCell]:
-    """The rows that came with the summaries of this body itself."""
-    stored = (monthly_summaries.cells_of(conn, one.id) for one in loaded.received(body_id))
+    """Returns the cell rows from the summaries that this remote Party body sent."""
+    stored = (monthly_summaries.cells_of(conn, row.id) for row in loaded.received(body_id))
     return [MonthCell(**cell) for cells in stored for cell in cells]
 
 
 def trends(loaded: Sequence[LoadedMonth], body_id: str) -> list[MonthTrend]:
-    return [trend for one in loaded if (trend := one.trend(body_id))]
+    return [trend for month in loaded if (trend := month.trend(body_id))]
 
 
 def load_figures(conn: Connection, loaded: Sequence[LoadedMonth], body_id: str) -> MonthFigures:
-    """Everything that a summary of the first of these months carries."""
+    """Collects all the statistics for the monthly summary of the first loaded month."""
     month, lower = loaded[0], list[MonthCell]()
-    for one in month.below(body_id):
-        lower += [*month.own_cells(one), *carried_cells(conn, month, one)]
+    for lower_id in month.below(body_id):
+        lower += [*month.own_cells(lower_id), *carried_cells(conn, month, lower_id)]
     return MonthFigures(
         counts=month.counts(body_id),
         earlier=trends(loaded[1:], body_id),
-        bodies=[_lower_body(month, one) for one in month.children(body_id)],
+        bodies=[_lower_body(month, child) for child in month.children(body_id)],
         own_cells=[*month.own_cells(body_id), *carried_cells(conn, month, body_id)],
         lower_cells=lower,
     )
@@ -184,7 +187,7 @@ def _lower_body(month: LoadedMonth, body_id: str) -> LowerBody:
 
 
 def _tree_of(conn: Connection, month: str, end: date) -> Tree:
-    """The tree at the month's end, with the bodies that ended in it without a successor."""
+    """Returns the Party tree at month's end, plus those dissolved in it without a successor."""
     tree = tree_on(conn, end)
     parents = dict(tree.parents)
     for body in tree.bodies.values():
@@ -196,24 +199,26 @@ def _tree_of(conn: Connection, month: str, end: date) -> Tree:
 
 def _with_merged(tree: Tree, body_id: str) -> set[str]:
     subtree = tree.subtree([body_id])
-    return {one for one in tree.bodies if tree.heir(one) in subtree}
+    return {other for other in tree.bodies if tree.heir(other) in subtree}
 
 
 def _known_cells(conn: Connection, paired: Sequence[PeerRow]) -> dict[Cell, KnownCell]:
-    """A cell is expected to report from its first session or its registration, until its
-    installation is removed or no longer serves it."""
-    by_id, registered = {one.id: one for one in paired}, months.registration_times(conn)
-    found: dict[Cell, KnownCell] = {}
-    for one in months.meeting_cells(conn):
-        cell = one.peer_id, one.cell_id
-        since = min(one.first, found[cell].since if cell in found else one.first)
-        found[cell] = KnownCell(one.name, min(since, registered.get(cell, since)), one.last)
+    """Returns every known cell with the period in which it is expected to report.
+
+    That runs from its first session or registration until its installation drops it or is removed.
+    """
+    by_id, registered = {peer.id: peer for peer in paired}, months.registration_times(conn)
+    known: dict[Cell, KnownCell] = {}
+    for row in months.meeting_cells(conn):
+        cell = row.peer_id, row.cell_id
+        since = min(row.first, known[cell].since if cell in known else row.first)
+        known[cell] = KnownCell(row.name, min(since, registered.get(cell, since)), row.last)
     served = months.served_cells(conn)
     listing = {peer_id for peer_id, _ in served}
-    for cell in {*served, *(one for one in found if one[0] not in listing)}:
+    for cell in {*served, *(cell for cell in known if cell[0] not in listing)}:
         if peer := by_id.get(cell[0]):
-            met = found.get(cell)
+            met = known.get(cell)
             since = met.since if met else registered.get(cell, peer.enrolled_at)
             name = served.get(cell, met.name if met else "")
-            found[cell] = KnownCell(name, since, peer.removed_at)
-    return found
+            known[cell] = KnownCell(name, since, peer.removed_at)
+    return known

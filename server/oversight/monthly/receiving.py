@@ -1,4 +1,4 @@
-"""HTTP handlers for the monthly summaries that a lower committee's installation sends."""
+"""Sends signed monthly summaries to the committee above, and receives those from below."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -41,12 +41,15 @@ CLOCKS_DIFFER = timedelta(days=1)
 
 async def list_held(call: Call) -> SummariesHeld:
     sender = call.principal.peer_id or ""
-    found = await call.services.database.read(lambda conn: store.find(conn, peer_id=sender))
-    return SummariesHeld(ids=[one.id for one in found])
+    rows = await call.services.database.read(lambda conn: store.find(conn, peer_id=sender))
+    return SummariesHeld(ids=[row.id for row in rows])
 
 
 async def receive_summary(call: Call) -> SummaryReceipt:
-    """One line with the signed record, then the PDF. The same again gets the same receipt."""
+    """Stores a lower committee's monthly summary and returns a signed receipt. Idempotent.
+
+    The upload is one line with the signed record, followed by the PDF.
+    """
     services, sender = call.services, call.principal.peer_id or ""
     read = services.database.read
     sealed, _, pdf = (await read_upload(call)).partition(b"\n")
@@ -56,7 +59,7 @@ async def receive_summary(call: Call) -> SummaryReceipt:
     if peer is None or not peer.body_id or content.body_id != sender:
         raise Forbidden("summary_of_another")
     earlier = await read(lambda conn: store.find(conn, peer_id=sender, month=content.month))
-    if summary_id not in {one.id for one in earlier}:
+    if summary_id not in {summary.id for summary in earlier}:
         if len(earlier) >= MAX_VERSIONS:
             raise Conflict("summary_too_many", most=MAX_VERSIONS)
         row = files.row_of(envelope, record, await _findings(call, record, pdf, peer.body_id))
@@ -73,7 +76,7 @@ async def receive_summary(call: Call) -> SummaryReceipt:
 def _verified(
     sealed: bytes, pdf: bytes, keys: Collection[str], now: datetime
 ) -> tuple[Envelope, SummaryRecord]:
-    """Raises BadInput unless the sender signed a record of this PDF whose sums are its rows'."""
+    """Parses a received summary. Raises BadInput if its signature, PDF hash or sums are wrong."""
     try:
         envelope = Envelope.model_validate_json(sealed)
         own_key = {envelope.spki}.intersection(keys)
@@ -84,7 +87,7 @@ def _verified(
     except (ValueError, VotingError):
         raise BadInput("summary_unusable") from None
     month, figures = record.content.month, record.content.figures
-    days = [one.day for cell in figures.cells for one in cell.sessions]
+    days = [session.day for cell in figures.cells for session in cell.sessions]
     sound = (
         record.pdf_sha256 == sha256_of(pdf)
         and record.unsigned_size < len(pdf)
@@ -114,11 +117,11 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
             raise Unavailable("peer_busy") from None
         if fault.code not in INCONCLUSIVE_CODES:
             raise BadInput("summary_unusable") from None
-        found = [Finding("unchecked", fault.sentence)]
+        findings = [Finding("unchecked", fault.sentence)]
     else:
         if not valid:
             raise BadInput("summary_unusable")
-        found = signature_findings(valid, rules.flag(SERVER_KEY), by_body=True)
+        findings = signature_findings(valid, rules.flag(SERVER_KEY), by_body=True)
     if await in_thread_pool(files.render, record.content, "pdf") != pdf[:size]:
-        found.append(Finding("unchecked", say("monthly.pages_differ")))
-    return found
+        findings.append(Finding("unchecked", say("monthly.pages_differ")))
+    return findings

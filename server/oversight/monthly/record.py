@@ -31,7 +31,7 @@ class SummaryText(Model):
 
 
 class SummaryContent(Model):
-    """PDF, DOCX and XLSX are made from this alone."""
+    """The content of a monthly summary, from which its PDF, DOCX and XLSX are rendered."""
 
     body_id: Ident  # at the installation where it is signed
     body_name: OneLine = Field(max_length=MAX_NAME)
@@ -50,12 +50,12 @@ class SummaryContent(Model):
 
     @property
     def digest(self) -> str:
-        """Of what a correction must change."""
+        """The hash of the text and figures, which a corrected version must change."""
         return sha256_of(self.model_dump_json(include={"text", "figures"}).encode())
 
 
 class SummaryRecord(Model):
-    """The installation signs this. It binds the content to the PDF that the officer signed."""
+    """The record, signed by the installation, that binds a summary to its officer-signed PDF."""
 
     content: SummaryContent
     signed_at: AwareDatetime

@@ -40,24 +40,24 @@ async def _send(link: Link, summary_id: str, _item: str) -> None:
     await services.database.write(store.put_receipt, summary_id, peer.id, at, signed)
 
 
-def _ours(conn: Connection) -> list[StoredSummary]:
-    """Those of the bodies below the root stay here; the root's summary includes their figures."""
+def _root_summaries(conn: Connection) -> list[StoredSummary]:
+    """Returns the root Party body's summaries. Only these are sent, as they include the rest."""
     return store.find(conn, body_id=own_body(conn), peer_id="")
 
 
 def _held(_conn: Connection, scope: Scope) -> Held:
-    """A summary is a subject of its own, and its id is its hash."""
+    """Lists the summaries for replication. Each id is both the subject and its content hash."""
     return [(summary_id, summary_id) for summary_id in scope.subjects]
 
 
 def _without_receipt(conn: Connection, peer_id: str) -> Held:
-    return [(row.id, row.id) for row in _ours(conn) if row.received_by != peer_id]
+    return [(row.id, row.id) for row in _root_summaries(conn) if row.received_by != peer_id]
 
 
 async def _list_older(link: Link) -> Inventory:
-    ours = [row.id for row in await link.services.database.read(_ours)]
-    theirs = (await link.get(PATH, SummariesHeld)).ids if ours else []
-    return inventory(zip(theirs, theirs, strict=True), ours)
+    local = [row.id for row in await link.services.database.read(_root_summaries)]
+    remote = (await link.get(PATH, SummariesHeld)).ids if local else []
+    return inventory(zip(remote, remote, strict=True), local)
 
 
 def _explain(error: PeerError) -> str:

@@ -20,7 +20,7 @@ from voting.signing import to_base64url
 async def sign_draft(
     services: CoreServices, actor: Actor, draft: Draft, by: SoftwareKey | Pkcs11Token | bytes
 ) -> None:
-    """Signs with a key, or accepts the PDF that was signed elsewhere. Raises Refused."""
+    """Signs and stores a monthly summary, or accepts a PDF signed elsewhere. Raises Refused."""
     content, authority = draft.content, CertificateAuthority(services.keys)
     pdf = await in_thread_pool(files.render, content, "pdf")
     expected = files.expectations(services, content, len(pdf), authority.certificate, actor.now)

@@ -43,8 +43,8 @@ def classify(text: str) -> tuple[Topic, tuple[str, ...]]:
 
     A longer keyword hides one that it contains. Of equal topics, the first mentioned wins.
     """
-    found = list(dict.fromkeys(_pattern().findall(text.lower())))
-    if not found:
+    matches = list(dict.fromkeys(_pattern().findall(text.lower())))
+    if not matches:
         return "other", ()
-    topic = Counter(keywords()[word] for word in found).most_common(1)[0][0]
-    return topic, tuple(word for word in found if keywords()[word] == topic)
+    topic = Counter(keywords()[word] for word in matches).most_common(1)[0][0]
+    return topic, tuple(word for word in matches if keywords()[word] == topic)

@@ -1,4 +1,4 @@
-"""What one officer is shown of a body's month, and which summaries they owe."""
+"""Builds an officer's views of a Party body's month, and lists the summaries they owe."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -36,11 +36,11 @@ def body_month(
     loaded = load_months(conn, body_id, month, today, earlier=1)
     now = loaded[0]
     ended = loaded[1] if month == month_of(today) else now
-    rows = [_body_row(loaded, ended, scope, one) for one in now.children(body_id)]
-    above = [one for one in now.tree.chain(body_id)[:0:-1] if scope.oversees_body(one)]
-    merged = [one for one in now.tree.parents if one != body_id == tree.heir(one)]
+    rows = [_body_row(loaded, ended, scope, child) for child in now.children(body_id)]
+    above = [id_ for id_ in now.tree.chain(body_id)[:0:-1] if scope.oversees_body(id_)]
+    merged = [other for other in now.tree.parents if other != body_id == tree.heir(other)]
     cells = _shown_cells(conn, now, scope, [body_id], "cells")
-    signed = [one for one in reversed(now.summaries) if one.body_id == body_id]
+    signed = [summary for summary in reversed(now.summaries) if summary.body_id == body_id]
     return BodyMonth(
         id=body_id,
         name=tree.bodies[body_id].name,
@@ -48,26 +48,26 @@ def body_month(
         exists=now.exists(body_id),
         own=body_id in scope.own and body_id not in now.remote,
         remote=body_id in now.remote,
-        above=[BodyLink.from_row(tree.bodies[one]) for one in above],
-        merged=[BodyLink.from_row(tree.bodies[one]) for one in merged],
+        above=[BodyLink.from_row(tree.bodies[upper]) for upper in above],
+        merged=[BodyLink.from_row(tree.bodies[other]) for other in merged],
         counts=now.counts(body_id),
         earlier=trends(loaded[1:], body_id),
-        bodies=sorted(rows, key=lambda one: urgency(one.counts, bool(one.owed_month))),
-        cells=sorted(cells, key=_needs_nothing),
-        summaries=[_signed(conn, tree, one) for one in signed],
+        bodies=sorted(rows, key=lambda row: urgency(row.counts, bool(row.owed_month))),
+        cells=sorted(cells, key=_problems_first),
+        summaries=[_signed(conn, tree, summary) for summary in signed],
         changed_since_signed=now.differs_from_summary(body_id),
     )
 
 
 def earlier_months(conn: Connection, body_id: str, month: str, today: date) -> EarlierMonths:
-    """Not part of `body_month`: in a province each month costs a tenth of a second."""
+    """Returns the trends of earlier months. Separate because each takes 0.1 s in a province."""
     return EarlierMonths(months=trends(load_months(conn, body_id, month, today)[1:], body_id))
 
 
 def cells_behind(
     conn: Connection, account_id: str, body_id: str, month: str, today: date, figure: str
 ) -> list[ShownCell]:
-    """Of the body and all below it."""
+    """Lists the cells in and below a Party body that contribute to one monthly statistic."""
     (loaded,) = load_months(conn, body_id, month, today, earlier=0)
     bodies = [body_id, *loaded.below(body_id)]
     return _shown_cells(conn, loaded, access_scope(conn, account_id, today), bodies, figure)
@@ -84,7 +84,7 @@ def _body_row(
         counts=loaded[0].counts(body_id),
         before=loaded[1].trend(body_id),
         summary_number=signed.number if signed else "",
-        summary_unchecked=any(one["level"] == "unchecked" for one in findings),
+        summary_unchecked=any(finding["level"] == "unchecked" for finding in findings),
         summary_outdated=loaded[0].needs_correction(body_id),
         owed_month=ended.month if ended.lacks_summary(body_id) else "",
     )
@@ -93,23 +93,25 @@ def _body_row(
 def _shown_cells(
     conn: Connection, loaded: LoadedMonth, scope: AccessScope, bodies: Sequence[str], figure: str
 ) -> list[ShownCell]:
-    found: list[ShownCell] = []
+    shown: list[ShownCell] = []
     for body_id in bodies:
-        found += behind(figure, [_within_scope(one, scope) for one in loaded.own_cells(body_id)])
-        for one in behind(figure, carried_cells(conn, loaded, body_id)):
-            found.append(ShownCell.from_row(one, remote=True, withheld=0, readable=[]))
-    return found
+        shown += behind(figure, [_within_scope(row, scope) for row in loaded.own_cells(body_id)])
+        for cell in behind(figure, carried_cells(conn, loaded, body_id)):
+            shown.append(ShownCell.from_row(cell, remote=True, withheld=0, readable=[]))
+    return shown
 
 
 def _within_scope(row: MonthCell, scope: AccessScope) -> ShownCell:
     cell = row.peer_id, row.cell_id
     seen = [
-        one for one in row.sessions if scope.sees_figures(cell, one.session_id, midnight(one.day))
+        held
+        for held in row.sessions
+        if scope.sees_figures(cell, held.session_id, midnight(held.day))
     ]
     readable = [
-        one.session_id
-        for one in seen
-        if scope.covers_session(cell, one.session_id, midnight(one.day))
+        session.session_id
+        for session in seen
+        if scope.covers_session(cell, session.session_id, midnight(session.day))
     ]
     withheld = len(row.sessions) - len(seen)
     return ShownCell.from_row(
@@ -117,34 +119,37 @@ def _within_scope(row: MonthCell, scope: AccessScope) -> ShownCell:
     )
 
 
-def _needs_nothing(cell: ShownCell) -> tuple[bool, ...]:
+def _problems_first(cell: ShownCell) -> tuple[bool, ...]:
     return (
-        not any(one.verdict == "bad" or one.disputes_open for one in cell.sessions),
-        not any(one.verdict == "doubtful" for one in cell.sessions),
+        not any(session.verdict == "bad" or session.disputes_open for session in cell.sessions),
+        not any(session.verdict == "doubtful" for session in cell.sessions),
         cell.progress in ("met", "moved"),
     )
 
 
 def _signed(conn: Connection, tree: Tree, row: StoredSummary) -> SignedSummary:
-    delivery, why = "arrived", ""
+    delivery, error = "arrived", ""
     if row.body_id == tree.root and not row.received_by:
         delivery = "waiting" if upper_name(conn, tree, tree.root) else "kept"
-        why = outbox.errors(conn, OUTBOX_KIND).get(row.id, "")
+        error = outbox.errors(conn, OUTBOX_KIND).get(row.id, "")
     findings = [
-        SummaryFinding(level=one["level"], sentence=one["sentence"]) for one in row.findings
+        SummaryFinding(level=raw["level"], sentence=raw["sentence"]) for raw in row.findings
     ]
-    return SignedSummary.from_row(row, delivery=delivery, waits_because=why, findings=findings)
+    return SignedSummary.from_row(row, delivery=delivery, waits_because=error, findings=findings)
 
 
 def own_bodies(conn: Connection, account_id: str, today: date) -> list[BodyLink]:
     tree = tree_on(conn, today)
-    held = {tree.heir(one) for one in bodies_of_role(conn, account_id, "officer")}
-    found = [BodyLink.from_row(tree.bodies[one]) for one in held if one in tree.bodies]
-    return sorted(found, key=lambda one: (len(tree.chain(one.id)), title_order(one.name)))
+    ids = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, "officer")}
+    links = [BodyLink.from_row(tree.bodies[id_]) for id_ in ids if id_ in tree.bodies]
+    return sorted(links, key=lambda link: (len(tree.chain(link.id)), title_order(link.name)))
 
 
 def due_summaries(conn: Connection, account_id: str, today: date) -> list[DueSummary]:
-    """Last month's. A body with nobody above owes one only once it has signed any."""
+    """Lists last month's summaries that the officer must still sign or correct.
+
+    A Party body with nobody above it owes one only if it has signed one before.
+    """
     tree, month, due = tree_on(conn, today), shifted(month_of(today), -1), []
     for body in own_bodies(conn, account_id, today):
         if not upper_name(conn, tree, body.id) and not store.find(conn, body_id=body.id):

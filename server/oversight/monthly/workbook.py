@@ -16,8 +16,8 @@ def summary_sheets(content: SummaryContent) -> list[Sheet]:
     bodies = [
         [content.body_name, text.number, *_counts(figures.counts)],
         *(
-            [one_line(one.name), one_line(one.summary_number) or None, *_counts(one.counts)]
-            for one in figures.bodies
+            [one_line(body.name), one_line(body.summary_number) or None, *_counts(body.counts)]
+            for body in figures.bodies
         ),
     ]
     months = [MonthTrend.from_row(figures.counts, month=month), *figures.earlier]
@@ -27,7 +27,7 @@ def summary_sheets(content: SummaryContent) -> list[Sheet]:
     return [
         _sheet("bodies", bodies, 36, 16),
         _sheet("sessions", [row for cell in figures.cells for row in _rows(cell)], 30, 30, 26),
-        _sheet("months", [[month_vi(one.month), *_trend(one)] for one in months]),
+        _sheet("months", [[month_vi(trend.month), *_trend(trend)] for trend in months]),
         _sheet("topics", [[say(f"monthly.topic.{topic}"), n] for topic, n in topics], 36),
         _sheet("about", [about], 36, 13, 16, 8, 13, 26, 80, 80),
     ]
@@ -38,33 +38,33 @@ def _sheet(name: str, rows: list[list[Value]], *widths: int) -> Sheet:
     return Sheet(title, [head, *rows], [*widths, *[14] * (len(head) - len(widths))])
 
 
-def _trend(of: MonthCounts | MonthTrend) -> list[Value]:
-    cells = [of.cells, of.met] if of.cells else [None, None]
-    came = [of.expected, of.attended] if of.expected else [None, None]
-    score = round(of.score_sum / of.scored, 1) if of.scored else None
-    return [*cells, of.bodies_missing, *came, score]
+def _trend(sums: MonthCounts | MonthTrend) -> list[Value]:
+    cells = [sums.cells, sums.met] if sums.cells else [None, None]
+    came = [sums.expected, sums.attended] if sums.expected else [None, None]
+    score = round(sums.score_sum / sums.scored, 1) if sums.scored else None
+    return [*cells, sums.bodies_missing, *came, score]
 
 
-def _counts(of: MonthCounts) -> list[Value]:
-    checks = [of.sound, of.unchecked, of.doubtful, of.bad, of.disputes, of.disputes_open]
-    work = [of.tasks_due, of.tasks_done, sum(of.petitions.values()), of.petitions_open]
+def _counts(row: MonthCounts) -> list[Value]:
+    checks = [row.sound, row.unchecked, row.doubtful, row.bad, row.disputes, row.disputes_open]
+    work = [row.tasks_due, row.tasks_done, sum(row.petitions.values()), row.petitions_open]
     return [
-        *_trend(of),
-        of.sessions if of.cells else None,
-        *(one if of.sessions else None for one in checks),
-        *(one if of.sessions > of.unmeasured else None for one in work),
+        *_trend(row),
+        row.sessions if row.cells else None,
+        *(value if row.sessions else None for value in checks),
+        *(value if row.sessions > row.unmeasured else None for value in work),
     ]
 
 
 def _rows(cell: MonthCell) -> Iterator[list[Value]]:
-    named = [one_line(cell.body_name), one_line(cell.name), say(f"monthly.cell.{cell.progress}")]
-    for one in cell.sessions:
-        yield [*named, one.day, session_note(one), *(_figures(one) if one.is_reported else ())]
+    head = [one_line(cell.body_name), one_line(cell.name), say(f"monthly.cell.{cell.progress}")]
+    for row in cell.sessions:
+        yield [*head, row.day, session_note(row), *(_figures(row) if row.is_reported else ())]
     if not cell.sessions:
-        yield [*named]
+        yield [*head]
 
 
-def _figures(one: CountedSession) -> list[Value]:
-    topics = "; ".join(say(f"monthly.topic.{topic}") for topic in one.petitions[:100])
-    checked: list[Value] = [say(f"monthly.verdict.{one.verdict}"), one.disputes]
-    return [one.expected, one.attended, one.score, *checked, one.tasks_due, one.tasks_done, topics]
+def _figures(row: CountedSession) -> list[Value]:
+    topics = "; ".join(say(f"monthly.topic.{topic}") for topic in row.petitions[:100])
+    checked: list[Value] = [say(f"monthly.verdict.{row.verdict}"), row.disputes]
+    return [row.expected, row.attended, row.score, *checked, row.tasks_due, row.tasks_done, topics]

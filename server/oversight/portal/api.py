@@ -51,13 +51,13 @@ async def board_socket(call: Call, socket: WebSocket) -> None:
 
 async def show_dossier(call: Call) -> Dossier:
     dossier = await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
-    asked = call.principal.account_id or "", dossier.session_id, call.actor.today
-    access = await call.services.database.read(session_access, *asked)
+    args = call.principal.account_id or "", dossier.session_id, call.actor.today
+    access = await call.services.database.read(session_access, *args)
     return dossier.model_copy(update={"read_only": not (access and access.in_own_body)})
 
 
 async def read_document(call: Call) -> Response:
-    """One file of the package, as it was received."""
+    """Serves one file of a received report package, unchanged."""
     row = await dossiers.access_dossier(call)
     package = await load_received_package(call.services, row.blob)
     data = package.files.get(call.path["name"])
@@ -68,7 +68,7 @@ async def read_document(call: Call) -> Response:
 
 
 async def read_version(call: Call) -> Response:
-    """One file of a version of the report: a returned one is kept as it was received."""
+    """Serves one file of a given version of a report, including a version that was returned."""
     package = await dossiers.load_report_version(call)
     data = package.files.get(call.path["name"])
     if data is None:
@@ -78,8 +78,7 @@ async def read_version(call: Call) -> Response:
 
 
 async def review(call: Call[ReviewBody]) -> Dossier:
-    """Accepts the report that the officer has read, or returns it with a note that the cell's
-    leaders will read. What is accepted stays so, whatever others press at the same time."""
+    """Accepts a report, or returns it to the cell with a note. Acceptance is final."""
     row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)
     if call.body.sha256 != row.sha256:
         raise Conflict("dossier_changed")
@@ -108,7 +107,7 @@ async def show_verdict(call: Call) -> Verdict:
 
 
 async def continue_verification(call: Call) -> Verdict:
-    """Fetches and hashes more of the recording's files; asked again until none is left."""
+    """Verifies the next batch of recording files. The client repeats it until none is left."""
     return await _check(call, CONTINUE_BUDGET)
 
 
@@ -118,16 +117,16 @@ async def _check(call: Call, budget: FetchBudget) -> Verdict:
 
 
 async def show_recording(call: Call) -> HandedRecording:
-    found = await playback_committee.describe_recording(call, await dossiers.access_dossier(call))
+    view = await playback_committee.describe_recording(call, await dossiers.access_dossier(call))
     await audit_log.log_access(call, "opened", purpose=await assignments.stated_purpose(call))
-    return found
+    return view
 
 
 async def read_recording_file(call: Call) -> Response:
-    found = await playback_committee.serve_recording_file(call, await dossiers.access_dossier(call))
+    file = await playback_committee.serve_recording_file(call, await dossiers.access_dossier(call))
     if call.path["file"] != THUMBNAIL:
         await audit_log.log_access_once(call, "played")
-    return found
+    return file
 
 
 async def show_replica_status(call: Call) -> RecordingCopy:
@@ -143,9 +142,9 @@ async def request_full_recording(call: Call) -> RecordingCopy:
 
 
 async def export_dossier(call: Call) -> Response:
-    """What is here of the session, for `chibo verify` and for keeping.
+    """Downloads the committee's copy of a session as a ZIP file for `chibo verify`.
 
-    `?recording=1` puts the media in, which is opening the recording, and takes what that takes.
+    `?recording=1` includes the media, and needs the same rights as playback.
     """
     row = await dossiers.access_dossier(call)
     with_recording = await record_download(call)
@@ -166,6 +165,6 @@ async def receive_recording_offer(call: Call) -> WantedFiles:
 
 async def receive_recording_file(call: Call) -> Done:
     assert isinstance(call.request, Request)
-    of = call.principal.peer_id or "", call.path["session_id"], call.path["file"]
-    await handover.accept_recording_file(call.services, *of, await call.request.body(), call.now)
+    key = call.principal.peer_id or "", call.path["session_id"], call.path["file"]
+    await handover.accept_recording_file(call.services, *key, await call.request.body(), call.now)
     return Done()
