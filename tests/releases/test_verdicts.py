@@ -98,7 +98,7 @@ def levels_of_replay(m: Meeting) -> list[str]:
 
 @each_release
 @pytest.mark.usefixtures("later_release")
-def test_a_later_release_gives_the_same_verdict(release: Path) -> None:
+def test_stricter_later_release_keeps_old_sessions_verdicts(release: Path) -> None:
     log = parse_log_entries(unpack_report((release / "report.zip").read_bytes()).files[LOG])
     finished = [entry.logged().event for entry in log if entry.type == e.ItemFinished.TYPE]
     assert not all(event.conclusion for event in finished), "the stricter law would refuse nothing"
@@ -106,7 +106,7 @@ def test_a_later_release_gives_the_same_verdict(release: Path) -> None:
 
 
 @pytest.mark.usefixtures("later_release")
-def test_a_new_refusal_binds_only_sessions_of_the_new_law() -> None:
+def test_new_rule_applies_only_to_sessions_of_new_law_version() -> None:
     earlier = at_first_item(LAW, WORDING).give("p01", "finish-item", item="i1")
     assert levels_of_replay(earlier) == ["ok"]
     later = at_first_item(LAW + 1, WORDING + 1)
@@ -117,7 +117,7 @@ def test_a_new_refusal_binds_only_sessions_of_the_new_law() -> None:
 
 
 @pytest.mark.usefixtures("later_release")
-def test_a_forgery_under_an_earlier_law_is_still_a_fault() -> None:
+def test_forgery_under_earlier_law_version_is_still_detected() -> None:
     m = at_first_item(LAW, WORDING)
     m.append([e.RecessBegun()], "p04", "command-forged")  # who does not preside
     assert levels_of_replay(m) == ["broken"]
@@ -125,7 +125,7 @@ def test_a_forgery_under_an_earlier_law_is_still_a_fault() -> None:
 
 @pytest.mark.parametrize("wording", [WORDING, WORDING + 1])
 @pytest.mark.usefixtures("later_release")
-def test_documents_are_written_in_the_wording_of_the_convening(wording: int) -> None:
+def test_documents_use_wording_version_fixed_at_convening(wording: int) -> None:
     m = at_first_item(LAW, wording).give("p01", "finish-item", item="i1").item("i2")
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     history, (_, files) = fold_history(m.entries), report_contents("s1", m.entries)

@@ -1,4 +1,4 @@
-"""A cell installation's services on a database of its own, and calls as the router makes them."""
+"""Fixtures for server tests: a cell installation whose route handlers are called directly."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -17,7 +17,7 @@ from tests.support.settings import SECRETS
 
 @pytest.fixture(autouse=True)
 def fast_children(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Decoders are forked, and do not wait behind the other tests.
+    """Speeds up decoder subprocesses by forking them at normal priority.
 
     Tests with outside programs, such as a token's library, start them as the product does.
     """
@@ -29,7 +29,7 @@ def fast_children(request: pytest.FixtureRequest) -> Iterator[None]:
 
 @pytest.fixture
 def desk_url() -> str:
-    """The desk's database; empty: SQLite in its data folder."""
+    """The database URL for the `desk` fixture; empty means SQLite in its data folder."""
     return ""
 
 
@@ -55,7 +55,7 @@ async def cell_id(desk: Desk) -> str:
 
 @pytest.fixture
 def member() -> Callable[..., dict[str, Any]]:
-    """Bodies of fictional members, each with a phone of their own."""
+    """A factory of request bodies for fictional members, each with a distinct phone number."""
 
     def make(n: int, **more: Any) -> dict[str, Any]:
         letter = "ABCDEGHIKLMNOPQRSTUVXY"[n % 22]

@@ -1,4 +1,4 @@
-"""An installation that receives generated requests."""
+"""A test installation that receives fuzzed API requests."""
 
 import asyncio
 import json
@@ -27,7 +27,7 @@ AS_ADMINISTRATOR = {
 
 
 class Target:
-    """A village with a drafted session, and somebody signed in for every kind of route."""
+    """An installation to fuzz, with sessions and a signed-in user for every kind of route."""
 
     def __init__(self, folder: Path, runner: asyncio.Runner) -> None:
         self.runner = runner
@@ -73,7 +73,7 @@ class Target:
         conn.execute(peer.insert().values(**values))
 
     async def _held(self, path: str, body: Any, starts: str) -> str:
-        """A session whose agenda is being worked on, so that commands meet the law itself."""
+        """Creates a session in progress, so that commands reach its rules, and returns its id."""
         village, secretary = self.village, self.browsers[SECRETARY]
         cell = f"/api/cells/{village.cell_id}"
         for member in (await secretary.ok("GET", f"{cell}/members"))["members"]:
@@ -100,7 +100,7 @@ class Target:
         return session_id
 
     def send(self, route: Route, case: Any, raw: bytes = b"") -> int:
-        """The status of the answer to a generated request with ids that exist."""
+        """Sends a generated request with existing ids and a suitable user; returns the status."""
         path = route.path
         ids = self.ids | ({"session_id": self.held} if meets_the_law(route) else {})
         for name, value in {**case.path_parameters, **ids}.items():
@@ -127,7 +127,7 @@ class Target:
         return self.runner.run(browser(route.method, path, body, **more)).status_code
 
     def _signed(self, method: str, path: str, body: Any) -> int:
-        """What an enrolled installation gets that signs nonsense with its own good key."""
+        """Sends a request validly signed by a paired installation and returns the status."""
         data = body if isinstance(body, bytes) else json.dumps(body).encode()
         receiver = self.village.services.keys.installation_id
         sent = unquote(path)  # as the server sees it
@@ -138,6 +138,6 @@ class Target:
 
 
 def meets_the_law(route: Route) -> bool:
-    """Whether the route is about a session that is held, rather than one in preparation."""
+    """Returns whether the route concerns a session in progress rather than in preparation."""
     parts = ("/commands/", "/view", "/chain", "/device-keys", "/media-token", "/room-pairing")
     return any(part in route.path for part in parts)

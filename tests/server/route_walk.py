@@ -1,4 +1,4 @@
-"""Asks the real application for thousands of addresses quickly, to see who is let in.
+"""Calls thousands of routes of the real application quickly, to check their permissions.
 
 Nearly all of a refused request's time goes into the HTTP client, the log, and repeating the same
 few queries. So a walk calls the application directly, prints no log, and runs each query once.
@@ -24,7 +24,7 @@ OUTSIDE = "10.0.0.1"  # not this machine, which may read the metrics
 
 
 async def reached(_call: Call, socket: Any = None) -> None:
-    """Stands in for a handler."""
+    """A stub route handler that responds with the status REACHED."""
     if socket is not None:
         await socket.receive()
         await socket.close(REACHED)
@@ -35,8 +35,8 @@ async def reached(_call: Call, socket: Any = None) -> None:
 
 
 def fill(route: Route, names: Mapping[str, str]) -> str:
-    """The route's path with these values for its parameters, and "1" for any other."""
-    return re.sub(r"\{(\w+)\}", lambda found: names.get(found[1], "1"), route.path)
+    """Returns the route's path with these parameter values, and "1" for any other."""
+    return re.sub(r"\{(\w+)\}", lambda match: names.get(match[1], "1"), route.path)
 
 
 def headers_of(browser: Browser) -> dict[str, str]:
@@ -45,7 +45,7 @@ def headers_of(browser: Browser) -> dict[str, str]:
 
 
 async def status_of(site: Site, method: str, path: str, headers: Mapping[str, str]) -> int:
-    """The status of the refusal, or REACHED. The request has no body."""
+    """Sends an empty request and returns its refusal status, or REACHED if it is permitted."""
     sent = {"host": "localhost:8000", "origin": ORIGIN, **headers}
     scope: dict[str, Any] = {
         "path": unquote(path),
@@ -74,7 +74,7 @@ async def status_of(site: Site, method: str, path: str, headers: Mapping[str, st
 
 @contextmanager
 def walking(site: Site) -> Iterator[None]:
-    """Only while neither the clock nor the data changes."""
+    """Caches database reads and captures logs. The clock and data must not change meanwhile."""
     database, known = site.services.database, dict[Any, Any]()
     read = database.read
 

@@ -1,4 +1,4 @@
-"""The real pip-audit and npm, against databases on loopback."""
+"""Tests the dependency audit with real pip-audit and npm against fake advisory databases."""
 
 import json
 import threading
@@ -19,7 +19,7 @@ NPM = {"id": 1, "title": "TEST-2", "url": "", "severity": "low", "vulnerable_ver
 
 
 class Database(BaseHTTPRequestHandler):
-    """The first part of the path says how it behaves."""
+    """A fake vulnerability database whose behaviour is chosen by the first path segment."""
 
     def do_POST(self) -> None:
         self.rfile.read(int(self.headers.get("content-length", 0)))
@@ -45,7 +45,7 @@ class Database(BaseHTTPRequestHandler):
         ("page", "page", 2, ["Python libraries: NOT CHECKED", "Web libraries: NOT CHECKED"]),
     ],
 )
-def test_it_succeeds_only_if_both_databases_know_nothing(
+def test_dependency_audit_passes_only_if_both_databases_report_clean(
     python, web, status, words, tmp_path, monkeypatch, capsys
 ) -> None:
     monkeypatch.chdir(tmp_path)

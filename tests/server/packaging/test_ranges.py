@@ -24,7 +24,7 @@ def test_every_direct_dependency_has_the_range_of_its_locked_version() -> None:
     assert not corrections, f"Write in pyproject.toml: {corrections}"
 
 
-def test_the_libraries_of_libraries_get_ranges_too() -> None:
+def test_indirect_dependencies_get_version_ranges() -> None:
     lock = (
         "av==18.1.0 ; python_full_version < '3.12' \\\n    --hash=sha256:00\n    # via aiortc\n"
         "certifi==2026.10.18\nhttpcore==1.0.9 \\\n    --hash=sha256:00\nhttpx==0.28.1\n"

@@ -1,4 +1,4 @@
-"""install.sh and the unit, as far as they can be judged without a machine of their own."""
+"""Tests install.sh and the systemd unit without installing them."""
 
 import re
 import subprocess
@@ -13,25 +13,25 @@ UNIT = (PACKAGING / "chibo.service").read_text("utf-8")
 
 
 @pytest.mark.parametrize("script", sorted(PACKAGING.glob("*.sh")), ids=lambda path: path.name)
-def test_a_plain_shell_can_read_the_script(script: Path) -> None:
+def test_packaging_scripts_are_valid_posix_shell(script: Path) -> None:
     subprocess.run(["sh", "-n", script], check=True)
 
 
-def test_install_makes_every_place_that_the_unit_names() -> None:
+def test_installer_creates_every_path_in_systemd_unit() -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8").replace("$base", "/opt/chibo")
-    made = {
+    created = {
         Path(word)
         for line in script.splitlines()
         if line.startswith(("install -d ", "ln "))
         for word in line.split()
     }
-    named = [Path(path) for path in re.findall(r"(/(?:etc|opt|var)/\S+)", UNIT)]
-    assert len(named) > 1
-    for path in named:
-        assert made.intersection((path, *path.parents)), path
+    paths = [Path(path) for path in re.findall(r"(/(?:etc|opt|var)/\S+)", UNIT)]
+    assert len(paths) > 1
+    for path in paths:
+        assert created.intersection((path, *path.parents)), path
 
 
-def test_a_wheel_that_was_copied_by_half_is_refused_in_one_sentence(tmp_path: Path) -> None:
+def test_truncated_wheel_is_refused_with_one_line_message(tmp_path: Path) -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8")
     begin = script[: script.index("wheel=")]
     looking = script[script.index('"$python" -c \'import sys, zipfile') : script.index("\nbase=")]
@@ -46,14 +46,14 @@ def test_a_wheel_that_was_copied_by_half_is_refused_in_one_sentence(tmp_path: Pa
 
     assert run() == (0, "")
     wheel.write_bytes(wheel.read_bytes()[:3000])
-    status, said = run()
+    status, errors = run()
     assert status == 1
-    assert "không nguyên vẹn" in said
-    assert len(said.splitlines()) == 1
+    assert "không nguyên vẹn" in errors
+    assert len(errors.splitlines()) == 1
 
 
 @pytest.mark.needs("root")
-def test_install_hands_over_what_root_left_and_nothing_that_links_lead_to(tmp_path: Path) -> None:
+def test_installer_changes_data_ownership_without_following_symlinks(tmp_path: Path) -> None:
     data, outside = tmp_path / "var/lib/chibo", tmp_path / "outside"
     for folder in (data / "keys", outside, tmp_path / "var/backups/chibo"):
         folder.mkdir(parents=True)
@@ -71,7 +71,7 @@ def test_install_hands_over_what_root_left_and_nothing_that_links_lead_to(tmp_pa
 
 
 @pytest.mark.needs("systemd-analyze")
-def test_systemd_understands_the_unit(tmp_path: Path) -> None:
+def test_systemd_unit_is_valid(tmp_path: Path) -> None:
     unit = tmp_path / "chibo.service"
     unit.write_text(re.sub(r"(?m)^ExecStart=\S+", "ExecStart=/bin/true", UNIT), "utf-8")
     done = subprocess.run(["systemd-analyze", "verify", unit], capture_output=True, text=True)

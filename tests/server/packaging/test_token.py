@@ -1,4 +1,4 @@
-"""The service's access to a signing token that is plugged into the server."""
+"""Tests the service's access to a hardware signing token on the server."""
 
 import grp
 import re
@@ -26,7 +26,9 @@ UNIT = (PACKAGING / "chibo.service").read_text("utf-8")
         (None, False),
     ],
 )
-def test_install_gives_access_only_where_a_token_is_configured(tmp_path, settings, joins) -> None:
+def test_installer_grants_signing_token_access_only_if_configured(
+    tmp_path, settings, joins
+) -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8")
     part = re.search(r"(?ms)^# Signing tokens.*?^fi$", script)[0].replace("/etc/", f"{tmp_path}/")
     (tmp_path / "chibo").mkdir()
@@ -40,19 +42,19 @@ def test_install_gives_access_only_where_a_token_is_configured(tmp_path, setting
     assert "\nPrivateDevices=yes\n" in UNIT
 
 
-def test_check_says_how_to_give_access(tmp_path, monkeypatch) -> None:
+def test_check_explains_how_to_grant_signing_token_access(tmp_path, monkeypatch) -> None:
     members: list[str] = []
     monkeypatch.setattr(machine, "has_service", lambda: True)
     monkeypatch.setattr(grp, "getgrall", lambda: [grp.struct_group((TOKEN_GROUP, "", 9, members))])
     settings, now = SigningSettings(tmp_path, "", "/usr/lib/token.so"), datetime.now(UTC)
-    (said,) = check_signing(settings, now)
-    assert f"usermod -aG {TOKEN_GROUP} chibo" in said.text
+    (finding,) = check_signing(settings, now)
+    assert f"usermod -aG {TOKEN_GROUP} chibo" in finding.text
     members.append("chibo")
     assert not list(check_signing(settings, now))
 
 
 @pytest.mark.needs("systemd-analyze")
-def test_systemd_understands_the_drop_in_for_usb(tmp_path) -> None:
+def test_systemd_usb_drop_in_is_valid(tmp_path) -> None:
     unit = tmp_path / "chibo.service"
     text = re.sub(r"(?m)^ExecStart=\S+", "ExecStart=/bin/true", UNIT)
     unit.write_text(text + (PACKAGING / "chibo-usb.conf").read_text("utf-8"), "utf-8")

@@ -1,4 +1,4 @@
-"""The wheel: what it says where it cannot be built, and that it needs nothing of its checkout."""
+"""Tests building the wheel and running it without the source checkout."""
 
 import asyncio
 import os
@@ -46,7 +46,7 @@ def pip(*arguments: str | Path) -> None:
 
 @pytest.fixture
 def python(tmp_path: Path) -> Path:
-    """Of an environment with the wheel; its libraries are those of the tests."""
+    """The interpreter of a virtual environment with the built wheel and the tests' libraries."""
     source = tmp_path / "source"
     for package in ("server", "signaling", "recording", "voting"):
         left_out = shutil.ignore_patterns("__pycache__", "_media-*")
@@ -75,12 +75,12 @@ def pages_built(web: Path) -> None:
     (web / "dist/index.html").write_text(PAGE)
 
 
-def test_an_installed_wheel_has_its_files_and_the_manual(python: Path, tmp_path: Path) -> None:
+def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: Path) -> None:
     visit = [python, "-P", "-c", VISIT]
-    said = subprocess.run(visit, cwd=tmp_path, check=True, capture_output=True, text=True).stdout
-    assert "/mot-lan?dau-tien#" in said  # the database was made, by migrations and texts
-    assert PAGE in said
-    assert said.split("\n")[-2] == ("Python" if build.missing() else "native code")
+    output = subprocess.run(visit, cwd=tmp_path, check=True, capture_output=True, text=True).stdout
+    assert "/mot-lan?dau-tien#" in output  # the database was made, by migrations and texts
+    assert PAGE in output
+    assert output.split("\n")[-2] == ("Python" if build.missing() else "native code")
     (metadata,) = python.parents[1].glob("lib/*/site-packages/chibo-*.dist-info/METADATA")
     assert "Requires-Dist: httpcore>=" in metadata.read_text("utf-8")  # an indirect dependency
     installed = python.parents[1] / "share/doc/chibo"
@@ -113,7 +113,7 @@ def test_demo_once_holds_and_verifies_a_session_from_a_wheel(python: Path, tmp_p
     assert not asyncio.run(once.verify(results))
 
 
-def test_without_node_a_sentence_says_what_to_do(
+def test_build_without_node_explains_what_to_install(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PATH", str(tmp_path))

@@ -1,4 +1,4 @@
-"""Builds honest amendments of a test session's summons."""
+"""Builds valid amendments of a test session's summons."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -13,7 +13,7 @@ from server.session.log.state import State
 def amendment(
     state: State, changes: Mapping[str, Mapping[str, Any] | None], **more: Any
 ) -> e.SummonsAmended:
-    """`changes` by pseudonym: the new values of a line, a new member's too, or None to remove."""
+    """Builds a summons amendment. `changes` maps people to new values, or None to remove."""
     convened = state.convened
     lines = {line.id: line for line in convened.roster}
     for person, values in changes.items():
@@ -29,9 +29,16 @@ def amendment(
         eligibility=state.eligibility,
         cell_members=len(lines),
     )
-    found = current_eligibility(amended(state, event, "", state.time))
-    sums = (found.total, found.denominator, found.cannot_meet, found.arithmetic.needed)
+    eligibility = current_eligibility(amended(state, event, "", state.time))
+    sums = (
+        eligibility.total,
+        eligibility.denominator,
+        eligibility.cannot_meet,
+        eligibility.arithmetic.needed,
+    )
     names = ("members", "denominator", "cannot_meet", "needed")
     counted = dict(zip(names, sums, strict=True))
-    reckoned = e.EligibilitySum(**counted, eligible=found.eligible, sentence=found.sentence_vi)
+    reckoned = e.EligibilitySum(
+        **counted, eligible=eligibility.eligible, sentence=eligibility.sentence_vi
+    )
     return replace(event, eligibility=reckoned)

@@ -1,4 +1,4 @@
-"""A vote by show of hands, reported from the room."""
+"""Helpers shared by the tests of the different kinds of session."""
 
 from server.documents.render.html import render_html
 from server.documents.reports.report import report_document
@@ -11,7 +11,7 @@ YES = {"p01": "approve", "p02": "approve", "p03": "approve"}
 
 
 def reported(m: Meeting) -> str:
-    """The report of an ended session, in which law and verifier find nothing."""
+    """Asserts that an ended session's log verifies, and returns its report as HTML."""
     log = [entry.logged() for entry in m.entries]
     assert faults(m.entries) == []
     assert list(find_breaches("s1", log)) == []

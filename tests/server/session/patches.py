@@ -1,6 +1,6 @@
-"""Writes patches.json, by which both clients are tested: `python -m tests.server.session.patches`.
+"""Writes patches.json, the view-patch test cases that both clients share.
 
-By hand: one case for each part of the rule. Recorded: one member's socket through a session.
+Run `python -m tests.server.session.patches`. It has handwritten cases and a recorded session.
 """
 
 import json
@@ -53,15 +53,15 @@ VALUES: dict[str, tuple[Any, Any]] = {
 
 
 def recorded() -> dict[str, Any]:
-    """A member's first view, and each patch with the hash of the view it makes."""
+    """Plays a session; returns a member's first view and each patch with its result's hash."""
     m = meeting(official=4, probationary=1).gather()
     showing, reader = Showing(m), Reader("p03")
     steps: list[dict[str, Any]] = []
 
     def look() -> None:
-        told = len(reader.patches)
+        count = len(reader.patches)
         reader.follow(showing.edition(), m)
-        if len(reader.patches) > told:
+        if len(reader.patches) > count:
             steps.append({"patch": reader.patches[-1], "sha256": statement_hash(reader.view)})
 
     look()
@@ -100,9 +100,9 @@ def main() -> None:
         {"name": name, "old": old, "new": new, "patch": diff(old, new)}
         for name, (old, new) in VALUES.items()
     ]
-    found = {"cases": cases, "session": recorded()}
+    vectors = {"cases": cases, "session": recorded()}
     path = Path(__file__).parent / "patches.json"
-    path.write_text(json.dumps(found, ensure_ascii=False, indent=1) + "\n", "utf-8")
+    path.write_text(json.dumps(vectors, ensure_ascii=False, indent=1) + "\n", "utf-8")
 
 
 if __name__ == "__main__":

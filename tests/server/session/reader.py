@@ -1,4 +1,4 @@
-"""A device that follows a meeting's live socket as our clients do, without the socket."""
+"""Simulates a client of a session's live WebSocket, without a socket."""
 
 import json
 from typing import Any
@@ -10,7 +10,7 @@ from tests.support.meeting import Meeting
 
 
 class Reader:
-    """Takes each message from its JSON text. `patches` keeps those of the updates."""
+    """A simulated client that builds its view from snapshot and patch messages."""
 
     def __init__(self, person: str) -> None:
         self.viewer = Viewer(person, "in1", None)
@@ -21,7 +21,7 @@ class Reader:
         self.heard: list[str] = []
 
     def follow(self, edition: ViewVersion, meeting: Meeting) -> None:
-        """Receives what brings this device from the edition it has to this one."""
+        """Receives the snapshot or patch that brings this client to the given view version."""
         if self.edition is None:
             after = self.headers[-1]["seq"] if self.headers else 0
             message: str | None = edition.snapshot(self.viewer, after, meeting.now)
@@ -33,20 +33,20 @@ class Reader:
 
     def take(self, message: str) -> None:
         self.heard.append(message)
-        said = json.loads(message)
-        if said["kind"] == "snapshot":
-            self.view = said["view"]
+        parsed = json.loads(message)
+        if parsed["kind"] == "snapshot":
+            self.view = parsed["view"]
         else:
-            self.patches.append(said["patch"])
-            self.view = apply_patch(self.view, said["patch"])
-        self.headers += said["headers"]
+            self.patches.append(parsed["patch"])
+            self.view = apply_patch(self.view, parsed["patch"])
+        self.headers += parsed["headers"]
 
     def reconnect(self) -> None:
         self.edition = None
 
 
 class Showing:
-    """Editions of a meeting, one for each look."""
+    """Produces numbered versions of a test meeting's view."""
 
     def __init__(self, meeting: Meeting) -> None:
         self.meeting = meeting
@@ -59,5 +59,5 @@ class Showing:
 
 
 def still(view: dict[str, Any]) -> dict[str, Any]:
-    """The view without the clock, which a socket tells only when there is something else."""
+    """Returns the view without its `now` field, which is sent only with other changes."""
     return {name: value for name, value in view.items() if name != "now"}

@@ -6,4 +6,4 @@ from tests.support.meeting import Meeting
 
 
 def judged(m: Meeting) -> list[tuple[str, str]]:
-    return [(one.level, one.sentence) for one in replay_findings(lines(m.entries))]
+    return [(finding.level, finding.sentence) for finding in replay_findings(lines(m.entries))]

@@ -1,4 +1,4 @@
-"""An attachment that the chair can show."""
+"""A sample attachment for tests in which the chair presents a document."""
 
 from server.session.log import events as e
 

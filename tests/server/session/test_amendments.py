@@ -1,4 +1,4 @@
-"""An amended summons in the law, the minutes, the committee's replay and the verifier."""
+"""Tests amending a summons: its rules, the minutes, the log replay and the verifier."""
 
 from dataclasses import replace
 from typing import Any
@@ -35,7 +35,7 @@ def amend(m: Meeting, by: str, changes: dict[str, Any], **more: Any) -> Meeting:
 
 
 def replayed(m: Meeting) -> set[str]:
-    return {one.level for one in replay_findings(lines(m.entries))}
+    return {finding.level for finding in replay_findings(lines(m.entries))}
 
 
 def verified(m: Meeting) -> tuple[list[VerifiedEntry], Findings]:
@@ -52,17 +52,17 @@ def held() -> Meeting:
     return m.voted(p01="approve", p06="approve", p07="approve").to_close()
 
 
-def test_the_vote_is_counted_by_the_amended_roster(held: Meeting) -> None:
+def test_vote_is_counted_against_amended_roster(held: Meeting) -> None:
     events = (entry.logged().event for entry in held.entries)
-    [opened] = (one for one in events if isinstance(one, e.VoteOpened))
+    [opened] = (event for event in events if isinstance(event, e.VoteOpened))
     assert tuple(opened.base) == HERE
     log, findings = verified(held)
     assert findings.intact, findings.found
-    assert [one.agrees for one in recount(log)] == [True]
+    assert [vote.agrees for vote in recount(log)] == [True]
     assert replayed(held) == {"ok"}
 
 
-def test_the_minutes_have_the_corrected_name_and_the_reason(held: Meeting) -> None:
+def test_minutes_list_roster_amendments_and_reason(held: Meeting) -> None:
     minutes = held.state.minutes_text
     assert "đồng chí Đảng viên 03" not in minutes
     for words in (
@@ -75,15 +75,20 @@ def test_the_minutes_have_the_corrected_name_and_the_reason(held: Meeting) -> No
         assert words in minutes
 
 
-def test_the_reason_stands_in_the_records_and_not_in_what_the_cell_announces(held: Meeting) -> None:
-    told = {one.kind: "Theo quyết định của Đảng ủy" in repr(one) for one, _ in documents(held)}
-    assert [told[kind] for kind in ("minutes", "report", "attendance")] == [True] * 3
-    assert [told[kind] for kind in ("resolution", "conclusion", "notice")] == [False] * 3
+def test_amendment_reason_appears_in_records_but_not_announcements(held: Meeting) -> None:
+    has_reason = {
+        document.kind: "Theo quyết định của Đảng ủy" in repr(document)
+        for document, _ in documents(held)
+    }
+    assert [has_reason[kind] for kind in ("minutes", "report", "attendance")] == [True] * 3
+    assert [has_reason[kind] for kind in ("resolution", "conclusion", "notice")] == [False] * 3
 
 
-def test_the_verifier_tells_what_changed_why_and_how_late(held: Meeting) -> None:
+def test_verifier_reports_amendments_changes_reason_and_timing(held: Meeting) -> None:
     log, findings = verified(held)
-    [note] = (one for one in findings.found if "sửa danh sách triệu tập" in one.sentence)
+    [note] = (
+        finding for finding in findings.found if "sửa danh sách triệu tập" in finding.sentence
+    )
     assert note.level == "note"
     for words in ("Đảng viên 03 thành Lò Thị Ngọc", "giờ họp: Vi Văn Mới", "Đảng ủy", "trước 6/6"):
         assert words in note.sentence
@@ -93,42 +98,42 @@ def test_the_verifier_tells_what_changed_why_and_how_late(held: Meeting) -> None
     assert timeline.name("p07") == "đồng chí Vi Văn Mới"
 
 
-def test_an_amendment_after_the_opening_is_refused_and_is_a_fault() -> None:
+def test_amendment_after_opening_is_refused_and_fails_verification() -> None:
     m = Meeting(convened()).gather().open()
     late = amendment(m.state, {"p05": None})
     with pytest.raises(Unlawful, match="opened_already"):
         amend_summons(m.state, "p01", late)
     m.append([late], "p01")
-    assert any("(summons-amended) không đúng trình tự" in one for one in faults(m.entries))
+    assert any("(summons-amended) không đúng trình tự" in fault for fault in faults(m.entries))
     assert replayed(m) == {"broken"}
 
 
-def test_an_amendment_cannot_hide_that_the_cell_may_no_longer_meet_online() -> None:
+def test_amendment_cannot_hide_loss_of_online_eligibility() -> None:
     m = Meeting(convened())
     at_home = {person: {"circumstance": "none"} for person in m.state.members}
     honest = amendment(m.state, at_home)
     with pytest.raises(Unlawful, match="not_eligible"):
         amend_summons(m.state, "p01", honest)
     m.append([replace(honest, eligibility=m.state.eligibility)], "p01")
-    assert any("tính điều kiện họp khác" in one for one in faults(m.entries))
+    assert any("tính điều kiện họp khác" in fault for fault in faults(m.entries))
     assert replayed(m) == {"broken"}
 
 
-def test_a_pseudonym_never_passes_to_another_member() -> None:
+def test_reassigning_pseudonym_to_another_member_fails_verification() -> None:
     m = Meeting(convened())
     m.append([amendment(m.state, {"p05": {"member_id": "stranger"}})], "p01")
-    assert any("tráo đổi người" in one for one in faults(m.entries))
+    assert any("tráo đổi người" in fault for fault in faults(m.entries))
     assert replayed(m) == {"broken"}
 
 
-def test_the_deputy_presides_when_the_secretary_leaves_while_people_wait() -> None:
+def test_deputy_chairs_after_amendment_removes_secretary() -> None:
     m = Meeting(convened()).gather("p02", "p03", "p04", "p05")
     amend(m, "p02", {"p01": None}, chair="p02", deputy=None)
     m.give("p02", "open").give("p02", "name-secretary", person="p03")
     assert (faults(m.entries), replayed(m)) == ([], {"ok"})
 
 
-def test_a_noted_suspension_outlasts_an_amendment_and_can_still_be_lifted() -> None:
+def test_suspension_survives_amendment_and_can_be_lifted() -> None:
     m = Meeting(convened()).gather()
     m.give(
         "p01",

@@ -25,12 +25,12 @@ KEPT, STRUCK = 0, None
 
 def possible(**settings: Any) -> set[str]:
     offers = matter_offers(hall("ordinary", **{"mode": "online", **settings}).state)
-    return {one.purpose for one in offers if not one.refused}
+    return {offer.purpose for offer in offers if not offer.refused}
 
 
 def acts(m: BoxHall) -> list[str]:
     step = m.view("p01").next
-    return [step.act.code, *(one.code for one in step.others)]
+    return [step.act.code, *(act.code for act in step.others)]
 
 
 def blocked(m: BoxHall) -> str:
@@ -48,7 +48,7 @@ def hybrid(**settings: Any) -> BoxHall:
     return m.propose("secretary", "p01").board("p06", "p07")
 
 
-def test_off_until_a_ruling():
+def test_secret_ballots_on_devices_are_off_without_ruling():
     assert possible() == possible(rules=RULING | {"online.secret_ballot_allowed": False})
     assert possible(rules=ALLOWED) - possible() == {"board", "secret"}
     m = hall("elect_committee", 7).propose("secretary", "p01").board()
@@ -57,7 +57,7 @@ def test_off_until_a_ruling():
     assert "request-box" not in m.view("p01").may
 
 
-def test_each_bar_stays():
+def test_each_online_restriction_must_be_lifted_separately():
     def lifted(**rules: Any) -> set[str]:
         named = {f"online.{key}": value for key, value in rules.items()}
         return possible(rules=ALLOWED | named) - possible(rules=ALLOWED)
@@ -71,7 +71,7 @@ def test_each_bar_stays():
         assert not item_bars(decision, (), "online", rules.adjusted(RULING, "cấp ủy"))
 
 
-def test_congress_on_devices():
+def test_congress_votes_on_devices_only_if_allowed_online():
     no_congress = {"online.barred_contents": ("congress",)}
     with pytest.raises(Unlawful, match="barred_online"):
         require_convenable(
@@ -82,7 +82,7 @@ def test_congress_on_devices():
     assert "request_box" in acts(hybrid(kind="congress"))
 
 
-def test_one_room_on_paper():
+def test_in_room_session_holds_secret_votes_on_paper():
     m = online("discipline", mode="in_room", contents=("state_secret",)).press().board()
     assert m.refused("p01", "request-box", motion=m.motion.id).code == "box_not_allowed"
     assert m.on_paper([5, 4, 0]).passed
@@ -92,7 +92,7 @@ def test_one_room_on_paper():
         require_convenable(convened(mode="online", items=items, rules=RULING), START)
 
 
-def test_same_verdicts():
+def test_device_ballots_decide_elections_and_classifications_like_paper():
     m = online("elect_committee").propose("committee", *people(1, 4), seats=3).board()
     first, second = [KEPT, KEPT, KEPT, STRUCK], [KEPT, KEPT, STRUCK, KEPT]
     last_two = [KEPT, STRUCK, KEPT, KEPT]
@@ -111,7 +111,7 @@ def test_same_verdicts():
     m.holds()
 
 
-def test_secret_by_choice_on_devices():
+def test_cell_can_choose_secret_device_vote_for_resolution():
     m = online("resolution", 5, rules={"online.barred_contents": ("election",)})
     m.propose("secret", of="m1").openly()
     assert acts(m)[0] == "propose_board"
@@ -119,7 +119,7 @@ def test_secret_by_choice_on_devices():
     m.closed().holds()
 
 
-def test_key_without_a_press():
+def test_key_generation_restarts_automatically_when_candidates_or_board_change():
     m = online("elect_committee").propose("committee", *people(1, 4), seats=3)
     assert m.motion.box is None
     assert m.view("p09").motion.paper.method == "devices"
@@ -134,7 +134,7 @@ def test_key_without_a_press():
     m.holds()
 
 
-def test_chair_chooses():
+def test_hybrid_session_lets_chair_choose_paper_or_devices():
     m = hybrid()
     assert acts(m)[:2] == ["open_paper", "request_box"]
     m = hybrid(afar=("p05",))
@@ -153,7 +153,7 @@ def test_chair_chooses():
     assert acts(hybrid().drop("p07"))[:2] == ["open_paper", "board_for_devices"]
 
 
-def test_board_shares_a_phone():
+def test_key_generation_waits_for_board_members_own_devices():
     m = online("discipline", 5).board("p03", "p04").drop("p04").propose("reprimand", "p02")
     act = m.view("p01").next.act
     assert (act.code, act.params) == ("board_lacks_devices", {"names": "Đảng viên 04"})
@@ -161,14 +161,14 @@ def test_board_shares_a_phone():
 
 
 @pytest.mark.parametrize(("names", "minutes"), [(2, 2), (5, 3), (12, 5), (14, 10)])
-def test_time_for_the_slip(names: int, minutes: int):
+def test_voting_time_grows_with_names_on_ballot(names: int, minutes: int):
     m = online("classify_member", 14, probationary=0).propose("classify", *people(1, names))
     motion = m.board().keyed().press().view("p02").motion
     assert motion.closes_at - m.view("p02").now > timedelta(minutes=minutes, seconds=-10)
     assert motion.closes_at - m.view("p02").now <= timedelta(minutes=minutes)
 
 
-def test_never_mixed():
+def test_secret_device_vote_refuses_hands_open_ballots_and_paper():
     m = hybrid().opened()
     assert m.view("p02").next.act.code == "mark_slip"
     hand = {"motion": "m1", "person": "p02", "choice": "approve"}
@@ -180,7 +180,7 @@ def test_never_mixed():
     assert m.view("p05").next.blocked.code == "waiting_count"
 
 
-def test_voter_without_a_device():
+def test_voters_without_device_are_named_and_may_borrow_one():
     m = hybrid(afar=("p05",)).press().keyed().drop("p04")
     assert "Đảng viên 04" in m.not_opened().reason
     assert m.view("p01").next.act.params["without_device"] == "Đảng viên 04"
@@ -194,7 +194,7 @@ def test_voter_without_a_device():
     assert few.not_opened(despite_without_device=True).code == "box_too_few_devices"
 
 
-def test_size_limit():
+def test_secret_ballot_with_too_many_names_is_refused():
     def proposed(names: int) -> BoxHall:
         m = online("classify_member", 62, probationary=0)
         return m.propose("classify", *people(1, names)).board()
@@ -207,7 +207,7 @@ def test_size_limit():
     assert m.propose("classify", *people(1, 60)).box
 
 
-def test_minimum():
+def test_secret_vote_cannot_close_below_minimum_ballot_count():
     m = disciplined().opened().marked(APPROVE, APPROVE)
     assert m.refused("p01", "close-vote", motion="m1").code == blocked(m) == "box_too_few"
     assert acts(m) == ["close_box", "extend_vote", "void_vote"]
@@ -219,7 +219,7 @@ def test_minimum():
     assert m.board("p02", "p03").opened().view("p01").motion.box.minimum == 3
 
 
-def test_no_running_totals():
+def test_secret_vote_shows_no_totals_before_final_count():
     m = disciplined().opened().marked(APPROVE, DISAPPROVE, APPROVE)
     assert [m.view(p).motion.box.voters for p in ("p01", "p02")] == [people(1, 3), []]
     m.press().shared("cell", "p03", "p04", "committee")
@@ -230,7 +230,7 @@ def test_no_running_totals():
     assert m.report(m.count_of()).view("p05").motion.paper.sheet.marks == [[2, 1, 0]]
 
 
-def test_trustees_leave():
+def test_losing_key_holders_requires_new_key_or_repeated_vote():
     m = disciplined().drop("p05")
     m.give("p01", "request-box", motion="m1")
     assert (m.box.board, m.box.threshold) == (("p03", "p04"), 2)
@@ -247,7 +247,7 @@ def test_trustees_leave():
     m.closed().holds()
 
 
-def test_repeat_after_a_count():
+def test_repeating_counted_secret_vote_warns_of_exposing_voters():
     m = void(disciplined().opened().marked(*[APPROVE] * 5).press().counted())
     assert m.view("p02").motions[0].paper.sheet.marks == [[5, 0, 0]]
     assert m.state.motions["m1"].counting.shown

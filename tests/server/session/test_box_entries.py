@@ -1,4 +1,4 @@
-"""Keys, ballots and shares of an encrypted ballot: what the law takes, refuses and replays."""
+"""Tests the rules for an encrypted vote's key, ballots and decryption shares."""
 
 from collections.abc import Callable
 from dataclasses import asdict, replace
@@ -38,7 +38,7 @@ def voided() -> BoxHall:
     return m
 
 
-def test_a_key_needs_every_trustees_signature_of_that_very_key():
+def test_ballot_box_key_needs_every_trustees_signature():
     m = disciplined()
     other, key = m.made_key(), m.made_key()
     cell, upper, *board = key.signatures
@@ -55,7 +55,7 @@ def test_a_key_needs_every_trustees_signature_of_that_very_key():
     assert refused(m, lambda: m.report(other)) == "box_keyed_already"
 
 
-def test_the_key_of_an_earlier_request_comes_too_late():
+def test_key_for_superseded_ballot_box_is_refused():
     m = disciplined()
     key = m.made_key()
     m.give("p01", "request-box", motion="m1", without=["p04"])
@@ -65,7 +65,7 @@ def test_the_key_of_an_earlier_request_comes_too_late():
     m.holds()
 
 
-def test_two_of_the_board_cannot_share_one_device():
+def test_two_counting_board_members_cannot_share_device():
     m = disciplined()
     own = m.entries[m.state.members["p03"].certificates[0].seq - 1].logged().event
     m.append([replace(own, person="p04")], "p04")
@@ -73,7 +73,7 @@ def test_two_of_the_board_cannot_share_one_device():
     assert refused(m, m.keyed) == "box_same_device"
 
 
-def test_the_last_ballot_counts_and_a_retry_changes_nothing():
+def test_last_ballot_counts_and_retry_changes_nothing():
     m = disciplined().opened().marked(APPROVE, APPROVE, APPROVE).mark("p01", DISAPPROVE)
     last = next(x.logged().event for x in reversed(m.entries) if x.type == "box-ballot")
     choice, seq = last.ballot["choice"], m.press().state.seq
@@ -87,14 +87,14 @@ def test_the_last_ballot_counts_and_a_retry_changes_nothing():
     assert fold("s1", (line.logged() for line in m.entries)) == m.state
 
 
-def test_a_copy_of_anothers_ballot_is_refused_even_if_that_was_superseded():
+def test_copied_ballot_is_refused_even_if_original_was_superseded():
     m = disciplined().opened()
     first = m.encrypted(APPROVE)
     m.send("p01", first).mark("p01", DISAPPROVE)
     assert refused(m, lambda: m.send("p02", first)) == "box_ballot_copied"
 
 
-def test_a_ballot_is_its_voters_own_and_for_this_vote():
+def test_ballot_with_wrong_voter_device_or_motion_is_refused():
     m = disciplined().opened()
     ballot = m.encrypted(APPROVE)
     for person, change, code in (
@@ -110,7 +110,7 @@ def test_a_ballot_is_its_voters_own_and_for_this_vote():
     assert refused(m, lambda: m.send("p01", ballot)) == "box_ballots_too_many"
 
 
-def test_a_revoked_key_signs_nothing_more_and_what_it_signed_stays():
+def test_revoked_device_key_is_refused_but_earlier_ballot_counts():
     m = disciplined().opened().marked(APPROVE, APPROVE, APPROVE)
     m.give("p03", "revoke-device", key_id=m.keys["p03"].key_id)
     assert refused(m, lambda: m.send("p03", m.encrypted(DISAPPROVE))) == "device_key_revoked"
@@ -121,7 +121,7 @@ def test_a_revoked_key_signs_nothing_more_and_what_it_signed_stays():
     m.holds()
 
 
-def test_shares_come_in_order_and_one_from_each():
+def test_decryption_shares_are_accepted_in_order_once_per_trustee():
     m = disciplined().opened().marked(APPROVE, APPROVE, APPROVE)
     assert refused(m, lambda: m.shared("cell")) == "vote_not_closed"
     m.press()
@@ -135,7 +135,7 @@ def test_shares_come_in_order_and_one_from_each():
     assert list(m.shared("committee").box.shares) == ["cell", "p03", "p05", "committee"]
 
 
-def test_a_share_is_of_the_one_sum_and_by_a_trustee():
+def test_decryption_share_must_cover_full_tally_and_come_from_trustee():
     m = closed().shared("cell")
     part = belenios.add_up(m.key.public, list(m.stored.values())[:3])
     share = m.share_of("p03")
@@ -149,7 +149,7 @@ def test_a_share_is_of_the_one_sum_and_by_a_trustee():
     assert refused(m, lambda: share_events(m.state, share)) == "box_replaced"
 
 
-def test_the_figures_are_those_of_the_result_and_come_after_the_committees_share():
+def test_count_must_match_decryption_and_follow_committees_share():
     m = closed().shared("cell", "p03", "p04")
     before = m.state
     count = m.shared("committee").count_of()
@@ -162,7 +162,7 @@ def test_the_figures_are_those_of_the_result_and_come_after_the_committees_share
     assert refused(m, lambda: m.report(count)) == "box_share_early"
 
 
-def test_the_pause_of_the_camera_ends_with_the_vote():
+def test_camera_pause_for_marking_ballot_ends_with_vote():
     m = disciplined().opened()
     assert ["show-slip" in m.view(p).may for p in ("p02", "p06")] == [True, False]
     assert m.view("p01").next.first.code == "mark_slip"
@@ -176,13 +176,13 @@ def test_the_pause_of_the_camera_ends_with_the_vote():
     assert (m.state.seq, m.box.marking) == (seq, frozenset())
 
 
-def test_who_is_cut_off_before_voting_is_named_at_the_close():
+def test_closing_secret_vote_names_disconnected_non_voters():
     m = disciplined().opened().marked(APPROVE, APPROVE, APPROVE).drop("p02", "p05")
     assert "Đảng viên 05" in m.refused("p01", "close-vote", motion="m1").message
     assert m.press().entries[-2].logged().event.disconnected == ("p05",)
 
 
-def test_another_chair_finishes_the_vote():
+def test_new_chair_can_finish_secret_vote():
     m = closed()
     m.give("p01", "hand-chair", person="p02")
     assert m.counted().give("p02", "announce", motion="m1").state.motions["m1"].result.passed
@@ -199,13 +199,13 @@ def test_another_chair_finishes_the_vote():
         lambda m: m.wait(180),
     ],
 )
-def test_a_repeat_does_not_open_by_itself_once_things_have_changed(meanwhile):
+def test_repeated_vote_does_not_auto_open_after_interruption(meanwhile):
     m = voided().press()
     meanwhile(m)
     assert (m.keyed().state.pending, m.box.stage) == (None, "ready")
 
 
-def test_a_session_that_breaks_off_leaves_no_key_and_no_figures():
+def test_abandoned_session_discards_ballot_box_without_count():
     m = closed().shared("cell", "p03")
     share = m.share_of("p04")
     m.give("p01", "abandon", reason="Mất điện")
@@ -219,22 +219,22 @@ def test_a_session_that_breaks_off_leaves_no_key_and_no_figures():
     ("mode", "afar", "offered"),
     [("in_room", 0, True), ("hybrid", 2, True), ("hybrid", 3, False), ("online", 0, False)],
 )
-def test_a_draft_can_be_voted_on_paper_where_the_room_can_decide(mode, afar, offered):
+def test_paper_vote_on_draft_is_offered_if_enough_in_room(mode, afar, offered):
     m = hall("resolution", 5, mode=mode, afar=("p02", "p03", "p04")[:afar])
     m.give("p01", "edit-draft", item="i1", version=0, text=asdict(TEXT))
-    found = [one for one in m.view("p01").next.others if one.code == "secret_draft"]
-    assert bool(found) == offered
+    acts = [other for other in m.view("p01").next.others if other.code == "secret_draft"]
+    assert bool(acts) == offered
     if offered:
-        for act in (found[0], *found[0].then):
+        for act in (acts[0], *acts[0].then):
             m.give("p01", act.command, **act.body)
         m.openly()
         assert m.board("p04", "p05").on_paper([len(voters_now(m.state, m.motion)), 0, 0]).passed
 
 
-def test_a_draft_is_voted_in_secret_and_repeated():
+def test_secret_vote_on_draft_can_be_voided_and_repeated():
     m = online("resolution", 5)
     m.give("p01", "edit-draft", item="i1", version=0, text=asdict(TEXT))
-    (offered,) = (one for one in m.view("p01").next.others if one.code == "secret_draft")
+    (offered,) = (other for other in m.view("p01").next.others if other.code == "secret_draft")
     for act in (offered, *offered.then):
         m.give("p01", act.command, **act.body)
     m.openly()
@@ -245,7 +245,7 @@ def test_a_draft_is_voted_in_secret_and_repeated():
     m.holds()
 
 
-def test_a_vote_by_name_is_logged_as_by_earlier_releases():
+def test_open_vote_event_has_no_box_field():
     assert "box" not in e.to_data(at_vote().open_vote().entries[-1].logged().event)
 
 
@@ -300,7 +300,7 @@ def opened_unasked() -> BoxHall:
         opened_unasked,
     ],
 )
-def test_the_replay_names_an_entry_that_the_law_would_not_have_written(forged):
+def test_replay_detects_forged_ballot_box_entries(forged):
     m = forged()
     breaches = find_breaches("s1", [line.logged() for line in m.entries])
-    assert [one.seq for one in breaches] == [m.state.seq]
+    assert [breach.seq for breach in breaches] == [m.state.seq]

@@ -1,4 +1,4 @@
-"""What minutes and report say of a secret ballot on devices."""
+"""Tests how minutes and report describe a secret ballot on devices."""
 
 import json
 import re
@@ -20,7 +20,7 @@ OF_PAPER = re.compile("phiếu giấy|phát ra|thu về|ảnh biên bản|ở ph
 
 
 def voided(m: BoxHall) -> str:
-    """Voids the vote at hand, and gives the minutes' words on it."""
+    """Voids the current vote and returns the minutes' text about it."""
     motion = m.motion.id
     m.give("p01", "void-vote", motion=motion, reason="Máy hết pin")
     return " ".join(map(plain, vote_paragraphs(vote_facts(m.state, m.state.motions[motion]))))
@@ -28,7 +28,7 @@ def voided(m: BoxHall) -> str:
 
 @pytest.fixture(scope="module")
 def sealed() -> tuple[BoxHall, dict[str, bytes]]:
-    """The first attempt is counted and voided. In the second, one member does not vote."""
+    """A session and its report files, with a secret vote counted, voided and repeated."""
     m = disciplined()
     m.opened().marked(*[DISAPPROVE] * 5).press()
     voided(m.counted())
@@ -37,7 +37,7 @@ def sealed() -> tuple[BoxHall, dict[str, bytes]]:
 
 
 @pytest.mark.parametrize("name", ["minutes.html", "report.html"])
-def test_method_ruling_board_and_pause_are_named_and_paper_is_not(sealed, name):
+def test_documents_describe_device_ballot_without_mentioning_paper(sealed, name):
     m, files = sealed
     page, ruling = files[name].decode(), m.state.rules.rule("online.secret_ballot_allowed").source
     for words in (
@@ -53,20 +53,20 @@ def test_method_ruling_board_and_pause_are_named_and_paper_is_not(sealed, name):
 
 
 @pytest.mark.parametrize("name", ["minutes.html", "report.html"])
-def test_a_count_that_was_voided_stays_on_record(sealed, name):
+def test_voided_count_remains_in_documents(sealed, name):
     page = sealed[1][name].decode()
     assert "đã có khi mở hòm phiếu, sau đó bị hủy nên không phải là kết quả" in page
     assert "tán thành 0 phiếu; không tán thành 5 phiếu" in page
 
 
-def test_the_annex_of_votes_names_the_method_too(sealed):
+def test_vote_annex_says_ballot_was_on_devices(sealed):
     course = fold_history(sealed[0].entries)
     annex = repr(draft_document(course, version_of(course, {}, "tally")).blocks)
     assert "bỏ phiếu kín trên máy lần 2" in annex
     assert not OF_PAPER.search(annex)
 
 
-def test_the_document_that_lifted_the_bar_is_cited_beside_that_for_the_method():
+def test_vote_cites_both_rulings_that_permit_it():
     m = disciplined().opened()
     rules = m.state.rules.adjusted({"online.secret_ballot_allowed": True}, "12-QĐ/ĐU")
     rules = rules.adjusted({"online.barred_contents": ()}, "15-QĐ/ĐU")
@@ -74,13 +74,13 @@ def test_the_document_that_lifted_the_bar_is_cited_beside_that_for_the_method():
     assert vote_facts(state, m.motion).box.ruling == "12-QĐ/ĐU; 15-QĐ/ĐU"
 
 
-def test_only_votes_on_devices_have_a_box_in_the_data(sealed):
+def test_report_json_has_box_only_for_device_votes(sealed):
     votes = json.loads(sealed[1]["report.json"])["items"][0]["votes"]
     assert ["box" in vote for vote in votes] == [False, True, True]
     assert votes[2]["box"]["opened_by"] == ["Đảng viên 03", "Đảng viên 04"]
 
 
-def test_a_voided_vote_says_how_far_the_box_was_opened_and_has_no_figures():
+def test_voided_uncounted_vote_reports_decryption_progress_without_totals():
     m = disciplined()
     early = voided(m.opened().marked(APPROVE))
     assert "khi hủy đã nhận 1 phiếu. Hòm phiếu chưa được mở." in early
@@ -90,7 +90,7 @@ def test_a_voided_vote_says_how_far_the_box_was_opened_and_has_no_figures():
     assert "tán thành" not in early + late
 
 
-def test_the_whole_elected_board_is_named_though_one_has_no_phone():
+def test_minutes_name_board_member_who_has_no_device():
     m = disciplined().drop("p05").give("p01", "request-box", motion="m1")
     shown = m.view("p01").motions[0].paper
     assert (shown.elected_board, shown.board) == (["p03", "p04", "p05"], ["p03", "p04"])
@@ -103,7 +103,7 @@ def test_the_whole_elected_board_is_named_though_one_has_no_phone():
     ) in words
 
 
-def test_on_paper_too_the_board_includes_a_member_afar():
+def test_minutes_name_remote_board_member_in_paper_vote():
     m = online("elect_committee", 7, mode="hybrid", afar=("p05",)).propose("secretary", "p01")
     m.board("p05", "p06", "p07").give("p01", "open-vote", motion="m1", on_devices=False)
     m.press().entered([6, 0]).confirm().press()
@@ -111,7 +111,7 @@ def test_on_paper_too_the_board_includes_a_member_afar():
     assert "05, Đảng viên 06, Đảng viên 07. Lần này các đồng chí Đảng viên 06, Đảng" in words
 
 
-def test_namesakes_on_a_slip_are_told_apart_by_their_number_in_the_roster():
+def test_namesakes_on_ballot_are_distinguished_by_roster_number():
     m = online("classify_member", 5, names={4: "Đảng viên 02"})
     m.propose("classify", "p02", "p03", "p04").board("p01", "p05")
     m.on_devices(*[[0, 1, 2]] * 3)

@@ -1,4 +1,4 @@
-"""The chair's device is connected and nobody sits before it: asked, answered, taken over."""
+"""Tests asking a connected but inactive chair to respond, and taking over if they do not."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -14,11 +14,11 @@ from voting.rules import RuleSet
 
 
 def idle(**settings: int) -> Meeting:
-    """At item 2; for five minutes the chair has pressed nothing."""
+    """Returns a session at item 2 whose chair has been inactive for five minutes."""
     return at_vote(rules=dict(settings)).wait(300)
 
 
-def test_a_chair_who_does_not_answer_is_replaced_by_the_deputy():
+def test_deputy_replaces_unresponsive_chair():
     m = idle()
     assert m.refused("p02", "take-chair").code == "chair_is_here"
     m.give("p02", "ask-chair").wait(118)
@@ -32,7 +32,7 @@ def test_a_chair_who_does_not_answer_is_replaced_by_the_deputy():
     assert faults(m.entries) == []
 
 
-def test_whatever_the_chair_does_answers():
+def test_any_chair_command_answers_presence_check():
     for command, body in (("answer", {}), ("allow-chat", {"allowed": True})):
         m = idle().give("p02", "ask-chair").wait(60)
         assert m.view("p01").chair_asked_until is not None
@@ -42,7 +42,7 @@ def test_whatever_the_chair_does_answers():
         assert m.refused("p02", "take-chair").code == "chair_is_here"
 
 
-def test_a_chair_at_work_is_not_asked():
+def test_presence_check_is_refused_while_chair_is_active():
     m = idle().give("p01", "allow-chat", allowed=True)
     at = m.now + timedelta(minutes=2)
     refusal = m.refused("p02", "ask-chair")
@@ -56,20 +56,20 @@ def test_a_chair_at_work_is_not_asked():
     assert m.give("p02", "ask-chair").state.seq == seq, "one question at a time"
 
 
-def test_nobody_is_asked_before_the_hour():
+def test_chair_presence_check_is_refused_before_start_time():
     m = meeting().gather()
     assert m.refused("p02", "ask-chair").remedy.startswith("Đến 19:30,")
     m.wait(600).give("p02", "ask-chair").wait(120).give("p02", "take-chair").give("p02", "open")
 
 
-def test_a_chair_may_have_tea_in_a_recess():
+def test_chair_has_longer_to_respond_during_recess():
     m = at_vote().give("p01", "recess").wait(300).give("p02", "ask-chair").wait(1700)
     assert m.refused("p02", "take-chair").code == "chair_was_asked"
     m.wait(100).give("p02", "take-chair").give("p02", "resume")
     assert faults(m.entries) == []
 
 
-def test_the_secretary_ends_a_session_whose_leaders_left_their_phones_behind():
+def test_secretary_can_end_session_when_leaders_do_not_respond():
     m = idle()
     assert m.refused("p03", "end-leaderless", reason="Thôi").code == "leader_is_here"
     m.give("p03", "ask-chair").wait(100)
@@ -81,20 +81,20 @@ def test_the_secretary_ends_a_session_whose_leaders_left_their_phones_behind():
     assert faults(m.entries) == []
 
 
-def test_a_deputy_who_does_anything_is_there():
+def test_any_deputy_command_ends_leaderless_state():
     m = idle().give("p03", "ask-chair").wait(300)
     assert leaderless_since(m.state) is not None
     m.give("p02", "ask-floor")
     assert leaderless_since(m.state) is None
 
 
-def test_a_session_that_ended_before_any_chair_came_is_shown_like_others():
+def test_session_without_chair_times_out_and_allows_no_presence_check():
     m = meeting().alive("p03").wait(13 * 3600)
     m.append(leaderless_timeout_events(m.state, START, m.now), e.SYSTEM)
     assert (m.state.stage, question_allowed_at(m.state)) == (Stage.ABANDONED, None)
 
 
-def test_a_log_from_before_the_rule_knows_no_such_question():
+def test_older_rule_set_refuses_chair_presence_check():
     first = convened()
     rules = RuleSet.from_data(first.rules)
     old = RuleSet.of("vn", (r for r in rules.entries if not r.key.startswith("chair.answer")))

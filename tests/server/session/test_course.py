@@ -1,4 +1,4 @@
-"""The way of a session from the waiting room to the close, and each step at the wrong moment."""
+"""Tests a session's steps from waiting room to close, and steps taken out of order."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -15,7 +15,7 @@ from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 from voting.rules import RuleSet, rules_at
 
 
-def test_a_session_goes_its_whole_way_and_the_minutes_tell_it():
+def test_complete_session_closes_with_results_in_minutes():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve", p04="disapprove")
     m.to_close()
     assert m.state.stage is Stage.CLOSED
@@ -26,14 +26,14 @@ def test_a_session_goes_its_whole_way_and_the_minutes_tell_it():
 
 
 @pytest.mark.parametrize("command", sorted(LAWS))
-def test_nothing_can_be_commanded_after_the_close(command):
+def test_no_command_is_offered_after_close(command):
     m = at_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     view = m.view("p01")
     assert view.may == []
     assert command not in m.view("p03").may
 
 
-def test_ended_stages_have_no_way_out_and_all_others_can_be_broken_off():
+def test_ended_stages_are_final_and_others_can_be_abandoned():
     for stage, ways in TRANSITIONS.items():
         assert (not ways) == (stage in ENDED)
         assert stage in ENDED or Stage.ABANDONED in ways
@@ -52,7 +52,7 @@ def test_opening_waits_for_the_recorder():
     assert m.state.stage is Stage.OPEN
 
 
-def test_a_camera_that_is_on_must_be_on_disk_before_the_opening():
+def test_opening_requires_active_cameras_to_be_recorded():
     m = meeting().gather()
     m.recorder_on = False
     on = TrackFact("p04", "camera", False, False)
@@ -64,12 +64,12 @@ def test_a_camera_that_is_on_must_be_on_disk_before_the_opening():
 
 
 def still(m: Meeting, *people: str) -> Meeting:
-    """These cameras are on and send no picture; they stay so until they are switched off."""
+    """Makes the recorder report these people's cameras as on but sending no video."""
     m.recorder_on = False
     return m.hear_recorder("recording", *(TrackFact(p, "camera", False, False) for p in people))
 
 
-def test_the_chair_switches_off_a_camera_without_a_picture_and_goes_on():
+def test_chair_can_mute_frozen_camera_to_open_vote():
     m = at_vote().drop("p04")  # a frozen phone: its line is lost, its camera still counts as on
     step = still(m, "p04").view("p01").next
     assert (step.act.code, step.blocked.code) == ("open_vote", "camera_not_recorded")
@@ -80,14 +80,14 @@ def test_the_chair_switches_off_a_camera_without_a_picture_and_goes_on():
     assert faults(m.entries) == []
 
 
-def test_the_meeting_rooms_own_camera_is_switched_off_like_any_other():
+def test_chair_can_mute_meeting_rooms_frozen_camera():
     step = still(m := at_vote(), "room").view("p01").next
     assert "phòng họp" in step.blocked.reason
     m.give("p01", step.others[0].command, **step.others[0].body)
     assert faults(m.entries) == []
 
 
-def test_one_device_with_a_picture_does_not_hide_another_without():
+def test_members_recorded_camera_does_not_excuse_second_unrecorded_one():
     m = at_vote()
     m.recorder_on = False
     good = TrackFact("p04", "camera", False, True)
@@ -95,7 +95,7 @@ def test_one_device_with_a_picture_does_not_hide_another_without():
     assert m.refused("p01", "open-vote", motion="m1").code == "camera_not_recorded"
 
 
-def test_the_chairs_open_microphone_must_be_on_disk_and_a_closed_one_need_not():
+def test_opening_requires_chairs_microphone_recorded_unless_muted():
     m = meeting().gather()
     m.recorder_on = False
     m.hear_recorder("recording", TrackFact("p01", "microphone", False, False))
@@ -103,7 +103,7 @@ def test_the_chairs_open_microphone_must_be_on_disk_and_a_closed_one_need_not():
     m.hear_recorder("recording", TrackFact("p01", "microphone", True, False)).give("p01", "open")
 
 
-def test_a_recorder_in_the_room_suffices_while_nobody_sends_anything():
+def test_running_recorder_without_tracks_allows_opening():
     m = meeting().gather()
     m.recorder_on = False
     m.recording = RecorderFacts(m.now, "waiting", (), 10**10)
@@ -113,7 +113,7 @@ def test_a_recorder_in_the_room_suffices_while_nobody_sends_anything():
     assert m.state.stage is Stage.OPEN
 
 
-def test_a_camera_that_the_recorder_does_not_even_list_stops_the_opening():
+def test_camera_unknown_to_recorder_blocks_opening():
     m = meeting().gather()
     m.switched_on = frozenset({("p04", "camera")})
     refusal = m.refused("p01", "open")
@@ -122,7 +122,7 @@ def test_a_camera_that_the_recorder_does_not_even_list_stops_the_opening():
     m.give("p01", "open")
 
 
-def test_a_recorder_cut_off_from_the_room_is_a_gap_with_its_reason():
+def test_recorder_disconnection_creates_gap_with_reason():
     m = at_vote().recorder_on_off("waiting", "cut off from the room: timeout")
     shown = m.view("p01").recorder
     assert (shown.state, shown.reason) == ("stopped", "máy ghi mất kết nối với phòng họp")
@@ -132,7 +132,7 @@ def test_a_recorder_cut_off_from_the_room_is_a_gap_with_its_reason():
     assert len(m.view("p01").recorder.gaps) == 1
 
 
-def test_days_before_nobody_waits_and_nothing_opens():
+def test_waiting_room_and_opening_are_unavailable_days_ahead():
     m = meeting()
     m.now = START - timedelta(days=2)
     assert m.gather().state.seq == 1
@@ -142,7 +142,7 @@ def test_days_before_nobody_waits_and_nothing_opens():
     assert m.gather().state.stage is Stage.WAITING
 
 
-def test_nothing_is_opened_long_before_the_hour_of_the_summons():
+def test_opening_more_than_fifteen_minutes_early_is_refused():
     m = meeting().gather("p01", "p02", "p03")
     m.now = START - timedelta(minutes=16)
     m.hear_recorder()
@@ -151,15 +151,15 @@ def test_nothing_is_opened_long_before_the_hour_of_the_summons():
     m.wait(60).give("p01", "open")
 
 
-def test_a_chair_reads_that_the_roster_has_changed_before_anybody_gathers():
+def test_chair_sees_roster_change_warning_before_start():
     m = meeting().gather("p01")
     m.now = START - timedelta(hours=1)
-    said = m.hear_recorder().view("p01", ViewContext(changed=("Đảng viên 07",))).next
-    assert said.blocked.code == "roster_changed"
-    assert "Đảng viên 07" in said.blocked.reason
+    step = m.hear_recorder().view("p01", ViewContext(changed=("Đảng viên 07",))).next
+    assert step.blocked.code == "roster_changed"
+    assert "Đảng viên 07" in step.blocked.reason
 
 
-def test_a_log_from_before_that_rule_opens_with_its_waiting_room():
+def test_older_rule_set_allows_opening_once_waiting_room_opens():
     first = convened()
     rules = rules_at(START.date())
     older = RuleSet.of(
@@ -170,21 +170,21 @@ def test_a_log_from_before_that_rule_opens_with_its_waiting_room():
     m.gather().give("p01", "open")
 
 
-def test_only_the_chair_opens_and_only_once():
+def test_only_chair_opens_session_and_only_once():
     m = meeting().gather()
     assert m.refused("p03", "open").code == "not_chair"
     m.give("p01", "open")
     assert m.refused("p01", "open").code == "wrong_stage"
 
 
-def test_an_authorisation_that_ran_out_overnight_stops_the_opening():
+def test_expired_authorisation_blocks_opening():
     m = meeting().gather()
     m.now = START + timedelta(days=60)
     m.hear_recorder()
     assert m.refused("p01", "open").code == "authorisation_expired"
 
 
-def test_an_authorisation_is_valid_to_the_end_of_its_last_day_in_vietnam():
+def test_authorisation_expires_at_midnight_vietnam_time():
     first = convened()
     last_day = replace(first.authorisation, valid_until=START.date().isoformat())
     in_time, late = (Meeting(replace(first, authorisation=last_day)).gather() for _ in range(2))
@@ -194,7 +194,7 @@ def test_an_authorisation_is_valid_to_the_end_of_its_last_day_in_vietnam():
     assert late.hear_recorder().refused("p01", "open").code == "authorisation_expired"
 
 
-def test_a_roster_that_counts_somebody_otherwise_stops_the_opening():
+def test_roster_change_since_convening_blocks_opening():
     m = meeting().gather()
     m.changed = ("Đảng viên 05",)
     refusal = m.refused("p01", "open")
@@ -204,7 +204,7 @@ def test_a_roster_that_counts_somebody_otherwise_stops_the_opening():
     m.give("p01", "open")
 
 
-def test_roll_call_needs_a_secretary_who_is_here_and_not_the_chair():
+def test_roll_call_needs_present_secretary_other_than_chair():
     m = meeting().gather("p01", "p02").give("p01", "open")
     assert m.refused("p01", "start-roll-call").code == "no_secretary"
     assert m.refused("p01", "name-secretary", person="p01").code == "secretary_is_chair"
@@ -214,7 +214,7 @@ def test_roll_call_needs_a_secretary_who_is_here_and_not_the_chair():
     assert m.state.stage is Stage.ROLL_CALL
 
 
-def test_the_agenda_waits_until_more_than_half_are_present():
+def test_finishing_roll_call_needs_more_than_half_present():
     m = meeting(official=20).gather(*(f"p{n:02}" for n in range(1, 11))).open()
     m.give("p01", "start-roll-call")
     for n in range(1, 11):
@@ -229,7 +229,7 @@ def test_the_agenda_waits_until_more_than_half_are_present():
     assert m.state.members["p12"].attendance is Attendance.ABSENT
 
 
-def test_items_go_in_order_unless_put_off_and_keep_their_number():
+def test_agenda_items_run_in_order_unless_postponed():
     m = meeting().gather().open().roll_call().to_items()
     assert m.refused("p01", "start-item", item="i2").code == "item_out_of_order"
     m.give("p01", "postpone-item", item="i1", reason="Chờ số liệu").item("i2")
@@ -242,18 +242,18 @@ def test_items_go_in_order_unless_put_off_and_keep_their_number():
     assert m.refused("p01", "start-item", item="i2").code == "item_still_current"
 
 
-def test_what_was_put_off_is_offered_and_named_before_the_conclusion():
+def test_postponed_item_is_offered_again_before_conclusion():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2")
     m.give("p01", "postpone-item", item="i3", reason="Thiếu hồ sơ")
-    said = m.view("p01").next
-    assert (said.act.code, said.act.params["postponed"]) == ("conclude", "3")
-    again = next(one for one in said.others if one.command == "start-item")
+    step = m.view("p01").next
+    assert (step.act.code, step.act.params["postponed"]) == ("conclude", "3")
+    again = next(act for act in step.others if act.command == "start-item")
     m.give("p01", again.command, **again.body)
     assert m.state.current == "i3"
 
 
-def test_an_item_that_was_put_off_took_only_the_time_it_was_at_hand():
+def test_item_duration_excludes_time_while_postponed():
     m = meeting().gather().open().roll_call().to_items().item("i1").wait(59)
     m.give("p01", "postpone-item", item="i1", reason="Chờ số liệu").item("i2").wait(600)
     m.give("p01", "postpone-item", item="i2", reason="Chờ").item("i1").wait(59)
@@ -261,14 +261,14 @@ def test_an_item_that_was_put_off_took_only_the_time_it_was_at_hand():
     assert m.view("p01").items[0].seconds == 120
 
 
-def test_the_conclusion_waits_for_every_item():
+def test_conclusion_is_refused_while_items_remain():
     m = at_vote()
     refusal = m.refused("p01", "conclude", text="")
     assert refusal.code == "items_left"
     assert refusal.reason == "Còn 2 mục chưa xong: 2, 3."
 
 
-def test_minutes_must_be_agreed_in_the_form_that_was_read():
+def test_agreed_minutes_must_match_version_read_out():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give(
         "p01", "postpone-item", item="i3", reason="Thiếu hồ sơ"
@@ -289,7 +289,7 @@ def test_minutes_must_be_agreed_in_the_form_that_was_read():
 
 
 def agreed() -> Meeting:
-    """The minutes are agreed; only the close is left."""
+    """Returns a session whose minutes are agreed and which is ready to close."""
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2")
     m.give("p01", "postpone-item", item="i3", reason="Thiếu hồ sơ")
@@ -297,20 +297,20 @@ def agreed() -> Meeting:
     return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
 
 
-def test_once_the_minutes_are_agreed_the_others_wait_for_the_close():
+def test_members_are_told_to_await_close_after_minutes_agreed():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve").to_agreement()
     waits = m.view("p03").next.blocked
     assert waits.reason == "Chi bộ đã thông qua biên bản. Chờ chủ trì bế mạc."
 
 
-def test_who_goes_home_after_the_minutes_does_not_hold_up_the_close():
+def test_leaving_after_minutes_agreed_does_not_block_close():
     m = agreed().give("p04", "leave")
     assert m.view("p01").next.act.code == "close"
     m.give("p01", "close")
     assert m.state.stage is Stage.CLOSED
 
 
-def test_what_comes_after_the_agreement_is_read_and_agreed_once_more():
+def test_minutes_changed_after_agreement_must_be_agreed_again():
     m = agreed()
     assert m.refused("p01", "read-minutes").code == "minutes_already_agreed"
     first = m.state.minutes_hash
@@ -326,7 +326,7 @@ def test_what_comes_after_the_agreement_is_read_and_agreed_once_more():
     assert m.state.stage is Stage.CLOSED
 
 
-def test_in_a_recess_nothing_is_discussed_or_voted():
+def test_recess_refuses_discussion_and_voting():
     m = at_vote()
     m.give("p01", "allow-chat", allowed=True).give("p01", "recess")
     for actor, command, body in (
@@ -356,7 +356,7 @@ def test_no_adjournment_while_a_vote_is_open():
     assert m.refused("p01", "adjourn", reason="Mất điện", until=later).code == "vote_still_open"
 
 
-def test_a_session_is_adjourned_to_a_later_day_only():
+def test_adjournment_date_must_be_in_future():
     m = at_vote()
     past = m.now - timedelta(days=1)
     assert m.refused("p01", "adjourn", reason="Mất điện", until=past).code == (
