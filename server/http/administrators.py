@@ -1,4 +1,4 @@
-"""Whether what a path names lies in the part of the tree that an administrator manages."""
+"""Checks whether an administrator manages the body, cell, member or staff account in a URL."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
@@ -27,4 +27,4 @@ def member(conn: Connection, account_id: str, path: Mapping[str, str], day: date
 
 def staff(conn: Connection, account_id: str, path: Mapping[str, str], day: date) -> bool:
     managed = administration.managed_by(conn, account_id, day)
-    return any(one in managed for _, one in administration.staff_roles(conn, path["account_id"]))
+    return any(id_ in managed for _, id_ in administration.staff_roles(conn, path["account_id"]))

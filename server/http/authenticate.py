@@ -1,4 +1,4 @@
-"""Authentication of requests: whose cookie or bearer key they carry."""
+"""Authenticates requests: cookies, bearer keys, CSRF checks and second factors' lifetimes."""
 
 import hmac
 from datetime import datetime, timedelta
@@ -18,7 +18,7 @@ ANONYMOUS = Principal("anonymous")
 
 
 def cookie_name(config: Config) -> str:
-    """Under TLS the browser itself guarantees host-only, secure and path / by the prefix."""
+    """Returns the sign-in cookie's name; `__Host-` makes browsers enforce its scope under TLS."""
     return "__Host-chibo" if config.tls else "chibo"
 
 
@@ -33,19 +33,19 @@ def cookie(request: HTTPConnection, name: str) -> str:
 
 
 def worker_key(keys: Keyring) -> str:
-    """The bearer key of the worker, which shares the installation's key files."""
+    """Returns the bearer key of the worker, which shares the installation's key files."""
     return keys.worker_token
 
 
 async def authenticate(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
-    """Whoever the request's cookie or bearer key shows; peers are recognised by their signature."""
+    """Identifies the caller by cookie or bearer key. Peers use `authenticate_peer` instead."""
     config = services.config
     scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() == "bearer":
-        given, recorder_key = bearer.encode(), config.recorder_service_key.value.encode()
-        if recorder_key and hmac.compare_digest(given, recorder_key):
+        presented, recorder_key = bearer.encode(), config.recorder_service_key.value.encode()
+        if recorder_key and hmac.compare_digest(presented, recorder_key):
             return Principal("recorder")
-        if hmac.compare_digest(given, worker_key(services.keys).encode()):
+        if hmac.compare_digest(presented, worker_key(services.keys).encode()):
             return Principal("worker")
         return ANONYMOUS
     token = cookie(request, cookie_name(config))
@@ -58,19 +58,19 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
 
 
 def _accounts(
-    conn: Connection, asked: list[tuple[str, datetime]]
+    conn: Connection, lookups: list[tuple[str, datetime]]
 ) -> list[tuple[Principal, datetime]]:
-    """For each (token's hash, time of the request): who it is, and when they were last seen."""
-    now = max(at for _, at in asked)
-    rows = permissions.sign_ins_by_token(conn, [hashed for hashed, _ in asked], now)
+    """Looks up the principal and last-seen time for each (token hash, request time)."""
+    now = max(at for _, at in lookups)
+    rows = permissions.sign_ins_by_token(conn, [hashed for hashed, _ in lookups], now)
     accounts = {row.account_id for row in rows.values()}
     homes = permissions.memberships_by_account(conn, accounts)
     roles = permissions.roles_by_account(conn, accounts)
-    found = {
+    by_token = {
         hashed: (_principal(row, homes[row.account_id], roles[row.account_id]), row.last_seen_at)
         for hashed, row in rows.items()
     }
-    return [found.get(hashed, (ANONYMOUS, now)) for hashed, _ in asked]
+    return [by_token.get(hashed, (ANONYMOUS, now)) for hashed, _ in lookups]
 
 
 def _principal(

@@ -1,4 +1,4 @@
-"""The request context of a handler: caller, validated body, time and services."""
+"""The context that a handler gets: caller, validated request body, time and services."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -18,7 +18,7 @@ Body_co = TypeVar("Body_co", covariant=True, default=object)
 class Call(Generic[Body_co]):
     """One request. `request` is only for streams, uploads, cookies and sockets.
 
-    The handler of a route with a body takes `Call[TheModel]`. Code that does not read the body
+    The handler of a route with a request model takes `Call[TheModel]`. Code that ignores it
     takes a bare `Call`, which accepts every request.
     """
 
@@ -33,5 +33,5 @@ class Call(Generic[Body_co]):
     @property
     def actor(self) -> Actor:
         """The caller as the author of a change."""
-        who = self.principal
-        return Actor(who.account_id, self.now, self.services.new_id, who.stepped_up_at)
+        caller = self.principal
+        return Actor(caller.account_id, self.now, self.services.new_id, caller.stepped_up_at)

@@ -17,13 +17,13 @@ from server.http.services import Services
 from signaling.shared.connection_limits import network
 from signaling.shared.metrics_auth import may_scrape
 
-# Characters; ours have a fifth of it. Finding the route of a long one can take the square of that.
+# Characters, five times our longest. Route matching can be quadratic in the length.
 LONGEST_PATH = 1000
 HELD = 2.0  # seconds for which the response to a refused client is delayed, holding its connection
 
 
 def client_address(request: HTTPConnection) -> str:
-    """The client's network. Behind a trusted proxy, uvicorn has set the forwarded one."""
+    """Returns the client's IP network; behind a trusted proxy, the forwarded one."""
     return network(request.client.host if request.client else "")
 
 

@@ -38,15 +38,15 @@ from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
 from signaling.shared.sockets import reporting_failure
 
-LARGE = 1024 * 1024  # bytes; a sender may have only a few larger bodies in flight
-BODY_GRACE_SECONDS = 30.0  # seconds allowed for any body; a large one gets more by its size
+LARGE = 1024 * 1024  # bytes; a sender may have only a few larger requests in flight
+BODY_GRACE_SECONDS = 30.0  # for any request body; a large one gets more by its size
 MIN_BODY_RATE = 1024  # bytes a second: even a fishing boat's connection is faster
 COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
 COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
 
 
 def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
-    """Starlette's router for the table."""
+    """Builds the Starlette router from the route table."""
     return RouteIndex(
         WebSocketRoute(route.path, SocketEndpoint(route, services))
         if route.method == "WS"
@@ -56,7 +56,7 @@ def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
 
 
 class HttpEndpoint:
-    """Answers one HTTP row."""
+    """The ASGI application of one HTTP route."""
 
     def __init__(self, route: Route, services: Services) -> None:
         self.route = route
@@ -88,17 +88,17 @@ class HttpEndpoint:
             services.rate_limiter.require(principal.sign_in_id, route.rate)
         elif route.who is Who.ANYONE and route.method not in SAFE:
             services.rate_limiter.require(client_address(request), ANONYMOUS_RATE)
-        who = principal.sign_in_id or principal.peer_id
-        with ExitStack() as held:
-            if who and route.max_body > LARGE:
-                held.enter_context(services.rate_limiter.large_body_slot(who))
+        sender = principal.sign_in_id or principal.peer_id
+        with ExitStack() as stack:
+            if sender and route.max_body > LARGE:
+                stack.enter_context(services.rate_limiter.large_body_slot(sender))
             path = {name: str(value) for name, value in request.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
             if route.who in PEERS:
                 await require_signed_body(request)
             body = validate_body(route.body, await request.body()) if route.body else None
-            found = await route.handler(Call(services, route, principal, path, body, now, request))
-            return found if isinstance(found, Response) else await model_response(found, request)
+            reply = await route.handler(Call(services, route, principal, path, body, now, request))
+            return reply if isinstance(reply, Response) else await model_response(reply, request)
 
     async def caller(self, request: Request, now: datetime) -> Principal:
         if self.route.who in PEERS:
@@ -112,7 +112,7 @@ class HttpEndpoint:
 
 
 class SocketEndpoint:
-    """Opens one socket row; the handler accepts it."""
+    """The ASGI application of one WebSocket route; its handler accepts the socket."""
 
     def __init__(self, route: Route, services: Services) -> None:
         self.route = route
@@ -125,9 +125,9 @@ class SocketEndpoint:
         try:
             principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
-            if who := principal.sign_in_id:
-                services.rate_limiter.require(who, route.rate)
-                services.revocations.require_capacity(who)
+            if sign_in_id := principal.sign_in_id:
+                services.rate_limiter.require(sign_in_id, route.rate)
+                services.revocations.require_capacity(sign_in_id)
             path = {name: str(value) for name, value in socket.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
         except Exception as error:
@@ -139,32 +139,29 @@ class SocketEndpoint:
 
 
 def limit_body(receive: Receive, limit: int) -> Receive:
-    """Wraps `receive` with a size limit and a deadline for the body.
-
-    The limit of `limit` bytes holds whatever Content-Length says.
-    """
-    taken, until = 0, asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
+    """Wraps `receive` with a deadline and a size limit, whatever Content-Length says."""
+    received, deadline = 0, asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
 
     async def limited_receive() -> Message:
-        nonlocal taken, until
+        nonlocal received, deadline
         try:
-            async with asyncio.timeout_at(until + taken / MIN_BODY_RATE):
+            async with asyncio.timeout_at(deadline + received / MIN_BODY_RATE):
                 message = await receive()
         except TimeoutError:
             raise TooSlow from None
         if message["type"] == "http.request":
-            taken += len(message.get("body", b""))
-            if taken > limit:
+            received += len(message.get("body", b""))
+            if received > limit:
                 raise TooLarge(limit=size_text(limit))
             if not message.get("more_body"):
-                until = math.inf  # from here on we only wait for the disconnect
+                deadline = math.inf  # from here on we only wait for the disconnect
         return message
 
     return limited_receive
 
 
 def validate_body(model: type[Model], data: bytes) -> Model:
-    """The body as the route's model. Raises BadInput that names each field in question."""
+    """Parses a request body as the route's model. Raises BadInput naming the invalid fields."""
     try:
         return model.model_validate_json(data)
     except ValidationError as error:
@@ -187,8 +184,8 @@ def _field_problem(problem: Any) -> str:
         "string_too_short": "too_short",
         "too_long": "too_many",
     }
-    most = problem.get("ctx", {}).get("max_length")
-    return say(f"field.{kinds.get(problem['type'], 'wrong')}", field=field, most=most)
+    limit = problem.get("ctx", {}).get("max_length")
+    return say(f"field.{kinds.get(problem['type'], 'wrong')}", field=field, most=limit)
 
 
 async def model_response(model: Model, request: Request) -> Response:
@@ -203,7 +200,7 @@ async def model_response(model: Model, request: Request) -> Response:
 
 
 def authenticate_scraper(services: Services, request: Request) -> Principal:
-    """Prometheus with its token, or anything on this machine that no proxy forwarded."""
+    """Authenticates a metrics request by its token, or as a direct local connection."""
     host = request.client.host if request.client else ""
     allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
     return Principal("metrics" if allowed else "anonymous")
@@ -214,7 +211,7 @@ def size_text(size: int) -> str:
 
 
 async def http_problem(_request: Request, error: Exception) -> Response:
-    """What the router itself refuses: no such address, or not by this method."""
+    """Converts the router's own errors, such as 404 and 405, to problem responses."""
     assert isinstance(error, HTTPException)
     code = {404: "not_found", 405: "method_not_allowed"}.get(error.status_code, "bad_json")
     refusal = Refused(code)

@@ -13,18 +13,18 @@ _REPORT_DOCUMENTS = ("minutes", "report", "addendum")
 
 
 def file_stem(title: str) -> str:
-    """In ASCII letters, digits and hyphens, which every file system and mail program keeps."""
+    """Reduces a title to ASCII letters, digits and hyphens, for a portable file name."""
     return "-".join(fold_for_matching(title).encode("ascii", "ignore").decode().split())
 
 
 async def session_file_stem(call: Call, content: str) -> str:
-    """The content, then the cell and the day of the session in the request's path."""
+    """Names a download by its content, cell and day: bien-ban-chi-bo-ban-thu-2026-12-03."""
     session = await call.services.database.read(_cell_and_day, call.path["session_id"])
     return file_stem(f"{say(f'download.{content}')} {session}")
 
 
 async def report_file_name(call: Call, name: str) -> str:
-    """For `minutes.pdf` and the like. A report's other files keep the names that tools know."""
+    """Returns a descriptive download name for a report's documents; other files keep theirs."""
     content, _, form = name.partition(".")
     if content not in _REPORT_DOCUMENTS:
         return name

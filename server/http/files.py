@@ -1,4 +1,4 @@
-"""HTTP responses for documents and ZIP files."""
+"""HTTP responses for documents, ZIP files and byte ranges (RFC 9110 §14), and download names."""
 
 import asyncio
 import os
@@ -42,7 +42,7 @@ class ZipResponse(StreamingResponse):
 
 
 def file_response(name: str, data: bytes) -> Response:
-    """One of our documents, shown in the browser; nothing in it may run or load anything."""
+    """Returns an uncached response that shows a document inline in the browser."""
     form = name.rpartition(".")[2]
     headers = {"Content-Disposition": f'inline; filename="{name}"', "Cache-Control": "no-store"}
     return Response(data, headers=headers, media_type=TYPES[form])

@@ -20,7 +20,7 @@ NOTHING = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; 
 
 
 def content_security_policy(config: Config) -> str:
-    """Scripts only from our own files; pictures and sound also from what the page itself made."""
+    """Builds the pages' CSP: scripts only from our files, images and media also from blobs."""
     media = urlsplit(config.livekit_url)
     secure = media.scheme == "wss"
     hosts = f"{media.scheme}://{media.netloc} {'https' if secure else 'http'}://{media.netloc}"
@@ -45,7 +45,7 @@ def content_security_policy(config: Config) -> str:
 
 
 class SecurityHeaders:
-    """Adds what is missing; a handler that set a header of its own keeps it."""
+    """Middleware that adds the security headers that a handler has not set itself."""
 
     def __init__(self, app: ASGIApp, config: Config) -> None:
         self.app = app
@@ -84,7 +84,7 @@ class SecurityHeaders:
 
 
 class RequestLog:
-    """Logs method, route template, status and time; never the address with its ids, nor bodies."""
+    """Middleware that logs method, route template, status and duration, but no ids or content."""
 
     def __init__(self, app: ASGIApp, metrics: Metrics) -> None:
         self.app = app

@@ -46,5 +46,5 @@ class Metrics:
             self._gauges[name].labels(labelled).set(value)
 
     def render(self) -> bytes:
-        """The text format that Prometheus scrapes."""
+        """Renders the metrics in Prometheus's text format."""
         return generate_latest(self.registry)

@@ -23,20 +23,20 @@ def csrf_token(keys: Keyring, sign_in_id: str) -> str:
 def check_origin(
     config: Config, keys: Keyring, route: Route, request: HTTPConnection, principal: Principal
 ) -> None:
-    """For every changing request and every socket: our own origin, and our own token."""
+    """Raises Forbidden if a write or WebSocket has a foreign origin or a wrong CSRF token."""
     if route.method in SAFE or route.who in WITHOUT_COOKIE or route.path.startswith("/api/peer/"):
         return
     if not same_origin(config, request, required=True):
         raise Forbidden("wrong_origin")
     if route.method == "WS" or route.who in BEFORE_SIGN_IN or principal.sign_in_id is None:
         return
-    given = request.headers.get("x-csrf", "")
-    if not hmac.compare_digest(given.encode(), csrf_token(keys, principal.sign_in_id).encode()):
+    token = request.headers.get("x-csrf", "")
+    if not hmac.compare_digest(token.encode(), csrf_token(keys, principal.sign_in_id).encode()):
         raise Forbidden("wrong_csrf")
 
 
 def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool:
-    """Browsers send Origin, or Sec-Fetch-Site, with every changing request; others must too."""
+    """Returns whether Origin and Sec-Fetch-Site show that our own pages sent the request."""
     site, origin = request.headers.get("sec-fetch-site"), request.headers.get("origin")
     if site not in (None, "same-origin", "none"):
         return False
@@ -44,7 +44,7 @@ def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool
         return site is not None or not required
     if origin == config.public_url:
         return True
-    # At this machine's own names the page may be at any of them, each person of the demo at one.
+    # A local installation answers under any loopback name, and the demo has one for each person.
     parts = urlsplit(origin)
     host = parts.hostname or ""
     local = host in ("localhost", "127.0.0.1") or (config.demo and host.endswith(".localhost"))

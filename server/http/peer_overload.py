@@ -13,6 +13,9 @@ RETRY_SECONDS = 10
 
 
 def require_capacity(backlog: int, urgent: bool) -> None:
-    """Raises TooMany."""
+    """Sheds a peer's request by raising TooMany while the database's queue is too long.
+
+    Otherwise the queue would outgrow the senders' timeout, and all work on it would be wasted.
+    """
     if backlog >= (MAX_BACKLOG_IF_URGENT if urgent else MAX_BACKLOG):
         raise TooMany("overloaded", retry_after=RETRY_SECONDS)

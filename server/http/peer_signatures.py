@@ -25,7 +25,7 @@ SKEW = timedelta(minutes=5)
 def signed_headers(
     keys: Keyring, receiver: str, method: str, path: str, body: bytes, now: datetime
 ) -> dict[str, str]:
-    """The headers of a request to the installation `receiver`; `path` with its query."""
+    """Returns the headers that sign a request to `receiver`. `path` includes the query."""
     time, nonce = now.isoformat(), secrets.token_hex(16)
     return {
         "X-Peer": keys.installation_id,
@@ -43,9 +43,9 @@ def signed_headers(
 async def authenticate_peer(
     core: CoreServices, rates: RateLimiter, request: Request, rate: RateLimit, now: datetime
 ) -> Principal:
-    """The confirmed peer that signed this request. Raises NotSignedIn or TooMany.
+    """Returns the paired installation that signed a request. Raises NotSignedIn or TooMany.
 
-    The body is not read before the sender is authenticated.
+    The request body is not read before the sender is authenticated.
     """
     headers = request.headers
     row = await core.database.read(peers.peer_by_id, headers.get("x-peer", ""))
@@ -80,12 +80,12 @@ async def authenticate_peer(
 
 
 async def forget_old_nonces(core: CoreServices) -> None:
-    """The background job. A request with such a nonce is refused for its time."""
+    """Deletes nonces so old that a replayed request would fail the time check anyway."""
     await core.database.write(nonces.forget_nonces, core.clock() - 3 * SKEW)
 
 
 async def require_signed_body(request: Request) -> None:
-    """Raises NotSignedIn unless the body is the one that was signed."""
+    """Raises NotSignedIn unless the request body has the hash that was signed."""
     digest = hashlib.sha256(await request.body()).hexdigest()
     if not hmac.compare_digest(digest.encode(), request.headers.get("x-body", "").encode()):
         raise NotSignedIn("peer_signature")
@@ -94,7 +94,7 @@ async def require_signed_body(request: Request) -> None:
 def _statement(
     receiver: str, method: str, path: str, time: str, nonce: str, digest: str
 ) -> dict[str, str]:
-    """`digest` is the SHA-256 of the body in hex."""
+    """Builds the statement that a peer signs; `digest` is the request body's hex SHA-256."""
     return {
         "purpose": "peer-request",
         "receiver": receiver,

@@ -11,7 +11,7 @@ log = structlog.get_logger()
 
 
 def problem_of(error: Exception) -> tuple[int, Problem]:
-    """Status and body for any exception; what is not a Refused is logged and never shown."""
+    """Converts an exception to a status and Problem; unexpected ones are logged and hidden."""
     if isinstance(error, Refused):
         try:
             message = error.message

@@ -15,7 +15,7 @@ _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered w
 async def blob_response(
     request: Request, blobs: Blobs, name: str, media_type: str, headers: Mapping[str, str]
 ) -> Response:
-    """Streams; no file stands whole in memory. Raises what the store raises."""
+    """Streams a blob, or its requested range. The blob store's errors propagate."""
     return await range_response(request, partial(blobs.read, name), media_type, headers)
 
 
@@ -25,14 +25,14 @@ async def range_response(
     media_type: str,
     headers: Mapping[str, str],
 ) -> Response:
-    """`read` gives the bytes from a first to a last one."""
-    asked = parse_range(request.headers.get("range", ""))
+    """Answers a request with an optional Range header, using `read(first, last)`."""
+    byte_range = parse_range(request.headers.get("range", ""))
     common = {**headers, "Accept-Ranges": "bytes"}
-    if asked is None:
+    if byte_range is None:
         piece = await read(0, None)
         length = {"Content-Length": str(piece.size)}
         return StreamingResponse(piece.chunks, 200, {**common, **length}, media_type)
-    first, last = asked
+    first, last = byte_range
     if first is None:  # the last so many bytes
         size = (await read(0, -1)).size
         first, last = max(0, size - (last or 0)), None
@@ -48,11 +48,11 @@ async def range_response(
 
 
 def parse_range(header: str) -> tuple[int | None, int | None] | None:
-    """(first, last) of a single range; (None, n) for the last n bytes; None for the whole file."""
-    found = _ONE.fullmatch(header.strip())
-    if found is None or found.groups() == ("", ""):
+    """Parses Range to (first, last), (None, n) for the last n bytes, or None for everything."""
+    match = _ONE.fullmatch(header.strip())
+    if match is None or match.groups() == ("", ""):
         return None
-    first, last = (int(part) if part else None for part in found.groups())
+    first, last = (int(part) if part else None for part in match.groups())
     if first is not None and last is not None and last < first:
         return None
     return first, last

@@ -14,8 +14,8 @@ from dataclasses import dataclass
 
 from server.base.errors import TooMany
 
-MAX_BUCKETS = 20_000  # an untouched one is full again, so that forgetting it costs nothing
-MAX_LARGE_BODIES = 2  # bodies of more than a megabyte that one sender may have in flight
+MAX_BUCKETS = 20_000  # an idle bucket is full again, so evicting it changes nothing
+MAX_LARGE_BODIES = 2  # requests over a megabyte that one sender may have in flight
 SWEPT = 2  # buckets checked for expiry per request
 
 
@@ -41,7 +41,7 @@ BALLOT_RATE = RateLimit("vital", 100, 20)  # ballots and check-ins
 HEAVY_RATE = RateLimit("heavy", 40, 1)  # requests that cost a file, an image or a whole log
 PREVIEW_RATE = RateLimit(
     "look", 20, 0.5
-)  # at a list that is being corrected line by line; writes nothing
+)  # previews of a list that is being corrected line by line; they write nothing
 IMPORT_RATE = RateLimit("import", 6, 0.05)  # each occupies SQLite's only writer for up to a second
 PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # segments of a recording with all its cameras
 PEER_RATE = RateLimit("peer", 1000, 100)  # one other installation, playing recordings included
@@ -64,7 +64,7 @@ class TokenBucket:
 def take_token(
     bucket: TokenBucket | None, rate: RateLimit, now: float
 ) -> tuple[TokenBucket, float]:
-    """The bucket after one request, and the seconds until the next: 0 when this one may pass.
+    """Takes a token; returns the new bucket and the seconds to wait, 0 if the request passes.
 
     A request that may not pass costs nothing, so that asking early does not prolong the wait.
     """
@@ -88,36 +88,36 @@ class RateLimiter:
     def __len__(self) -> int:
         return len(self._buckets)
 
-    def require(self, who: str, rate: RateLimit) -> None:
+    def require(self, caller: str, rate: RateLimit) -> None:
         """Counts one request. Raises TooMany when it comes too soon."""
         if not self.enforced:
             return
-        now, key = self._clock(), (rate, who)
+        now, key = self._clock(), (rate, caller)
         bucket, wait = take_token(self._buckets.pop(key, None), rate, now)
         self._buckets[key] = bucket
-        self._forget(now)
+        self._evict_idle(now)
         if wait:
             raise TooMany("too_fast", retry_after=max(1, math.ceil(wait)))
 
     @contextmanager
-    def large_body_slot(self, who: str) -> Iterator[None]:
+    def large_body_slot(self, sender: str) -> Iterator[None]:
         """Holds one of the sender's slots for a large request body.
 
         Raises TooMany when all of them are in use.
         """
-        if self._large[who] >= MAX_LARGE_BODIES:
+        if self._large[sender] >= MAX_LARGE_BODIES:
             raise TooMany("large_on_the_way", retry_after=5)
-        self._large[who] += 1
+        self._large[sender] += 1
         try:
             yield
         finally:
-            self._large[who] -= 1
-            self._large += Counter()  # keeps those above zero alone
+            self._large[sender] -= 1
+            self._large += Counter()  # drops the zero counts
 
-    def large_bodies_in_flight(self, who: str) -> int:
-        return self._large[who]
+    def large_bodies_in_flight(self, sender: str) -> int:
+        return self._large[sender]
 
-    def _forget(self, now: float) -> None:
+    def _evict_idle(self, now: float) -> None:
         for _ in range(SWEPT):
             oldest = next(iter(self._buckets))
             full = now - self._buckets[oldest].at > oldest[0].refill_seconds

@@ -8,9 +8,9 @@ from starlette.types import Receive, Scope, Send
 
 
 class RouteIndex(BaseRoute):
-    """Matches as the list of routes would: the first full match, or else the first partial one.
+    """A router that tries only routes whose last path segment can match the request's.
 
-    It tries only those whose last path segment is the request's, or has a parameter.
+    Like a list of routes, it picks the first full match, or else the first partial one.
     """
 
     def __init__(self, routes: Iterable[Route | WebSocketRoute]) -> None:
@@ -27,11 +27,11 @@ class RouteIndex(BaseRoute):
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
         best: tuple[Match, Scope] = Match.NONE, {}
         for route in self._by_ending.get(scope["path"].rpartition("/")[2], self._with_parameter):
-            match, found = route.matches(scope)
+            match, child_scope = route.matches(scope)
             if match is Match.FULL:
-                return match, {**found, "route": route}
+                return match, {**child_scope, "route": route}
             if match is Match.PARTIAL and best[0] is Match.NONE:
-                best = match, {**found, "route": route}
+                best = match, {**child_scope, "route": route}
         return best
 
     async def handle(self, scope: Scope, receive: Receive, send: Send) -> None:

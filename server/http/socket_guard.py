@@ -24,14 +24,14 @@ log = structlog.get_logger()
 
 @dataclass(eq=False, slots=True)
 class _OpenSocket:
-    """One socket. The first poll counts as a change: access may just have ended."""
+    """A watched WebSocket. Its first poll counts as a change, as access may just have ended."""
 
     changed: asyncio.Event = field(default_factory=asyncio.Event)
     seen: PermissionSnapshot | None = ("never",)
 
 
 class RevocationMonitor:
-    """One per process. It polls, so that no code that revokes has to notify it."""
+    """Polls the permissions of open WebSockets, so that revoking code need not notify them."""
 
     def __init__(self, database: Database, clock: Callable[[], datetime]) -> None:
         self._database = database
@@ -63,11 +63,11 @@ class RevocationMonitor:
                 del self._open[sign_in_id]
 
     def open_sockets(self) -> Iterable[Collection[_OpenSocket]]:
-        """The open sockets, by sign-in."""
+        """Returns the open sockets, grouped by sign-in."""
         return self._open.values()
 
     def require_capacity(self, sign_in_id: str) -> None:
-        """Raises TooMany when one sign-in has as many sockets here as it may."""
+        """Raises TooMany if a sign-in already has MAX_SOCKETS open in this process."""
         if len(self._open.get(sign_in_id, ())) >= MAX_SOCKETS:
             raise TooMany("too_many_sockets", retry_after=RETRY_AFTER, most=MAX_SOCKETS)
 
@@ -77,20 +77,20 @@ class RevocationMonitor:
                 self._opened.clear()
                 await self._opened.wait()
             try:
-                await self._look()
+                await self._poll()
             except Unavailable:
-                pass  # the database says so itself
+                pass  # the database logs its own outages
             except Exception as error:  # no fault must end the watching
                 log.error("guard_failed", exc_info=error)
             await asyncio.sleep(POLL_INTERVAL)
 
-    async def _look(self) -> None:
-        asked = {one: list(sockets) for one, sockets in self._open.items()}
-        if not asked:
+    async def _poll(self) -> None:
+        watched = {sign_in_id: list(sockets) for sign_in_id, sockets in self._open.items()}
+        if not watched:
             return
-        found = await self._database.read(permission_snapshots, asked, self._clock())
-        for sign_in_id, sockets in asked.items():
+        snapshots = await self._database.read(permission_snapshots, watched, self._clock())
+        for sign_in_id, sockets in watched.items():
             for entry in sockets:
-                if entry.seen != found.get(sign_in_id):
-                    entry.seen = found.get(sign_in_id)
+                if entry.seen != snapshots.get(sign_in_id):
+                    entry.seen = snapshots.get(sign_in_id)
                     entry.changed.set()

@@ -14,7 +14,7 @@ from server.http.call import Call
 from server.store.caller import Principal
 
 RECHECK_INTERVAL = (
-    30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling
+    30.0  # seconds, even without a change; the check also keeps the sign-in from idling out
 )
 RECHECK_STEP = 3.0  # seconds; sockets that are due within one step are checked in one batch
 AGAIN = 1.0  # seconds until an unavailable database is retried
@@ -39,7 +39,7 @@ async def wait_for_revocation(
             try:
                 principal = await authenticate(services, socket, now)
                 principal = await authorise(services, call.route, call.path, principal, now)
-            except Unavailable:  # nobody can be asked
+            except Unavailable:  # the database is down
                 await asyncio.sleep(AGAIN)
                 changed.set()
             except Refused as refused:

@@ -8,17 +8,17 @@ from server.store.database import Connection
 
 
 def factor_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """For signing in and the roll call, on the device where it was proven."""
+    """Returns how long a second factor counts for sign-in and roll call on its device."""
     return _minutes(conn, "factor.fresh_minutes", now)
 
 
 def step_up_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """For opening recordings and deciding on other people's secrets."""
+    """Returns how long a step-up allows opening recordings and managing others' credentials."""
     return _minutes(conn, "factor.step_up_minutes", now)
 
 
 def playback_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """For the files of a recording that was opened: a session is longer than a step-up."""
+    """Returns how long an opened recording stays playable, since sessions outlast a step-up."""
     return _minutes(conn, "recording.watching_minutes", now)
 
 

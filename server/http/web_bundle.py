@@ -48,7 +48,7 @@ class Asset:
     _compressing: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def compressed(self) -> bytes:
-        """In a thread: the largest file takes seconds, for which no session may stand still."""
+        """Returns the gzipped file, compressing it once in a thread, which can take seconds."""
         async with self._compressing:
             if self._compressed is None:
                 self._compressed = await asyncio.to_thread(gzip.compress, self.body, 9, mtime=0)
@@ -75,7 +75,7 @@ class Bundle:
         return cls(assets, total.hexdigest() if assets else "")
 
     async def respond(self, request: Request) -> Response:
-        """The file asked for; any other page address gets index.html, which draws it."""
+        """Serves a static file, or index.html for any client-side route."""
         if request.method not in ("GET", "HEAD"):
             return problem_response(NotFound())
         name = request.url.path.lstrip("/")
@@ -97,7 +97,7 @@ class Bundle:
 
 
 def _etag_matches(tags: str, etag: str) -> bool:
-    """RFC 9110, 13.1.2: weak comparison with a list, as a compressing proxy weakens the tags."""
+    """Compares If-None-Match weakly (RFC 9110, 13.1.2), as compressing proxies weaken ETags."""
     return any(tag.strip().removeprefix("W/") in (etag, "*") for tag in tags.split(","))
 
 

@@ -62,7 +62,7 @@ class Leadership:
                     expiry.reschedule(renewed)
 
     async def _acquire(self) -> float | None:
-        """The event loop's time until which we may work; None if we may not."""
+        """Acquires or renews the lease; returns its deadline in loop time, or None on failure."""
         loop = asyncio.get_running_loop()
         deadline = loop.time() + LEASE - STOP_MARGIN
         held = await self._database.write(

@@ -1,4 +1,4 @@
-"""Job scheduler: runs each named job when a change wakes it or when it is due."""
+"""Runs each background job when a change wakes it or when it is due, in the elected worker."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
@@ -48,7 +48,7 @@ class Job:
 
 
 def retry_backoff(failures: int) -> float:
-    """Seconds until the next attempt after this many failures in a row."""
+    """Returns the seconds until the next attempt after this many failures in a row."""
     return min(MAX_BACKOFF, FIRST_BACKOFF * 2.0 ** min(failures - 1, 16))
 
 
@@ -70,10 +70,10 @@ class Scheduler:
 
         Every job runs once at the start, because nobody may have listened until now.
         """
-        stored = {one.name: one for one in await self._database.read(store.all_statuses)}
+        stored = {row.name: row for row in await self._database.read(store.all_statuses)}
         now = self._clock()
         self._statuses = {name: stored.get(name) or JobStatus(name, now) for name in self.jobs}
-        self._runs = {name: {None: (one.failures, now)} for name, one in self._statuses.items()}
+        self._runs = {name: {None: (row.failures, now)} for name, row in self._statuses.items()}
         self._listening = False
         self._save_now.set()
         async with asyncio.TaskGroup() as tasks:
@@ -198,5 +198,5 @@ def _outcome(status: JobStatus) -> tuple[bool, bool, str]:
 
 
 def _name(error: Exception) -> str:
-    """The refusal's code or the exception's class. Its message might quote a session."""
+    """Returns an error's code or class name; its message might quote a session's content."""
     return error.code if isinstance(error, Refused) else type(error).__name__

@@ -32,7 +32,7 @@ from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.trust_files import ALLOW_SHA1, read_trust_folder
 
 WEAK_DIGESTS = {"md2", "md5", "sha1"}
-# A list that has run out still tells who was revoked, and is no worse than having none.
+# An expired list still names revoked certificates, and is no worse than having none.
 ANY_AGE = CertRevTrustPolicy(
     NO_REVOCATION,
     freshness=timedelta(days=365_000),
@@ -48,11 +48,11 @@ class Chain:
 
     @property
     def fingerprints(self) -> list[bytes]:
-        return [one.sha256 for one in self.path.iter_certs(True)]
+        return [certificate.sha256 for certificate in self.path.iter_certs(True)]
 
     @property
     def sha1_authorities(self) -> list[str]:
-        return [name_of(one.subject) for one in _sha1_authorities(self.path)]
+        return [name_of(authority.subject) for authority in _sha1_authorities(self.path)]
 
 
 class TrustStore:
@@ -61,8 +61,8 @@ class TrustStore:
         self.certificates = list(self._folder.certificates)
         self.known = RevocationData(self._folder.lists)  # and what is fetched
         self.carried = RevocationData()  # by the file
-        self._roots = [one for one in self.certificates if one.self_issued]
-        self._own = [x509.Certificate.load(one) for one in expected.authorities]
+        self._roots = [cert for cert in self.certificates if cert.self_issued]
+        self._own = [x509.Certificate.load(der) for der in expected.authorities]
         self._fetcher = None
         if expected.revocation_cache:
             # Imported late: the verifier page has no HTTP client.
@@ -71,13 +71,13 @@ class TrustStore:
             self._fetcher = RevocationFetcher(expected.revocation_cache, expected.now)
 
     def missing(self, code: str, **params: str) -> SignatureFault:
-        """A fault that an unreadable file in the trust folder may have caused."""
+        """Builds a fault that also names unreadable trust files, which may have caused it."""
         return SignatureFault(code, bad_files=", ".join(self._folder.bad_files), **params)
 
     async def chain(
         self, certificate: x509.Certificate, at: datetime, listed: bool = True
     ) -> Chain:
-        """The certificate's chain to a root.
+        """Builds and validates the certificate's chain to a trusted root, as of `at`.
 
         With `listed`, revocation data for that time is required. Raises SignatureFault.
         """
@@ -110,17 +110,17 @@ class TrustStore:
     async def _validate(self, chain: Chain, at: datetime, listed: bool) -> None:
         path = chain.path
         await async_validate_path(self._context(path, at, RevocationData(), ANY_AGE), path)
-        for one in _sha1_authorities(path):
-            if one.sha256 not in self._folder.sha1_allowed:
-                raise self.missing("sha1_authority", issuer=name_of(one.subject), prefix=ALLOW_SHA1)
+        for ca in _sha1_authorities(path):
+            if ca.sha256 not in self._folder.sha1_allowed:
+                raise self.missing("sha1_authority", issuer=name_of(ca.subject), prefix=ALLOW_SHA1)
         if listed and chain.independent:
             for part in _parts(path):
                 await self._fetch(part, at)
         await self._require_unrevoked(path, at, self.known)
         await self._require_unrevoked(path, at, self.carried)
-        every = self.known + self.carried
-        if listed and not await self._is_current(path, at, every):
-            lacking = [one for one in _parts(path) if not await self._is_current(one, at, every)]
+        data = self.known + self.carried
+        if listed and not await self._is_current(path, at, data):
+            lacking = [sub for sub in _parts(path) if not await self._is_current(sub, at, data)]
             raise self.missing(
                 "no_list",
                 issuer=name_of(lacking[0].last.issuer),
@@ -145,18 +145,18 @@ class TrustStore:
     async def _require_unrevoked(
         self, path: ValidationPath, at: datetime, data: RevocationData
     ) -> None:
-        """Raises RevokedError if any authentic list or response says so, whatever the others say.
+        """Raises RevokedError if any authentic list or response revokes a certificate here.
 
         Path validation alone stops at the first OCSP response that says "good".
         """
-        for one in path.iter_certs(False):
+        for certificate in path.iter_certs(False):
             context = self._context(path, at, RevocationData(data.lists), ANY_AGE)
             with suppress(errors.CRLValidationError):
-                await verify_crl(one, path, context)
-            for response in data.responses_about(one):
+                await verify_crl(certificate, path, context)
+            for response in data.responses_about(certificate):
                 context = self._context(path, at, RevocationData([], [response]), ANY_AGE)
                 with suppress(errors.OCSPValidationError):
-                    await verify_ocsp_response(one, path, context)
+                    await verify_ocsp_response(certificate, path, context)
 
     async def _is_current(self, path: ValidationPath, at: datetime, data: RevocationData) -> bool:
         """Whether `data` shows that no certificate of `path` was revoked at that time."""
@@ -189,7 +189,7 @@ class _Algorithms(DisallowWeakAlgorithmsPolicy):
         super().__init__()  # type: ignore[no-untyped-call]
         self._with_sha1 = DisallowWeakAlgorithmsPolicy({"md2", "md5"})
         self._keys = {
-            path.find_issuing_authority(one).public_key.sha256 for one in _sha1_authorities(path)
+            path.find_issuing_authority(ca).public_key.sha256 for ca in _sha1_authorities(path)
         }
 
     def signature_algorithm_allowed(
@@ -204,20 +204,20 @@ class _Algorithms(DisallowWeakAlgorithmsPolicy):
 
 
 def _parts(path: ValidationPath) -> list[ValidationPath]:
-    """The paths from the root to each certificate, the shortest first."""
+    """Returns the paths from the root to each certificate, the shortest first."""
     certificates = list(path.iter_certs(False))
     return [
-        ValidationPath(path.trust_anchor, certificates[:index], one)
-        for index, one in enumerate(certificates)
+        ValidationPath(path.trust_anchor, certificates[:index], certificate)
+        for index, certificate in enumerate(certificates)
     ]
 
 
 def _sha1_authorities(path: ValidationPath) -> list[x509.Certificate]:
-    return [one for one in path.iter_certs(False) if is_sha1_authority(one)]
+    return [cert for cert in path.iter_certs(False) if is_sha1_authority(cert)]
 
 
 def is_sha1_authority(certificate: x509.Certificate) -> bool:
-    """Whether it is a certificate or time-stamping authority's, and signed with SHA-1."""
+    """Returns whether a CA's or time-stamping authority's certificate is signed with SHA-1."""
     sha1 = certificate["signature_algorithm"]["algorithm"].native.startswith("sha1_")
     return bool(sha1 and (certificate.ca or may_stamp(certificate)))
 
@@ -225,7 +225,7 @@ def is_sha1_authority(certificate: x509.Certificate) -> bool:
 def _fault_of(
     error: errors.ValidationError, certificate: x509.Certificate
 ) -> SignatureFault | None:
-    """None if the path is no chain of this certificate at all."""
+    """Converts a validation error to a SignatureFault; None if the path simply does not fit."""
     name = name_of(certificate.subject)
     match error:
         case errors.RevokedError():
@@ -245,10 +245,10 @@ def name_of(name: x509.Name) -> str:
 
 
 def is_issued_to(certificate: x509.Certificate, person: str) -> bool:
-    """Authorities write names in capitals, without diacritics, or with a number after them."""
-    named = re.sub(r"[ -]+\d{6,}$", "", name_of(certificate.subject))
-    same = fold_for_matching if named.isascii() else canonical_spelling
-    return same(named) == same(person)
+    """Matches a certificate's subject to a name, allowing capitals, ASCII and a final number."""
+    subject = re.sub(r"[ -]+\d{6,}$", "", name_of(certificate.subject))
+    normalise = fold_for_matching if subject.isascii() else canonical_spelling
+    return normalise(subject) == normalise(person)
 
 
 def may_sign(certificate: x509.Certificate) -> bool:

@@ -36,55 +36,58 @@ def trust_files(folder: Path | None) -> list[Path]:
 
 
 def read_trust_folder(folder: Path | None) -> TrustFolder:
-    """A file that cannot be read whole contributes nothing, and is named in `bad_files`.
+    """Loads the trust folder's certificates and CRLs, listing unreadable files in `bad_files`.
 
-    So is a file with a damaged copy of another certificate, but only that copy is left out.
+    A file with a damaged copy of another certificate is listed too, but only that copy is skipped.
     """
-    found = TrustFolder()
+    trust = TrustFolder()
     read: list[tuple[str, x509.Certificate]] = []
     for file in trust_files(folder):
         try:
             items = _read_file(file)
         except (OSError, *PARSE_ERRORS):
-            found.bad_files.append(file.name)
+            trust.bad_files.append(file.name)
             continue
-        certificates = [one for one in items if isinstance(one, x509.Certificate)]
-        read += [(file.name, one) for one in certificates]
-        found.lists += [one for one in items if isinstance(one, crl.CertificateList)]
+        certificates = [item for item in items if isinstance(item, x509.Certificate)]
+        read += [(file.name, cert) for cert in certificates]
+        trust.lists += [item for item in items if isinstance(item, crl.CertificateList)]
         if file.name.lower().startswith(ALLOW_SHA1):
-            found.sha1_allowed |= {one.sha256 for one in certificates}
-    every = [one for _, one in read]
-    for name, one in read:
-        if not _is_damaged_copy(one, every):
-            found.certificates.append(one)
-        elif name not in found.bad_files:
-            found.bad_files.append(name)
-    return found
+            trust.sha1_allowed |= {cert.sha256 for cert in certificates}
+    all_certs = [cert for _, cert in read]
+    for name, cert in read:
+        if not _is_damaged_copy(cert, all_certs):
+            trust.certificates.append(cert)
+        elif name not in trust.bad_files:
+            trust.bad_files.append(name)
+    return trust
 
 
-def _is_damaged_copy(one: x509.Certificate, every: list[x509.Certificate]) -> bool:
-    """Path building keeps only the first certificate of an issuer and serial number."""
+def _is_damaged_copy(cert: x509.Certificate, known: list[x509.Certificate]) -> bool:
+    """Returns whether a certificate is a corrupt duplicate of an authentic one.
+
+    Path building keeps only the first certificate of an issuer and serial number.
+    """
 
     def is_authentic(certificate: x509.Certificate) -> bool:
-        return any(is_signed_by(certificate, issuer) for issuer in every)
+        return any(is_signed_by(certificate, issuer) for issuer in known)
 
-    same = [each for each in every if each.issuer_serial == one.issuer_serial]
-    return any(each.sha256 != one.sha256 and is_authentic(each) for each in same) and (
-        not is_authentic(one)
+    same = [other for other in known if other.issuer_serial == cert.issuer_serial]
+    return any(other.sha256 != cert.sha256 and is_authentic(other) for other in same) and (
+        not is_authentic(cert)
     )
 
 
 def is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
-    """The name does not suffice: an authority keeps it when it changes its key."""
+    """Verifies the authority's signature on a certificate or CRL; a name may have many keys."""
     # Slow to import, and the health check reads the folder.
     from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
 
     if item.issuer != authority.subject:
         return False
-    signed, how = item[0].dump(), item["signature_algorithm"]
+    signed, algorithm = item[0].dump(), item["signature_algorithm"]
     try:
         DefaultSignatureValidator().validate_signature(
-            item.signature, signed, authority.public_key, how
+            item.signature, signed, authority.public_key, algorithm
         )
     except (InvalidSignature, UnsupportedAlgorithm, NotImplementedError, *PARSE_ERRORS):
         return False
@@ -92,7 +95,7 @@ def is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
 
 
 def parse_lists(data: bytes) -> list[crl.CertificateList]:
-    """Raises one of PARSE_ERRORS for anything but revocation lists."""
+    """Parses revocation lists. Raises one of PARSE_ERRORS for anything else."""
     return [_list(der) for der in _der_blocks(data)]
 
 
@@ -100,11 +103,11 @@ def _read_file(file: Path) -> Sequence[TrustItem]:
     if file.suffix.lower() == ".crl":
         # Lists are fetched unattended: what comes in their place must never be a root.
         return parse_lists(file.read_bytes())
-    return [one for der in _der_blocks(file.read_bytes()) for one in _parse_trust_items(der)]
+    return [item for der in _der_blocks(file.read_bytes()) for item in _parse_trust_items(der)]
 
 
 def _der_blocks(data: bytes) -> list[bytes]:
-    """DER as it is, each block of PEM, or bare base64."""
+    """Extracts the DER structures from DER, PEM or bare base64 data."""
     if data[:1] == b"\x30" and data[1:2] >= b"\x80":  # a sequence of 128 bytes or more
         return [data]
     wide = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
@@ -112,14 +115,14 @@ def _der_blocks(data: bytes) -> list[bytes]:
     blocks = _BLOCK.findall(text)
     if len(blocks) != text.count("-----BEGIN "):
         raise ValueError("cut short")
-    return [base64.b64decode("".join(one.split()), validate=True) for one in blocks or [text]]
+    return [base64.b64decode("".join(block.split()), validate=True) for block in blocks or [text]]
 
 
 def _parse_trust_items(der: bytes) -> list[TrustItem]:
     if isinstance(core.Sequence.load(der)[0], core.ObjectIdentifier):  # a bundle, PKCS #7
         bundle = cms.ContentInfo.load(der)["content"]
-        certificates = [_certificate(one.dump()) for one in bundle["certificates"]]
-        return [*certificates, *(_list(one.dump()) for one in bundle["crls"])]
+        certificates = [_certificate(cert.dump()) for cert in bundle["certificates"]]
+        return [*certificates, *(_list(cert_list.dump()) for cert_list in bundle["crls"])]
     try:
         return [_certificate(der)]
     except ValueError:
@@ -127,16 +130,21 @@ def _parse_trust_items(der: bytes) -> list[TrustItem]:
 
 
 def _certificate(der: bytes) -> x509.Certificate:
-    one = x509.Certificate.load(der)
+    cert = x509.Certificate.load(der)
     # Fields are parsed only when read, and validation reads these of every certificate.
-    _ = one.issuer.native, one.not_valid_before, one.not_valid_after, one.subject.native
-    _ = one.self_issued, one.issuer_serial, one.key_identifier, one.authority_key_identifier
-    _ = one.ca, one.public_key.sha1, one["signature_algorithm"].native, one.signature
-    return one
+    _ = cert.issuer.native, cert.not_valid_before, cert.not_valid_after, cert.subject.native
+    _ = cert.self_issued, cert.issuer_serial, cert.key_identifier, cert.authority_key_identifier
+    _ = cert.ca, cert.public_key.sha1, cert["signature_algorithm"].native, cert.signature
+    return cert
 
 
 def _list(der: bytes) -> crl.CertificateList:
-    one = crl.CertificateList.load(der)
-    _ = one.issuer.native, one.issuer.hashable, one.authority_key_identifier, one.signature
-    _ = [one["tbs_cert_list"][name].native for name in ("this_update", "next_update")]
-    return one
+    parsed = crl.CertificateList.load(der)
+    _ = (
+        parsed.issuer.native,
+        parsed.issuer.hashable,
+        parsed.authority_key_identifier,
+        parsed.signature,
+    )
+    _ = [parsed["tbs_cert_list"][name].native for name in ("this_update", "next_update")]
+    return parsed

@@ -33,19 +33,19 @@ class TrustReport:
 def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
     folder = read_trust_folder(path)
     authorities = []
-    for one in {one.sha256: one for one in folder.certificates}.values():
-        if not (one.ca or one.self_issued) or one.not_valid_after < now:
+    for cert in {cert.sha256: cert for cert in folder.certificates}.values():
+        if not (cert.ca or cert.self_issued) or cert.not_valid_after < now:
             continue
-        lists = [each for each in folder.lists if is_signed_by(each, one)]
-        ends = (each["tbs_cert_list"]["next_update"].native for each in lists)
+        lists = [crl for crl in folder.lists if is_signed_by(crl, cert)]
+        ends = (crl["tbs_cert_list"]["next_update"].native for crl in lists)
         authorities.append(
             AuthorityReport(
-                name=name_of(one.subject),
-                has_root=any(is_signed_by(one, each) for each in folder.certificates),
+                name=name_of(cert.subject),
+                has_root=any(is_signed_by(cert, issuer) for issuer in folder.certificates),
                 has_list=bool(lists),
                 list_ends=max(filter(None, ends), default=None),
-                sha1=is_sha1_authority(one) and not one.self_issued,
-                sha1_allowed=one.sha256 in folder.sha1_allowed,
+                sha1=is_sha1_authority(cert) and not cert.self_issued,
+                sha1_allowed=cert.sha256 in folder.sha1_allowed,
             )
         )
     return TrustReport(folder.bad_files, authorities)
@@ -54,7 +54,7 @@ def inspect_trust_folder(path: Path, now: datetime) -> TrustReport:
 async def try_timestamps(
     url: str, trust_dir: Path, now: datetime, *, fetch: bool
 ) -> tuple[list[str], list[str]]:
-    """The roots of the stamps that `url` gives, and a sentence for each way in which it failed."""
+    """Requests trial time stamps from `url`; returns their roots' names and any errors."""
     roots, faults, client = set(), set(), TimestampClient(url)
     cache = NO_CACHE if fetch else None  # root must leave nothing in the service's own cache
     trust = TrustStore(SignatureExpectations(0, (), now, trust_dir, (), cache))

@@ -56,7 +56,7 @@ FURTHER_SIGNATURES = diff_analysis.StandardDiffPolicy(
         ]
     ),
 )
-LEEWAY = 36  # points above a signer's box: a hand that draws it covers no more than their title
+LEEWAY = 36  # points above a signer's box, so a hand-placed one covers at most their title
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,21 +68,21 @@ class Timestamp:
 
 
 async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> ValidatedPdf:
-    """Raises SignatureFault with the first thing that is wrong."""
+    """Validates a PDF's signatures and time stamps. Raises SignatureFault at the first fault."""
     trust = TrustStore(expected)
     reader = await check_integrity(pdf, expected, trust)
-    (stamps, unknown), found = await _stamps(reader, trust, expected.now), []
-    for one, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
-        later = [stamp for stamp in stamps if stamp.revision > one.signed_revision]
+    (stamps, unknown), valid = await _stamps(reader, trust, expected.now), []
+    for sig, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
+        later = [stamp for stamp in stamps if stamp.revision > sig.signed_revision]
         if not later:
             raise trust.missing("no_stamp", name=signer.name, stamp_root=", ".join(unknown))
-        stamp, chain = later[0], await trust.chain(one.signer_cert, later[0].at)
-        chains = (chain, *(each.chain for each in later))
-        sha1 = dict.fromkeys(name for each in chains for name in each.sha1_authorities)
-        found.append(
+        stamp, chain = later[0], await trust.chain(sig.signer_cert, later[0].at)
+        chains = (chain, *(other.chain for other in later))
+        sha1 = dict.fromkeys(name for other in chains for name in other.sha1_authorities)
+        valid.append(
             ValidSignature(
                 name=signer.name,
-                issuer=name_of(one.signer_cert.issuer),
+                issuer=name_of(sig.signer_cert.issuer),
                 independent=chain.independent,
                 at=stamp.at.isoformat(),
                 stamped_by=name_of(stamp.certificate.subject),
@@ -91,42 +91,45 @@ async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> Va
             )
         )
     # pyHanko passes over what no cross-reference names; a viewer that repairs the file shows it.
-    if len(pdf) != max(sum(list(one.byte_range)[-2:]) for one in reader.embedded_signatures):
+    if len(pdf) != max(sum(list(sig.byte_range)[-2:]) for sig in reader.embedded_signatures):
         raise SignatureFault("changed")
-    return ValidatedPdf(pdf, tuple(found), stamps[-1].certificate.not_valid_after)
+    return ValidatedPdf(pdf, tuple(valid), stamps[-1].certificate.not_valid_after)
 
 
 async def check_integrity(
     pdf: bytes, expected: SignatureExpectations, trust: TrustStore
 ) -> PdfFileReader:
-    """Checks that need no clock; adds what the file embeds to `trust`. Raises SignatureFault."""
+    """Checks that a PDF is unaltered and has the right signers. Raises SignatureFault.
+
+    Also adds its embedded certificates and revocation data to `trust`.
+    """
     reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
     top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
     require_only_signatures(reader, unsigned, top)
     signatures = reader.embedded_regular_signatures
     if not signatures:
         raise SignatureFault("unsigned")
-    for one in reader.embedded_signatures:
-        await _require_whole(one)
-        trust.certificates += one.other_embedded_certs
-    for turn, one in enumerate(signatures):
-        _require_signer(one.signer_cert, turn, expected.signers)
+    for sig in reader.embedded_signatures:
+        await _require_whole(sig)
+        trust.certificates += sig.other_embedded_certs
+    for turn, sig in enumerate(signatures):
+        _require_signer(sig.signer_cert, turn, expected.signers)
     if expected.distinct_keys:
-        _require_distinct_keys([one.signer_cert for one in signatures], expected.signers)
+        _require_distinct_keys([sig.signer_cert for sig in signatures], expected.signers)
     if "/DSS" in reader.root:
         trust.certificates += DocumentSecurityStore.read_dss(reader).load_certs()
     trust.carried = embedded_revocation_data(reader)
     return reader
 
 
-async def _require_whole(one: EmbeddedPdfSignature) -> None:
-    nobody = ValidationContext(trust_roots=[], allow_fetching=False)  # trust is asked apart
-    is_stamp = one.sig_object_type == "/DocTimeStamp"
+async def _require_whole(sig: EmbeddedPdfSignature) -> None:
+    no_trust = ValidationContext(trust_roots=[], allow_fetching=False)  # trust is checked later
+    is_stamp = sig.sig_object_type == "/DocTimeStamp"
     validate = async_validate_pdf_timestamp if is_stamp else async_validate_pdf_signature
-    if {one.md_algorithm, one.external_md_algorithm} & WEAK_DIGESTS:
-        raise SignatureFault("weak", name=name_of(one.signer_cert.subject))
-    policy = DEFAULT_DIFF_POLICY if one.docmdp_level is MDPPerm.NO_CHANGES else FURTHER_SIGNATURES
-    status = await validate(one, nobody, diff_policy=policy)
+    if {sig.md_algorithm, sig.external_md_algorithm} & WEAK_DIGESTS:
+        raise SignatureFault("weak", name=name_of(sig.signer_cert.subject))
+    policy = DEFAULT_DIFF_POLICY if sig.docmdp_level is MDPPerm.NO_CHANGES else FURTHER_SIGNATURES
+    status = await validate(sig, no_trust, diff_policy=policy)
     level = status.modification_level
     if not status.intact or not status.valid or level in (None, ModificationLevel.OTHER):
         raise SignatureFault("changed")
@@ -137,7 +140,7 @@ def _require_signer(certificate: x509.Certificate, turn: int, signers: Sequence[
     if turn >= len(signers):
         raise SignatureFault("no_authority", name=name)
     if not is_issued_to(certificate, signers[turn].name):
-        later = any(is_issued_to(certificate, one.name) for one in signers[turn + 1 :])
+        later = any(is_issued_to(certificate, signer.name) for signer in signers[turn + 1 :])
         raise SignatureFault("order" if later else "person", name=name, wanted=signers[turn].name)
     if not may_sign(certificate):
         raise SignatureFault("usage", name=name)
@@ -156,15 +159,15 @@ def _require_distinct_keys(
 async def _stamps(
     reader: PdfFileReader, trust: TrustStore, now: datetime
 ) -> tuple[list[Timestamp], list[str]]:
-    """The stamps of authorities that count here, and the issuers of the others' certificates.
+    """Returns a PDF's trusted time stamps, and the issuers of the untrusted ones.
 
-    Others are no fault: a signer's own program may have added them.
+    Untrusted stamps are no fault: a signer's own program may have added them.
     """
     stamps: list[Timestamp] = []
     unknown = set()
-    for one in reader.embedded_timestamp_signatures:
-        certificate = one.signer_cert
-        at = one.signed_data["encap_content_info"]["content"].parsed["gen_time"].native
+    for sig in reader.embedded_timestamp_signatures:
+        certificate = sig.signer_cert
+        at = sig.signed_data["encap_content_info"]["content"].parsed["gen_time"].native
         if not may_stamp(certificate):
             continue
         try:
@@ -174,11 +177,13 @@ async def _stamps(
                 raise
             unknown.add(name_of(certificate.issuer))
         else:
-            stamps.append(Timestamp(one.signed_revision, at, certificate, chain))
+            stamps.append(Timestamp(sig.signed_revision, at, certificate, chain))
     for index, stamp in enumerate(stamps):
         # The cell's own clock cannot prolong what an independent authority vouched for.
         independent = stamp.chain.independent
-        later = (one.at for one in stamps[index + 1 :] if one.chain.independent >= independent)
+        later = (
+            newer.at for newer in stamps[index + 1 :] if newer.chain.independent >= independent
+        )
         try:
             await trust.chain(stamp.certificate, max(stamp.at, next(later, now)), listed=False)
         except SignatureFault:

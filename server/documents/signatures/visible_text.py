@@ -50,7 +50,7 @@ class Letter:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """Letters that the file sets in one go."""
+    """The letters of one PDF text object, in one font and size."""
 
     face: str
     size: float
@@ -58,13 +58,13 @@ class Run:
 
     def stretch(self, boxes: list[Box]) -> TextSpan:
         left, right, y = self.letters[0].left, self.letters[-1].right, self.letters[0].y
-        covered = any(_meet(box, (left, y, right, y + self.size)) for box in boxes)
-        text = "".join(one.text + one.marks for one in self.letters)
+        covered = any(_overlap(box, (left, y, right, y + self.size)) for box in boxes)
+        text = "".join(letter.text + letter.marks for letter in self.letters)
         return TextSpan(text, left, right, y, covered)
 
 
 def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
-    """The text outside signature boxes; `bare` if it may have none. Raises SignatureFault."""
+    """Extracts a PDF's visible text; `bare` forbids form fields. Raises SignatureFault."""
     with pypdfium2.PdfDocument(pdf) as document, pypdfium2.PdfDocument.new() as copy:
         if len(document) > MAX_PAGES or (bare and raw.FPDF_GetFormType(document)):
             raise SignatureFault("unreadable")
@@ -79,31 +79,31 @@ def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
 
 
 def _face(copy: Any, data: bytes) -> Any:
-    held = (ctypes.c_uint8 * len(data)).from_buffer_copy(data)
-    return raw.FPDFText_LoadFont(copy, held, len(data), raw.FPDF_FONT_TRUETYPE, True)
+    buffer = (ctypes.c_uint8 * len(data)).from_buffer_copy(data)
+    return raw.FPDFText_LoadFont(copy, buffer, len(data), raw.FPDF_FONT_TRUETYPE, True)
 
 
 def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[TextSpan, ...]:
     page, disguised = document[index], SignatureFault("disguised", page=str(index + 1))
     (width, height), runs = page.get_size(), list(_runs(page))
-    legible = all(one.face in faces and _legible(one, width, height) for one in runs)
+    legible = all(run.face in faces and _legible(run, width, height) for run in runs)
     if not legible or max(width, height) > LONGEST_SIDE:
         raise disguised
     boxes = list(_annotated(page))
-    stretches = tuple(one.stretch(boxes) for one in _with_marks_attached(runs))
+    spans = tuple(run.stretch(boxes) for run in _with_marks_attached(runs))
     for path in page.get_objects([raw.FPDF_PAGEOBJ_PATH], max_depth=1):
-        if _is_rule(path, stretches):
+        if _is_rule(path, spans):
             raw.FPDFPageObj_SetIsActive(path, False)
-    again = copy.new_page(width, height)
+    redrawn = copy.new_page(width, height)
     for run in runs:
-        _draw(run, faces[run.face], again)
+        _draw(run, faces[run.face], redrawn)
     unsigned = raw.FPDF_GetSignatureCount(document) == 0
-    shown, ours = _picture(page, unsigned), _picture(again, False)
-    if _has_more(shown, ours, ADDED) or _has_more(ours, shown, FADED):
+    shown, expected = _picture(page, unsigned), _picture(redrawn, False)
+    if _has_more(shown, expected, ADDED) or _has_more(expected, shown, FADED):
         raise disguised
     page.close()
-    again.close()
-    return stretches
+    redrawn.close()
+    return spans
 
 
 def _runs(page: Any) -> Iterator[Run]:
@@ -126,7 +126,7 @@ def _runs(page: Any) -> Iterator[Run]:
 
 
 def _with_marks_attached(runs: list[Run]) -> list[Run]:
-    """Without the runs that are one mark on a letter; that letter gets the mark."""
+    """Moves separately set diacritics onto their letters, and returns the remaining runs."""
     loose = [n for n, run in enumerate(runs) if is_mark(run.letters[0].text)]
     attached: set[int] = set()
     for n in loose * MAX_MARKS:  # pdfium orders them from left to right, not as they were set
@@ -137,7 +137,10 @@ def _with_marks_attached(runs: list[Run]) -> list[Run]:
 
 
 def _attach(run: Run, base: Run) -> bool:
-    """Only exactly where we set it: elsewhere a mark could hide in the ink of a letter."""
+    """Attaches a diacritic to the last letter of `base` if it is exactly where we set it.
+
+    Anywhere else, a mark could hide in a letter's ink.
+    """
     mark, letter = run.letters[0], base.letters[-1]
     if len(run.letters) > 1 or not is_mark(mark.text) or run.face not in TEXT_FACES:
         return False
@@ -153,57 +156,57 @@ def _attach(run: Run, base: Run) -> bool:
 
 
 def _legible(run: Run, width: float, height: float) -> bool:
-    """On the page, on one line, and each letter after the one before it."""
+    """Returns whether text lies on the page, on one line, in order and in a legible size."""
     first, last = run.letters[0], run.letters[-1]
     inside = first.x >= 0 and last.right <= width and 0 <= first.y <= height - run.size
     in_order = all(
-        one.y == after.y and max(one.x, (one.left + one.right) / 2) < after.x
-        for one, after in pairwise(run.letters)
+        letter.y == after.y and max(letter.x, (letter.left + letter.right) / 2) < after.x
+        for letter, after in pairwise(run.letters)
     )
     return inside and in_order and SMALLEST <= run.size <= LARGEST
 
 
-def _is_rule(path: Any, stretches: tuple[TextSpan, ...]) -> bool:
-    """A thin line of a table or under a word, which strikes nothing out."""
+def _is_rule(path: Any, spans: tuple[TextSpan, ...]) -> bool:
+    """Returns whether a path is a thin table line or underline that crosses no text."""
     left, bottom, right, top = box = path.get_bounds()
     return min(right - left, top - bottom) <= THICKEST_RULE and not any(
-        _meet(box, (one.left, one.y + 1, one.right, one.y + SMALLEST)) for one in stretches
+        _overlap(box, (span.left, span.y + 1, span.right, span.y + SMALLEST)) for span in spans
     )
 
 
 def _annotated(page: Any) -> Iterator[Box]:
     for n in range(raw.FPDFPage_GetAnnotCount(page)):
-        one, box = raw.FPDFPage_GetAnnot(page, n), raw.FS_RECTF()
-        raw.FPDFAnnot_GetRect(one, box)
-        raw.FPDFPage_CloseAnnot(one)
+        annotation, box = raw.FPDFPage_GetAnnot(page, n), raw.FS_RECTF()
+        raw.FPDFAnnot_GetRect(annotation, box)
+        raw.FPDFPage_CloseAnnot(annotation)
         across, up = (box.left, box.right), (box.bottom, box.top)
         yield min(across), min(up), max(across), max(up)
 
 
-def _meet(one: Box, other: Box) -> bool:
-    return all(max(one[n], other[n]) < min(one[n + 2], other[n + 2]) for n in (0, 1))
+def _overlap(box: Box, other: Box) -> bool:
+    return all(max(box[n], other[n]) < min(box[n + 2], other[n + 2]) for n in (0, 1))
 
 
 def _draw(run: Run, face: Any, page: Any) -> None:
     for letter in run.letters:
-        made = raw.FPDFPageObj_CreateTextObj(page.pdf, face, run.size)
+        glyph = raw.FPDFPageObj_CreateTextObj(page.pdf, face, run.size)
         wide = (_LIGATURES.get(letter.text, letter.text) + "\0").encode("utf-16-le")
-        raw.FPDFText_SetText(made, ctypes.cast(ctypes.c_char_p(wide), raw.FPDF_WIDESTRING))
-        raw.FPDFPageObj_Transform(made, 1, 0, 0, 1, letter.x, letter.y)
-        raw.FPDFPage_InsertObject(page, made)
+        raw.FPDFText_SetText(glyph, ctypes.cast(ctypes.c_char_p(wide), raw.FPDF_WIDESTRING))
+        raw.FPDFPageObj_Transform(glyph, 1, 0, 0, 1, letter.x, letter.y)
+        raw.FPDFPage_InsertObject(page, glyph)
 
 
 def _picture(page: Any, annotated: bool) -> Any:
     return page.render(SCALE, grayscale=True, draw_annots=annotated)
 
 
-def _has_more(one: Any, other: Any, shades: tuple[int, int]) -> bool:
-    ink, near = _darker(one, shades[0]), _darker(other, shades[1])
+def _has_more(picture: Any, other: Any, shades: tuple[int, int]) -> bool:
+    ink, near = _darker(picture, shades[0]), _darker(other, shades[1])
     for step in (1, other.stride):
         near |= near << step | near >> step
     return bool(ink & ~near)
 
 
 def _darker(picture: Any, shade: int) -> int:
-    """A bit for each pixel."""
+    """Returns a bit mask of the pixels that are darker than `shade`."""
     return int(bytes(picture.buffer).translate(b"1" * shade + b"0" * (256 - shade)), 2)
