@@ -64,7 +64,7 @@ class Interval:
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """A check-in: the first, one after having left, or one at the other place."""
+    """One check-in of a member: the first, a return, or a move between room and remote."""
 
     place: Place
     how: str
@@ -122,7 +122,7 @@ class Member:
 
     @property
     def is_excluded(self) -> bool:
-        """May not be in the session, whatever else they lead."""
+        """Whether the member is barred from the session or was removed by the chair."""
         return self.barred is not None or self.attendance is Attendance.REMOVED
 
     @property
@@ -139,13 +139,13 @@ class Member:
 
     @property
     def moves(self) -> tuple[Arrival, ...]:
-        """The arrivals at another place than the one before."""
+        """The check-ins at which the member moved between the meeting room and remote."""
         pairs = zip(self.arrivals, self.arrivals[1:], strict=False)
         return tuple(new for old, new in pairs if new.place is not old.place)
 
     @property
     def vouched(self) -> bool:
-        """Whether some check-in of theirs rests on chair and secretary."""
+        """Whether the member was ever checked in by chair and secretary vouching for them."""
         return any(arrival.how == "vouch" for arrival in self.arrivals)
 
     @property
@@ -153,12 +153,12 @@ class Member:
         return standing(self.line)
 
     def certificate(self, key_id: str) -> Certificate | None:
-        """That key's certificate, revoked ones too."""
+        """Returns the member's certificate for this device key, even if revoked, or None."""
         return next((c for c in self.certificates if c.key_id == key_id), None)
 
 
 def standing(line: RosterLine) -> MemberStanding:
-    """The roster row as the rules see it."""
+    """Converts a roster line to the member status that the voting rules use."""
     return MemberStanding(
         line.id,
         Category.OFFICIAL if line.official else Category.PROBATIONARY,
@@ -243,11 +243,11 @@ class Motion:
         return self.rule.kind
 
     def cast_of(self, person: str) -> CastChoice | None:
-        """What counts for that person: their own ballot before a hand."""
+        """Returns the person's vote; their own ballot overrides a hand entered for them."""
         return self.ballots.get(person) or self.hands.get(person)
 
     def has_voted(self, person: str) -> bool:
-        """Always False on paper, where nobody knows."""
+        """Whether the person has voted on this motion; always False for a paper ballot."""
         return person in self.box.ballots if self.box else self.cast_of(person) is not None
 
     @property
@@ -256,13 +256,13 @@ class Motion:
 
     @property
     def pending(self) -> bool:
-        """Open, or closed and not yet announced: nothing else may be decided meanwhile."""
+        """Whether the vote is open, or closed and not yet announced."""
         return self.stage in (MotionStage.OPEN, MotionStage.CLOSED)
 
 
 @dataclass(frozen=True, slots=True)
 class Turn:
-    """A turn at the floor."""
+    """One member's turn to speak."""
 
     person: str
     item: str | None
@@ -290,7 +290,7 @@ class Message:
 
 @dataclass(frozen=True, slots=True)
 class Guest:
-    """An officer of the upper committee."""
+    """An officer of the upper committee who asked to observe the session."""
 
     name: str
     committee: str
@@ -373,7 +373,7 @@ class Showing:
 
 @dataclass(frozen=True, slots=True)
 class ChairQuestion:
-    """Whether the chair is still there, and who has done anything since it was asked."""
+    """A pending check on whether the chair is there: when asked, and who has acted since."""
 
     at: datetime
     heard: frozenset[str] = frozenset()
@@ -381,7 +381,7 @@ class ChairQuestion:
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """The fold. `heads` of the ledger are the hashes of all events.
+    """A session's complete state, computed by applying its log's events in order.
 
     `convened` is the first event, with the people of the last amendment of the summons.
     """
@@ -468,11 +468,11 @@ class State:
     @property
     def documents(self) -> tuple[DocumentLine, ...]:
         """The current attachments, in the order in which they were added."""
-        gone = {one.document.id for one in self.withdrawn}
+        gone = {withdrawal.document.id for withdrawal in self.withdrawn}
         return tuple(d for d in (*self.convened.documents, *self.added) if d.id not in gone)
 
     def document(self, document_id: str) -> DocumentLine | None:
-        return next((one for one in self.documents if one.id == document_id), None)
+        return next((doc for doc in self.documents if doc.id == document_id), None)
 
     @property
     def shown(self) -> PaperShown | None:
@@ -481,7 +481,7 @@ class State:
         return last.place if last and last.end is None else None
 
     def came_late(self, member: Member) -> bool:
-        """First counted as here when the roll had been finished."""
+        """Whether the member was first present only after the roll call had finished."""
         return (
             member.attended
             and self.roll_at is not None

@@ -17,7 +17,7 @@ class StepTaken:
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    tasks: Mapping[str, e.TaskGiven] = field(default_factory=dict)  # that stand
+    tasks: Mapping[str, e.TaskGiven] = field(default_factory=dict)  # not withdrawn
     petitions: Mapping[str, e.PetitionMade] = field(default_factory=dict)
     reviews: Mapping[str, e.TaskReviewed] = field(default_factory=dict)
     # Also those taken back, so that no id is given twice.
@@ -29,4 +29,4 @@ class Work:
     steps: tuple[StepTaken, ...] = ()
 
     def step_of(self, item: str | None) -> e.Step:
-        return next((one.step for one in reversed(self.steps) if one.item == item), "discussion")
+        return next((row.step for row in reversed(self.steps) if row.item == item), "discussion")

@@ -14,23 +14,23 @@ _FLAGS = ("official", "exempt", "suspended", "prosecuted")
 def amendment_changes(
     before: Sequence[RosterLine], chair_before: str, event: SummonsAmended
 ) -> list[str]:
-    """One clause for each member whose line differs, and one for another chair."""
+    """Describes a roster amendment: a clause per changed member, and one for a new chair."""
     then, now = ({line.id: line for line in lines} for lines in (before, event.roster))
-    found = [_text("removed", name=line.name) for line in before if line.id not in now]
+    clauses = [_text("removed", name=line.name) for line in before if line.id not in now]
     for line in event.roster:
         if line.id not in then:
-            found.append(_text("added", name=line.name))
+            clauses.append(_text("added", name=line.name))
         elif differences := ", ".join(_differences(then[line.id], line)):
-            found.append(_text("member", name=line.name, differences=differences))
+            clauses.append(_text("member", name=line.name, differences=differences))
     if event.chair != chair_before and event.chair in now:
-        found.append(_text("chair", name=now[event.chair].name))
-    return found
+        clauses.append(_text("chair", name=now[event.chair].name))
+    return clauses
 
 
-def amendment_sentence(one: Amendment) -> str:
-    changes = "; ".join(amendment_changes(one.roster_before, one.chair_before, one.event))
-    when = {"time": time_vi(one.at), "date": date_vi(one.at)}
-    return _text("sentence", **when, changes=changes, reason=one.event.reason)
+def amendment_sentence(change: Amendment) -> str:
+    changes = "; ".join(amendment_changes(change.roster_before, change.chair_before, change.event))
+    when = {"time": time_vi(change.at), "date": date_vi(change.at)}
+    return _text("sentence", **when, changes=changes, reason=change.event.reason)
 
 
 def _differences(old: RosterLine, new: RosterLine) -> Iterator[str]:

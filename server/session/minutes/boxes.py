@@ -37,7 +37,7 @@ def box_facts(state: State, motion: Motion) -> BoxFacts | None:
 
 
 def _ruling(state: State, motion: Motion) -> str:
-    """A later document may have lifted the bar on this kind."""
+    """Returns the citations of the rules that allow this secret vote on devices."""
     keys = ["online.secret_ballot_allowed"]
     if motion.rule.contents:
         keys.append("online.barred_contents")
@@ -56,7 +56,7 @@ def opening_sentences(box: BoxFacts) -> Iterator[str]:
 
 
 def voided_box_sentences(box: BoxFacts) -> Iterator[str]:
-    """How far a voided vote had come. Figures that it reached are listed apart."""
+    """Yields sentences on how far a voided encrypted vote had come, without its counts."""
     yield box_text("void", ruling=box.ruling, voted=box.voted)
     if box.stage == BoxStage.COUNTED:
         yield box_text("opened", names=", ".join(box.opened_by))

@@ -15,7 +15,7 @@ def text(key: str, /, **params: object) -> str:
 
 
 def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
-    """Nothing for a monthly session without secrets."""
+    """Yields paragraphs on the session's kind, if not monthly, and on its secret items."""
     course = facts.course
     if course.kind != "monthly":
         wording = text(f"kind.{course.kind}", summoned=facts.members, members=course.cell_members)
@@ -29,39 +29,39 @@ def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def on_behalf(kind: str) -> str:
-    """In whose name the chair of that kind of session signs."""
+    """Returns the "on behalf of" line above the chair's signature for this kind of session."""
     own = kind in ("congress", "committee", "group")
     return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
 
 
 def step_paragraphs(facts: SessionFacts, item: int) -> Iterable[Paragraph]:
-    for one in facts.course.steps:
-        if one.item == item:
-            wording = text(f"step.{one.step}", time=time_vi(one.at))
-            names = "; ".join(say("reports.comrade", name=name) for name in one.speakers)
+    for step in facts.course.steps:
+        if step.item == item:
+            wording = text(f"step.{step.step}", time=time_vi(step.at))
+            names = "; ".join(say("reports.comrade", name=name) for name in step.speakers)
             spoke = say("reports.minutes.spoke", names=names)
             yield paragraph(f"{wording} {spoke}" if names else wording)
 
 
 def carried_over_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
-    """What earlier sessions left to this one, as it is read out."""
+    """Yields the minutes' paragraphs on earlier tasks reviewed and petitions answered."""
     if facts.course.reviewed:
         yield paragraph("", text("reviewed"))
-    for number, one in enumerate(facts.course.reviewed, 1):
-        task = {"text": one.text.rstrip(". "), "name": one.name, "due": _day(one.due)}
-        yield paragraph(text("review", number=number, **task, outcome=_outcome(one)))
+    for number, review in enumerate(facts.course.reviewed, 1):
+        task = {"text": review.text.rstrip(". "), "name": review.name, "due": _day(review.due)}
+        yield paragraph(text("review", number=number, **task, outcome=_outcome(review)))
     for answer in facts.course.answers:
         yield paragraph(text("answer", text=answer.text.rstrip(". "), answer=answer.answer))
 
 
 def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
-    """What this one leaves, as it is read out."""
+    """Yields the minutes' paragraphs on this session's new tasks, petitions and score."""
     if facts.course.tasks:
         yield paragraph("", text("tasks"))
-    for number, one in enumerate(facts.course.tasks, 1):
-        wording = text("task", number=number, name=one.name, text=one.text, due=_day(one.due))
-        ground = "decided" if wording_before(2) or _adopted(facts, one) else "after_vote"
-        yield paragraph(f"{wording} {text(ground, item=one.item)}" if one.item else wording)
+    for number, task in enumerate(facts.course.tasks, 1):
+        wording = text("task", number=number, name=task.name, text=task.text, due=_day(task.due))
+        ground = "decided" if wording_before(2) or _adopted(facts, task) else "after_vote"
+        yield paragraph(f"{wording} {text(ground, item=task.item)}" if task.item else wording)
     yield from petition_paragraphs(facts)
     if score := facts.course.score:
         groups = "; ".join(
@@ -77,9 +77,9 @@ def petition_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def petitions_listed(facts: SessionFacts) -> Iterable[Paragraph]:
-    for number, one in enumerate(facts.course.petitions, 1):
-        key = "petition_of" if one.name else "petition"
-        yield paragraph(text(key, number=number, name=one.name, text=one.text))
+    for number, petition in enumerate(facts.course.petitions, 1):
+        key = "petition_of" if petition.name else "petition"
+        yield paragraph(text(key, number=number, name=petition.name, text=petition.text))
 
 
 def review_table(facts: SessionFacts) -> Iterable[Block]:
@@ -89,11 +89,11 @@ def review_table(facts: SessionFacts) -> Iterable[Block]:
 
 
 def task_table(facts: SessionFacts) -> Iterable[Block]:
-    """The tasks of an adopted text, then those whose words nobody voted on."""
+    """Yields a table of the adopted resolution's tasks, then one of the other tasks."""
     other = "task" if wording_before(2) else "unvoted_task"
     for column, adopted in (("adopted_task", True), (other, False)):
-        tasks = (one for one in facts.course.tasks if _adopted(facts, one) == adopted)
-        if rows := tuple((one.text, one.name, _day(one.due)) for one in tasks):
+        tasks = (task for task in facts.course.tasks if _adopted(facts, task) == adopted)
+        if rows := tuple((task.text, task.name, _day(task.due)) for task in tasks):
             yield Table((11, 5, 3), _head(column, "who", "due"), rows)
 
 
@@ -104,7 +104,7 @@ def _adopted(facts: SessionFacts, task: TaskFacts) -> bool:
 
 def score_blocks(facts: SessionFacts) -> Iterable[Block]:
     if score := facts.course.score:
-        rows = tuple((one.label, _ground(one), f"{one.points}/{one.most}") for one in score.lines)
+        rows = tuple((row.label, _ground(row), f"{row.points}/{row.most}") for row in score.lines)
         yield paragraph(_sum(score), text("score"))
         yield Table((10, 6, 2), _head("criterion", "ground", "points"), rows)
 

@@ -90,8 +90,8 @@ def course_facts(state: State) -> CourseFacts:
         answers=convened.answers,
         tasks=tuple(_task(state, task) for task in work.tasks.values()),
         petitions=tuple(
-            PetitionFacts(one.id, state.name(one.person), one.text)
-            for one in work.petitions.values()
+            PetitionFacts(petition.id, state.name(petition.person), petition.text)
+            for petition in work.petitions.values()
         ),
         score=_score(work),
         secretary_unelected=convened.kind == "congress" and not elected(state, Purpose.SECRETARY),
@@ -108,17 +108,17 @@ def _task(state: State, task: e.TaskGiven) -> TaskFacts:
     return TaskFacts(task.id, state.name(task.person), task.text, task.due, item)
 
 
-def _review(line: e.TaskLine, said: e.TaskReviewed | None) -> ReviewFacts:
-    given = (line.id, line.name, line.text, line.due, line.given_on)
-    if said is None:
-        return ReviewFacts(*given, "", "", None)
-    return ReviewFacts(*given, said.outcome, said.result, said.due)
+def _review(line: e.TaskLine, review: e.TaskReviewed | None) -> ReviewFacts:
+    task = (line.id, line.name, line.text, line.due, line.given_on)
+    if review is None:
+        return ReviewFacts(*task, "", "", None)
+    return ReviewFacts(*task, review.outcome, review.result, review.due)
 
 
 def _steps(state: State) -> Iterator[StepFacts]:
     for name, item in state.items.items():
-        steps = [one for one in state.work.steps if one.item == name]
-        for one, after in zip_longest(steps, steps[1:]):
-            turns = state.turns[one.turns_before : after.turns_before if after else None]
+        steps = [step for step in state.work.steps if step.item == name]
+        for step, after in zip_longest(steps, steps[1:]):
+            turns = state.turns[step.turns_before : after.turns_before if after else None]
             speakers = dict.fromkeys(state.name(t.person) for t in turns if t.item == name)
-            yield StepFacts(item.line.number, one.step, one.at, tuple(speakers))
+            yield StepFacts(item.line.number, step.step, step.at, tuple(speakers))

@@ -52,7 +52,7 @@ Block = Paragraph | Heading | Table | Aside
 
 @dataclass(frozen=True, slots=True)
 class Signature:
-    """Who signs where: lines in capitals, room for a signature, and the name."""
+    """A document's signature block: the role lines in capitals, and the signer's name."""
 
     lines: tuple[str, ...]
     name: str
@@ -82,7 +82,7 @@ def paragraph(text: str, lead: str = "") -> Paragraph:
 
 
 def sentence(words: str) -> str:
-    """What somebody typed, ended by a stop."""
+    """Appends a full stop to typed text that lacks final punctuation."""
     return words if not words.strip() or has_stop(words.rstrip()) else words.rstrip() + "."
 
 
@@ -96,37 +96,37 @@ def time_vi(time: datetime) -> str:
 
 
 def moment_vi(time: datetime) -> str:
-    """To the second: gaps of a recording are seldom longer than a minute."""
+    """Formats a time in Vietnamese with seconds, as gaps in a recording are short."""
     second = time.astimezone(VIETNAM).second
     return say("reports.moment", time=time_vi(time), second=second)
 
 
 def date_vi(time: datetime) -> str:
-    """As 05-HD/VPTW writes it: days below 10 and the months 1 and 2 get a leading zero."""
+    """Formats a date by 05-HD/VPTW: days below 10 and months 1 and 2 get a leading zero."""
     local = time.astimezone(VIETNAM)
     month = f"{local.month:02d}" if local.month < 3 else str(local.month)
     return say("reports.date", day=local.day, month=month, year=local.year)
 
 
 def place_date(committee: str, time: datetime) -> str:
-    """`Mường Tha, ngày 03 tháng 12 năm 2026`; the date alone where no commune is known."""
+    """Formats a document's place and date line; only the date if no commune is known."""
     date, commune = date_vi(time), _COMMUNE.fullmatch(committee)
     if commune is None or wording_before(1):
         return date[:1].upper() + date[1:]
-    named, place = commune.groups()
-    place = named[:1].upper() + named[1:] if place.isdecimal() else place
+    full, place = commune.groups()
+    place = full[:1].upper() + full[1:] if place.isdecimal() else place
     return say("reports.place_date", place=place, date=date)
 
 
 def superior_of(committee: str) -> str:
-    """The body above as heads of documents name it: the Party organisation, in capitals."""
+    """Returns the parent Party organisation's name for the letterhead, in capitals."""
     if committee.casefold().startswith("đảng ủy "):
         committee = "Đảng bộ " + committee[len("đảng ủy ") :]
     return committee.upper()
 
 
 def percent_vi(part: int, whole: int) -> str:
-    """A share for reading only, at most two decimals, cut and never rounded up: 66,66%."""
+    """Formats a percentage in Vietnamese, truncated to two decimals: 66,66%."""
     sign = " %" if wording_before(1) else "%"
     if whole <= 0:
         return f"0{sign}"

@@ -47,7 +47,7 @@ class RequestFacts:
 
 @dataclass(frozen=True, slots=True)
 class DraftFacts:
-    """An item's last version. `parts` and `tasks` are empty unless `motion` adopted it."""
+    """A draft resolution's last version. `parts` and `tasks` are empty unless it was adopted."""
 
     item: int
     title: str
@@ -63,7 +63,7 @@ class DraftFacts:
 
 
 def draft_facts(state: State) -> tuple[DraftFacts, ...]:
-    """In the order of the agenda, without those that were withdrawn before the opening."""
+    """Returns the session's drafts in agenda order, except those withdrawn before the opening."""
     drafts = (state.drafts[item] for item in state.items if item in state.drafts)
     opened = state.opened_at or state.time
     return tuple(
@@ -86,26 +86,26 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
         withdrawn=draft.withdrawn,
         motion=draft.adopted_by,
         parts=tuple(PartFacts(part.kind, numbers[part.id], part.text) for part in parts),
-        tasks=tuple(DraftTaskFacts(state.name(one.person), one.text, one.due) for one in tasks),
-        amendments=tuple(_amendment(state, draft, one) for one in draft.amendments),
+        tasks=tuple(DraftTaskFacts(state.name(row.person), row.text, row.due) for row in tasks),
+        amendments=tuple(_amendment_facts(state, draft, change) for change in draft.amendments),
         requests=tuple(
-            RequestFacts(one.number, state.name(one.asked_by), one.reason)
-            for one in draft.versions
-            if one.asked_by and one.amendment is None
+            RequestFacts(edit.number, state.name(edit.asked_by), edit.reason)
+            for edit in draft.versions
+            if edit.asked_by and edit.amendment is None
         ),
     )
 
 
-def _amendment(state: State, draft: Draft, one: DraftAmendment) -> AmendmentFacts:
-    part = one.new or one.old
+def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> AmendmentFacts:
+    part = change.new or change.old
     return AmendmentFacts(
-        name=state.name(one.person),
-        entered_by="" if one.entered_by == one.person else state.name(one.entered_by),
-        version=one.version,
-        action=one.action,
-        place=place_at(one.position),
+        name=state.name(change.person),
+        entered_by="" if change.entered_by == change.person else state.name(change.entered_by),
+        version=change.version,
+        action=change.action,
+        place=place_at(change.position),
         text=part.text if part else "",
-        fate=one.fate,
-        taken_in=one.taken_in,
-        changed_again=one.fate in IN_TEXT and not draft.contains(one),
+        fate=change.fate,
+        taken_in=change.taken_in,
+        changed_again=change.fate in IN_TEXT and not draft.contains(change),
     )

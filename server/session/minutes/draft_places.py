@@ -12,10 +12,10 @@ def place_at(position: Position) -> str:
 
 
 def places(text: ResolutionText) -> dict[str, str]:
-    """By the parts' ids."""
+    """Returns each part's spoken reference ("điểm 2 phần II", point 2 of part II) by id."""
     return {name: place_at(position) for name, position in positions(text.parts).items()}
 
 
 def place_of(text: ResolutionText, part_id: str) -> str:
-    """Raises KeyError if the text has no such part."""
+    """Returns a part's reference in words, such as "điểm 2 phần II". Raises KeyError."""
     return place_at(positions(text.parts)[part_id])

@@ -1,4 +1,4 @@
-"""Passages of minutes and report on draft resolutions: the amendments, and the adopted text."""
+"""Data and passages of minutes and report on draft resolutions and their amendments."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -20,31 +20,31 @@ def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterab
 
 
 def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
-    """Where the draft came from, and each amendment with its proposer and fate."""
+    """Yields paragraphs on the draft's origin, and on each amendment and its outcome."""
     origin = "circulated" if draft.circulated else "begun"
     yield paragraph(text(origin, title=draft.title.rstrip("."), version=draft.circulated))
-    for one in draft.amendments:
-        yield paragraph(" ".join(_amendment(one)))
-    for asked in draft.requests:
-        wording = text("request", version=asked.version, name=asked.name)
-        yield paragraph(f"{wording} {sentence(asked.reason)}".strip())
+    for amendment in draft.amendments:
+        yield paragraph(" ".join(_amendment(amendment)))
+    for request in draft.requests:
+        wording = text("request", version=request.version, name=request.name)
+        yield paragraph(f"{wording} {sentence(request.reason)}".strip())
 
 
-def _amendment(one: AmendmentFacts) -> Iterable[str]:
-    proposed = {"name": one.name, "place": one.place, "version": one.version}
-    yield text(one.action, **proposed, text=one.text.rstrip(". "))
-    if one.entered_by:
-        yield text("entered", name=one.entered_by)
-    undone = one.taken_in and one.fate in ("set_aside", "rejected")
+def _amendment(change: AmendmentFacts) -> Iterable[str]:
+    proposed = {"name": change.name, "place": change.place, "version": change.version}
+    yield text(change.action, **proposed, text=change.text.rstrip(". "))
+    if change.entered_by:
+        yield text("entered", name=change.entered_by)
+    undone = change.taken_in and change.fate in ("set_aside", "rejected")
     if undone:
-        yield text("fate.taken", version=one.taken_in)
-    yield text(f"fate.{'undone_' if undone else ''}{one.fate}", version=one.taken_in)
-    if one.changed_again:
+        yield text("fate.taken", version=change.taken_in)
+    yield text(f"fate.{'undone_' if undone else ''}{change.fate}", version=change.taken_in)
+    if change.changed_again:
         yield text("changed_again")
 
 
 def _outcome(draft: DraftFacts) -> Iterable[Paragraph]:
-    """The adopted version word for word, or that there is none."""
+    """Yields the adopted resolution word for word, or a sentence that none was adopted."""
     if draft.motion is None:
         yield paragraph(
             text("withdrawn" if draft.withdrawn else "unadopted", version=draft.version)

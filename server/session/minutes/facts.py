@@ -47,7 +47,7 @@ class Absence:
 
 @dataclass(frozen=True, slots=True)
 class StandingFacts:
-    """Who was noted to take no part from then on, or to take part again."""
+    """A member's suspension, prosecution or reinstatement, as noted during the session."""
 
     name: str
     standing: str  # suspended, prosecuted, as_convened
@@ -58,7 +58,7 @@ class StandingFacts:
 
 @dataclass(frozen=True, slots=True)
 class Attendee:
-    """One who was there at some time. Seconds are of presence, not of connection."""
+    """A member who attended at some time. `seconds` counts presence, not connection."""
 
     name: str
     title: str
@@ -245,18 +245,18 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
         )
 
 
-def extend_folded_log(told: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
+def extend_folded_log(folded: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
     """Applies later entries to a folded log, to avoid folding a long log again."""
-    state = reduce(apply, later, told.whole)
-    return FoldedLog(replace(told.ended, numbers=state.numbers), told.read, state)
+    state = reduce(apply, later, folded.whole)
+    return FoldedLog(replace(folded.ended, numbers=state.numbers), folded.read, state)
 
 
 def session_facts(
     state: State, ended_at: datetime, log: Sequence[LoggedEvent] = ()
 ) -> SessionFacts:
-    """The facts of an opened session as `state` has them.
+    """Extracts the data for the minutes from an opened session's state.
 
-    What only an ended session has, agreement and recording, comes of its `log` until then.
+    The time of approval and the recording's figures are taken from `log`, if given.
     """
     assert state.opened_at is not None
     sums, convened = count_attendance(state), state.convened
@@ -297,8 +297,8 @@ def session_facts(
             (g.name, g.committee, g.came_at) for g in state.guests.values() if g.came_at
         ),
         standings=tuple(
-            StandingFacts(state.name(one.person), one.standing, one.since, one.document, at)
-            for at, one in state.standings
+            StandingFacts(state.name(note.person), note.standing, note.since, note.document, at)
+            for at, note in state.standings
         ),
         attended=sums.attended,
         in_room=sum(m.attended and m.place == "in_room" for m in state.members.values()),
@@ -331,9 +331,9 @@ def session_facts(
     )
 
 
-def _before(state: State, held: Sequence[str], now: str | None) -> tuple[str, ...]:
+def _before(state: State, holders: Sequence[str], current: str | None) -> tuple[str, ...]:
     """Names of those who had an office during the session, without who has it at the end."""
-    return tuple(dict.fromkeys(state.name(p) for p in held if p != now))
+    return tuple(dict.fromkeys(state.name(p) for p in holders if p != current))
 
 
 def _absence(member: Member, with_reason: bool) -> Absence:
@@ -395,12 +395,12 @@ def _remarks(state: State, item: str | None) -> tuple[Remark, ...]:
 
 
 def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:
-    agreed = [x.time for x in log if isinstance(x.event, e.MinutesAgreed)]
+    agreed = [entry.time for entry in log if isinstance(entry.event, e.MinutesAgreed)]
     return agreed[-1] if agreed else None
 
 
 def _recording(state: State, log: Sequence[LoggedEvent]) -> RecordingFacts:
-    points = [x.event for x in log if isinstance(x.event, e.Checkpointed)]
+    points = [entry.event for entry in log if isinstance(entry.event, e.Checkpointed)]
     return RecordingFacts(
         checkpoints=len(points),
         last_checkpoint=points[-1].hash if points else "",

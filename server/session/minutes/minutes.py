@@ -62,7 +62,7 @@ def minutes_to_read_out(state: State) -> str:
 
 
 def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
-    """`read` are the facts as they were when the minutes were read that the cell agreed to."""
+    """Builds the minutes. `read` holds the facts as of the reading that the cell approved."""
     return Document(
         kind="minutes",
         superior=superior_of(facts.committee),
@@ -116,7 +116,7 @@ def manner_of(mode: str, place: str) -> str:
 
 
 def _course(facts: SessionFacts) -> Iterable[Paragraph]:
-    """Until now, while the session runs; read out, agreed and sealed in these words."""
+    """Yields the main part of the minutes, which is read out, approved and sealed verbatim."""
     begun = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
     yield paragraph(text("opening", **begun, cell=facts.cell_name, manner=manner(facts)))
     yield from _proceedings(facts)
@@ -124,10 +124,10 @@ def _course(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
-    """What came after the reading, and how the session ended."""
+    """Yields paragraphs on what happened after the minutes were read, and on the end."""
     before = [*_coming_and_going(read), *_pauses(read)]
-    yield from (one for one in _coming_and_going(facts) if one not in before)
-    yield from (one for one in _pauses(facts) if one not in before)
+    yield from (line for line in _coming_and_going(facts) if line not in before)
+    yield from (line for line in _pauses(facts) if line not in before)
     yield from _numbered(facts)
     yield from _end(facts)
 
@@ -200,7 +200,7 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
         yield paragraph(f"{wording} {agreed}")
     yield from course.carried_over_paragraphs(facts)
     for item in facts.items:
-        draft = next((one for one in facts.drafts if one.item == item.number), None)
+        draft = next((draft for draft in facts.drafts if draft.item == item.number), None)
         yield from _item(item, course.step_paragraphs(facts, item.number), draft)
     if facts.speakers:
         yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
@@ -225,7 +225,7 @@ def _pauses(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def _end(facts: SessionFacts) -> Iterable[Paragraph]:
-    """One paragraph, because the last one stays on the page of the signatures."""
+    """Yields the minutes' ending as one paragraph, to keep it on the signatures' page."""
     sentences = [_ending(facts)]
     if facts.minutes_agreed_at:
         sentences.append(text("hash", hash=group_hex_digits(facts.minutes_hash)))
@@ -263,12 +263,12 @@ def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def standing_sentences(facts: SessionFacts) -> Iterable[str]:
-    """Who counts otherwise than when convened, since when and why."""
+    """Yields sentences on roster amendments and status changes since the convening."""
     yield from map(amendment_sentence, facts.amendments)
-    for one in facts.standings:
-        since = f"{date.fromisoformat(one.since):%d/%m/%Y}" if one.since else ""
-        params = {"time": time_vi(one.at), "name": one.name, "document": quoted(one.document)}
-        yield say(f"reports.standing.{one.standing}", **params, since=since)
+    for note in facts.standings:
+        since = f"{date.fromisoformat(note.since):%d/%m/%Y}" if note.since else ""
+        params = {"time": time_vi(note.at), "name": note.name, "document": quoted(note.document)}
+        yield say(f"reports.standing.{note.standing}", **params, since=since)
 
 
 def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -290,7 +290,7 @@ def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def own_attendance(facts: SessionFacts) -> AttendanceFigures:
-    """This cell's own members; the release before counted guests among them."""
+    """Returns the attendance of the cell's own members; wording 0 also counted guests."""
     if not wording_before(1):
         return facts.own
     return AttendanceFigures(
@@ -305,7 +305,7 @@ def own_attendance(facts: SessionFacts) -> AttendanceFigures:
 
 
 def guests_text(facts: SessionFacts) -> str:
-    """Those of another cell, and how many of them came; nothing where there are none."""
+    """Returns the phrase on temporary members from other cells, or "" if there are none."""
     if not facts.guests:
         return ""
     came = facts.attended - facts.own.attended
@@ -347,7 +347,7 @@ def _absence(absence: Absence) -> str:
 
 
 def removal_sentences(facts: SessionFacts) -> Iterable[str]:
-    """Whom the chair removed after they had been counted as present."""
+    """Returns a sentence for each attendee whom the chair removed."""
     return (_left(who) for who in facts.attenders if who.removed)
 
 
@@ -374,7 +374,7 @@ def _item(
     yield from steps
     for remark in item.said:
         yield paragraph(remark_text(remark))
-    votes = (one for vote in item.votes for one in vote_paragraphs(vote))
+    votes = (line for vote in item.votes for line in vote_paragraphs(vote))
     yield from drafts.around_votes(draft, votes)
     if item.conclusion:
         yield paragraph(text("conclusion", text=sentence(item.conclusion)))
@@ -382,9 +382,9 @@ def _item(
         yield paragraph(put_off)
 
 
-def remark_text(said: Remark) -> str:
-    who, words = comrade(said.name) if said.name else "", sentence(said.text)
-    match said.kind:
+def remark_text(remark: Remark) -> str:
+    who, words = comrade(remark.name) if remark.name else "", sentence(remark.text)
+    match remark.kind:
         case "opinion":
             return text("opinion" if who else "opinion_nobody", who=who, text=words)
         case "reserved":
@@ -394,7 +394,7 @@ def remark_text(said: Remark) -> str:
         case "conclusion":
             return text("conclusion", text=words)
         case "question" | "reply" | "self_criticism" | "criticism" | "information":
-            what = course.text(f"note.{said.kind}")
+            what = course.text(f"note.{remark.kind}")
             return course.text("said" if who else "said_nobody", what=what, who=who, text=words)
         case other:
             raise ValueError(f"unknown kind of note {other}")
@@ -431,7 +431,7 @@ def _ending(facts: SessionFacts) -> str:
 
 
 def leaderless_text(facts: SessionFacts) -> str:
-    """By whom it was ended when nobody entitled to the chair was there; else nothing."""
+    """Returns the sentence on who ended a leaderless session; "" for any other session."""
     if facts.leaderless_since is None:
         return ""
     since = facts.leaderless_since

@@ -7,7 +7,7 @@ from server.session.log.state import State
 
 
 def listed_name(state: State, person: str) -> str:
-    """With the member's number in the session's roster, if another member has the same name."""
+    """Returns a member's name, with their roster number if another has the same name."""
     name, roster = state.name(person), list(state.members)
     if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
         return name

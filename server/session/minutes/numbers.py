@@ -50,7 +50,7 @@ def register_years(rules: RuleSet, at: datetime) -> range:
 
 
 def format_document_number(kind: str, numbers: Sequence[tuple[str, int]]) -> str:
-    """`Số 05-BB/CB`; with room to write one by hand where none was given."""
+    """Formats a document's number (`Số 05-BB/CB`), with a blank if it has none."""
     number = dict(numbers).get(kind)
     text = f"{number:02d}" if number is not None else "        "
     return say("reports.number", number=text, symbol=SYMBOLS[kind])

@@ -60,7 +60,7 @@ def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
 
 
 def effect_of(motion: Motion) -> str:
-    """Whether what was announced holds at once or waits for the upper committee."""
+    """Returns the sentence on whether a passed decision applies at once or needs approval."""
     matter = motion.matter
     if matter is None or motion.result is None or not motion.result.passed:
         return ""
@@ -111,22 +111,22 @@ def _text(key: str, **params: object) -> str:
 
 
 def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
-    """That the same question about the same member had failed before in this session."""
+    """Yields a sentence if the same question about this member failed earlier in the session."""
     matter = motion.matter
     if matter is None or matter.purpose not in ABOUT_ONE:
         return
     failed = sum(
-        (one.matter.purpose, one.matter.names) == (matter.purpose, matter.names)
-        for one in state.motions.values()
-        if one.matter and one.result and not one.result.passed
-        if one.opened_seq < motion.opened_seq
+        (earlier.matter.purpose, earlier.matter.names) == (matter.purpose, matter.names)
+        for earlier in state.motions.values()
+        if earlier.matter and earlier.result and not earlier.result.passed
+        if earlier.opened_seq < motion.opened_seq
     )
     if failed:
         yield _text("put_again", text=motion.text.rstrip("."), n=failed)
 
 
 def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
-    """Figures that the room saw confirmed, and that were then voided or corrected."""
+    """Yields sentences on secret vote counts that were confirmed, then voided or corrected."""
     slip, counting = motion.slip, motion.counting
     if slip is None:
         return
@@ -158,7 +158,7 @@ def _papers(of: Sheet | PaperFacts, on_devices: bool = False) -> str:
 
 
 def paper_paragraphs(paper: PaperFacts, box: BoxFacts | None) -> Iterator[Paragraph]:
-    """All of it in sentences, as minutes are read out."""
+    """Yields a secret vote's counts and result as sentences, for reading the minutes aloud."""
     yield slip_count_paragraph(paper, box)
     for row in paper.rows:
         marks = _marks(paper.columns, row.marks)

@@ -1,4 +1,4 @@
-"""Phrases that all parts of the minutes and the report share."""
+"""Shared phrasing of minutes and reports: people's names, titles, and parts of a draft."""
 
 from collections.abc import Iterable
 
@@ -20,5 +20,5 @@ def names(people: Iterable[str]) -> str:
 
 
 def quoted(words: str) -> str:
-    """The same between quotation marks, where the stop is the sentence's around it."""
+    """Strips trailing full stops and spaces from text that will stand in quotation marks."""
     return words.rstrip(". ")

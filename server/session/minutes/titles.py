@@ -19,12 +19,12 @@ _OPENINGS = """
     xét, xóa, xử lý
 """
 _OPENING = re.compile(
-    "(?:{})(?: |$)".format("|".join(one.strip().capitalize() for one in _OPENINGS.split(",")))
+    "(?:{})(?: |$)".format("|".join(word.strip().capitalize() for word in _OPENINGS.split(",")))
 )
 
 
 def within_sentence(title: str) -> str:
-    """`sinh hoạt tháng 12` for `Sinh hoạt tháng 12`; abbreviations and names stay as typed."""
+    """Lowercases a title's first letter for use in a sentence, unless it may be a name."""
     if wording_before(2) or _OPENING.match(title):
         return title[:1].lower() + title[1:]
     return title

@@ -24,7 +24,7 @@ from voting.tally import Origin
 
 @dataclass(frozen=True, slots=True)
 class DiscardedCount:
-    """How an open vote stood when the chair voided it."""
+    """The counts of an open vote at the moment when the chair voided it."""
 
     closed: bool  # voting had ended
     base: int
@@ -73,8 +73,10 @@ class VoteFacts:
 
 
 def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
-    """An election is proposed before the votes preparing it, and listed after them. Plain motions
-    keep the order of their proposal, in which minutes have always been sealed."""
+    """Sorts motions by the opening of their votes, if any is about people or procedure.
+
+    Plain motions keep the order of their proposal, in which minutes have always been sealed.
+    """
     prepared = any(motion.matter for motion in motions)
     return sorted(motions, key=lambda motion: motion.opened_seq) if prepared else motions
 

@@ -17,7 +17,7 @@ def _attempt(vote: VoteFacts) -> str:
 
 
 def voided_vote_text(vote: VoteFacts) -> str:
-    """That a vote was voided, why, and how it stood."""
+    """Returns the sentences on a voided vote: the reason, and the counts so far."""
     why = sentence(vote.void_reason)
     voided = text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
     if vote.box:
@@ -29,7 +29,7 @@ def voided_vote_text(vote: VoteFacts) -> str:
 
 
 def _not_voted(vote: VoteFacts) -> str:
-    """Those of the base who did not vote, with the absent apart from those who were there."""
+    """Formats the number of non-voters, stating absent members separately."""
     assert vote.not_voted is not None
     if wording_before(2) or not vote.away:
         return str(vote.not_voted)
@@ -37,7 +37,7 @@ def _not_voted(vote: VoteFacts) -> str:
 
 
 def override_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
-    """What the chair had to give a reason for, and figures that were not left to stand."""
+    """Yields paragraphs on discarded counts and the chair's reasons for ignoring warnings."""
     yield from map(paragraph, vote.earlier)
     words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
     if vote.why_ordinary:
