@@ -53,19 +53,19 @@ async def list_stored_attachments(call: Call) -> PapersHeld:
 
 async def receive_attachment(call: Call) -> Done:
     """Store an attachment whose hash is in the reported log. It is never parsed here."""
-    services, of = call.services, (call.principal.peer_id or "", call.path["session_id"])
-    report = await services.database.read(peers.inbox_row, *of)
+    services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    report = await services.database.read(peers.inbox_row, *key)
     if report is None:
         raise Conflict("issued_before_report")
     data = await read_upload(call)
     sha256 = await in_thread_pool(committee_copies.digest_of, data)
-    if all(one.sha256 != sha256 for one in await _logged_attachments(services, report)):
+    if all(paper.sha256 != sha256 for paper in await _logged_attachments(services, report)):
         raise BadInput("paper_unknown")
     blob = f"paper/{report.session_id}/{sha256}.pdf"
     if not await _are_destroyed(call):  # else it is only noted, so that it is not sent again
         await committee_copies.require_disk_space(services, data)
         await services.blobs.put(blob, data)
-    await services.database.write(store.add, *of, sha256, blob)
+    await services.database.write(store.add, *key, sha256, blob)
     await services.database.write(chunks.drop, report.peer_id, sha256)
     return Done()
 
@@ -77,7 +77,7 @@ async def list_reported_attachments(call: Call) -> ReportedPapers:
     logged = await _logged_attachments(call.services, report)
     return ReportedPapers(
         papers=[
-            one.model_copy(update=state_update) if one.sha256 in here else one for one in logged
+            row.model_copy(update=state_update) if row.sha256 in here else row for row in logged
         ]
     )
 
@@ -88,7 +88,7 @@ async def read_reported_attachment(call: Call) -> Response:
 
 
 async def show_reported_text(call: Call) -> PaperText:
-    """Read off the PDF each time, so that the committee keeps nothing but the file."""
+    """Returns a reported attachment's text, extracted each time so that only the PDF is kept."""
     _, data = await _open_attachment(call)
     return await read_pdf(data)
 
@@ -103,11 +103,11 @@ async def show_reported_page(call: Call) -> Response:
 
 
 async def _open_attachment(call: Call) -> tuple[ReportedPaper, bytes]:
-    """The file, if it has the hash that the log names. The reading is noted in the access log."""
+    """Returns an attachment after checking its hash against the log, and logs the access."""
     report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
     here = await services.database.read(store.received, report.peer_id, report.session_id)
     attachment = next(
-        (one for one in await _logged_attachments(services, report) if one.sha256 == sha256), None
+        (row for row in await _logged_attachments(services, report) if row.sha256 == sha256), None
     )
     if attachment is None or sha256 not in here:
         raise NotFound
@@ -130,17 +130,17 @@ async def _are_destroyed(call: Call) -> bool:
 
 
 async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[ReportedPaper]:
-    """None of a log that cannot be read; the verdict says why."""
+    """Lists the attachments named in a report's log; empty if the log is unreadable."""
     log = (await load_received_package(services, report.blob)).files.get(LOG, b"")
     try:
-        found = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
+        papers = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
         return [
             ReportedPaper(
-                name=shorten_name(one_line(one["name"]), 120),
-                pages=one["pages"],
-                sha256=one["sha256"],
+                name=shorten_name(one_line(paper["name"]), 120),
+                pages=paper["pages"],
+                sha256=paper["sha256"],
             )
-            for one in list(found)[:MAX_DOCUMENTS]
+            for paper in list(papers)[:MAX_DOCUMENTS]
         ]
     except MALFORMED_DATA_ERRORS:
         return []

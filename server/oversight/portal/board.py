@@ -68,8 +68,8 @@ def build_board(
     marks: Iterable[StoredMarks] = (),
     placed: Iterable[tuple[tuple[str, str], str]] = (),
 ) -> CellBoard:
-    """`placed` are cells, with their names, that get a tile even if they have never met."""
-    verdicts = {(one.peer_id, one.session_id): one for one in marks}
+    """Builds the committee's dashboard. Cells in `placed` get a tile even if they never met."""
+    verdicts = {(mark.peer_id, mark.session_id): mark for mark in marks}
     tiles: dict[tuple[str, str], CellTile] = {}
     waiting: list[CellTile] = []
     unsigned: list[CellTile] = []
@@ -125,7 +125,7 @@ def build_board(
         month=f"{local.month:02d}/{local.year}",
         tiles=sorted(shown, key=lambda tile: _rank(tile, now)),
         waiting=sorted(
-            (_with_installation(one, known, twins) for one in waiting), key=_review_order
+            (_with_installation(tile, known, twins) for tile in waiting), key=_review_order
         ),
         unsigned=tuple(unsigned),
         updated_at=now,
@@ -133,7 +133,10 @@ def build_board(
 
 
 def with_secret_vote(tile: CellTile, uncounted: Mapping[tuple[str, str], bool]) -> CellTile:
-    """`uncounted` has the sessions with an uncounted box, and whether it holds a ballot."""
+    """Marks a live session's tile if a secret ballot is ready or running.
+
+    `uncounted` says for each session with an uncounted ballot box whether it holds a ballot.
+    """
     has_ballots = uncounted.get((tile.peer_id, tile.session_id or ""))
     if has_ballots is None or tile.present is None:  # not in session, or silent
         return tile
@@ -146,9 +149,9 @@ def month_start(now: datetime) -> datetime:
 
 
 def _rank(tile: CellTile, now: datetime) -> tuple[int, float, tuple[object, ...]]:
-    """By urgency; then the later it is, or the sooner it is due, or the newer it is.
+    """Returns a tile's sort key: urgency, then time, then name.
 
-    Never by verdict: officers without access see the order too.
+    It ignores the verdict, because officers without access see the order too.
     """
     starts = tile.starts_at.timestamp() if tile.starts_at else 0.0
     within = starts if tile.state in ("late", "due", "in_session") else -starts
@@ -156,31 +159,31 @@ def _rank(tile: CellTile, now: datetime) -> tuple[int, float, tuple[object, ...]
 
 
 def _review_order(tile: CellTile) -> tuple[int, int, float]:
-    """Unreviewed dossiers come first, and of each kind the worst, then the oldest."""
+    """Returns a sort key: unreviewed dossiers first, then worst verdict, then oldest."""
     at = tile.received_at or tile.starts_at
     kind = 0 if tile.to_review else ORDER.index(tile.state) + 1
     return kind, _concern(tile), at.timestamp() if at else 0.0
 
 
 def _concern(tile: CellTile) -> int:
-    """0 with a bad answer, 1 with a doubt or for a session that was broken off, else 2."""
-    tones = {one.tone for one in tile.verdict.answers} if tile.verdict else set()
+    """Ranks a tile: 0 for a bad verdict, 1 for a doubt or a broken-off session, else 2."""
+    tones = {answer.tone for answer in tile.verdict.answers} if tile.verdict else set()
     return 0 if "bad" in tones else 1 if "doubt" in tones or tile.broken_off else 2
 
 
 def _twins(tiles: Sequence[CellTile]) -> set[tuple[str, str]]:
-    """The cells whose name another cell bears too."""
+    """Returns the cells that share their name with another cell."""
     names = {(tile.peer_id, tile.cell_id): _folded(tile.name) for tile in tiles}
     counts = Counter(names.values())
     return {cell for cell, name in names.items() if counts[name] > 1}
 
 
 def _with_dossiers(
-    tile: CellTile, of: Mapping[tuple[str, str], Sequence[DossierListed]]
+    tile: CellTile, by_cell: Mapping[tuple[str, str], Sequence[DossierListed]]
 ) -> CellTile:
-    listed = of.get((tile.peer_id, tile.cell_id), ())
-    found = [one for one in listed if one.session_id != tile.session_id]
-    newest = sorted(found, key=lambda one: one.starts_at, reverse=True)
+    listed = by_cell.get((tile.peer_id, tile.cell_id), ())
+    others = [dossier for dossier in listed if dossier.session_id != tile.session_id]
+    newest = sorted(others, key=lambda dossier: dossier.starts_at, reverse=True)
     return tile.model_copy(update={"dossiers": newest[:MAX_DOSSIERS]})
 
 
@@ -190,11 +193,11 @@ def _with_installation(
     cell = known.get(tile.peer_id)
     if cell is None:
         return tile
-    named = ""
+    label = ""
     if cell.spki and (tile.peer_id, tile.cell_id) in twins:
-        named = f"{cell.name}, {fingerprint(from_base64url(cell.spki))[:9]}"
+        label = f"{cell.name}, {fingerprint(from_base64url(cell.spki))[:9]}"
     return tile.model_copy(
-        update={"contact": cell.contact, "phone": cell.phone, "installation": named}
+        update={"contact": cell.contact, "phone": cell.phone, "installation": label}
     )
 
 
@@ -227,8 +230,8 @@ def _tile(
         recorder=status.get("recorder", "") if live else "",
         arithmetic=results[-1]["arithmetic"] if results else "",
         results=tuple(
-            (str(one.get("title", "")), str(one.get("arithmetic", "")))
-            for one in (results if state == "in_session" else ())
+            (str(vote.get("title", "")), str(vote.get("arithmetic", "")))
+            for vote in (results if state == "in_session" else ())
         ),
         hours_late=late if state == "late" else 0,
         received_at=row.received_at,
@@ -244,7 +247,7 @@ def _tile(
 
 
 def _summary(stored: StoredMarks) -> VerdictSummary:
-    words = [{"tone": one["tone"], "headline": one["headline"]} for one in stored.marks]
+    words = [{"tone": mark["tone"], "headline": mark["headline"]} for mark in stored.marks]
     return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})
 
 

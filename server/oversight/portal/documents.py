@@ -1,4 +1,4 @@
-"""HTTP handlers at the committee: receive signed documents, show them to officers."""
+"""Committee handlers for a session's signed documents, resolutions and tally sheets."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -45,8 +45,10 @@ MAX_RECORD_BYTES, MAX_FILES = 512 << 10, 300  # bytes; of one session, renewed o
 
 
 async def take_issued(call: Call) -> Done:
-    """One line with the signed record, then the PDF. It is checked afterwards, and stored whatever
-    comes of that. The same again changes nothing; a file may only grow."""
+    """Stores a signed document from a cell, to be verified later. Idempotent.
+
+    The upload is one line with the signed record, then the PDF. A stored PDF may only be extended.
+    """
     services, peer_id = call.services, call.principal.peer_id or ""
     read = services.database.read
     signed_json, _, pdf = (await read_upload(call)).partition(b"\n")
@@ -92,7 +94,7 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
             Sealed.model_validate_json(sealed[:MAX_RECORD_BYTES]),
             Record.from_signed_json(sealed),
         )
-        theirs = any(
+        signed = any(
             PublicKey.from_text(key).verify(signed_record.record, signed_record.signature)
             for key in keys
         )
@@ -101,15 +103,15 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
     except (ValueError, KeyError, VotingError):
         raise BadInput("issued_unusable") from None
     short = len(sealed) <= MAX_RECORD_BYTES and all(
-        within_limits(*one) for one in record.texts.items()
+        within_limits(*field) for field in record.texts.items()
     )
-    if not (theirs and known and short and record.matches_pdf(pdf)) or record.next_signer:
+    if not (signed and known and short and record.matches_pdf(pdf)) or record.next_signer:
         raise BadInput("issued_unusable")
     return record
 
 
 async def _require_report(call: Call, record: Record) -> InboxRow:
-    """Raises Conflict until the log is here that the document is judged by."""
+    """Returns the report that a document is verified against. Raises Conflict until it arrives."""
     services, sender = call.services, call.principal.peer_id or ""
     report = await services.database.read(peers.inbox_row, sender, record.session)
     if report is None:
@@ -135,22 +137,22 @@ def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> Issued
 
 async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
     report = await dossiers.access_dossier(call)
-    of = report.peer_id, report.session_id
-    return report, await call.services.database.read(store.versions, *of)
+    key = report.peer_id, report.session_id
+    return report, await call.services.database.read(store.versions, *key)
 
 
 async def list_received(call: Call) -> IssuedDocuments:
-    """What has come with its findings, and what is still owed."""
+    """Lists a session's received documents with their check results, and the missing ones."""
     report, rows = await _received_versions(call)
     course = await received_history(call, report)
-    found: dict[str, list[DocumentVersion]] = {
+    by_name: dict[str, list[DocumentVersion]] = {
         name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
     }
     for row in rows:
-        found.setdefault(row.name, []).append(DocumentVersion.from_row(row))
+        by_name.setdefault(row.name, []).append(DocumentVersion.from_row(row))
     base = f"/api/officer/sessions/{report.session_id}"
     documents = [
-        listing.document_listing(course, name, versions, base) for name, versions in found.items()
+        listing.document_listing(course, name, versions, base) for name, versions in by_name.items()
     ]
     return listing.session_listing(course, documents, call.now)
 
@@ -163,7 +165,7 @@ async def _requested_version(call: Call) -> IssuedDocumentRow:
 
 
 async def check_again(call: Call) -> IssuedDocuments:
-    """Now, as after a root was put into the trust folder."""
+    """Verifies a received document again, for example after a root certificate was added."""
     await verify_received_document(call.services, await _requested_version(call))
     return await list_received(call)
 

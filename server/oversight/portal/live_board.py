@@ -38,7 +38,7 @@ PAUSE_FACTOR = 4  # times as long as a poll took: a large board takes a fifth of
 
 
 async def current_board(services: Services, account_id: str) -> CellBoard:
-    """As that officer may see it."""
+    """Loads the dashboard, filtered to what this officer may see."""
     now = services.clock()
     today = now.astimezone(VIETNAM).date()
 
@@ -55,21 +55,21 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         boxes = committee_boxes.uncounted(conn)
         tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]
         whole = whole.model_copy(update={"tiles": tiles})
-        of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
+        cell_of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
         disputes = tuple(map(DisputeTask.from_row, confirmations.open_disputes(conn, scope)))
-        return filter_board(whole, scope, of).model_copy(update={"disputes": disputes})
+        return filter_board(whole, scope, cell_of).model_copy(update={"disputes": disputes})
 
     return await services.database.read(read)
 
 
 def _own_bodies_name(tree: Tree, scope: AccessScope, installation: str) -> str:
-    own = {tree.heir(one) for one in scope.own}
-    names = (installation if one == tree.root else tree.bodies[one].name for one in own)
+    own = {tree.heir(body_id) for body_id in scope.own}
+    names = (installation if id_ == tree.root else tree.bodies[id_].name for id_ in own)
     return ", ".join(sorted(names, key=title_order))
 
 
 def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallation]:
-    """Those that were paired for one of the officer's own bodies, or serve a cell there."""
+    """Returns the cell installations paired for the officer's Party bodies or serving one."""
     placed = scope.placements.placed
     spread = {peer_id for peer_id, _ in placed}
     serving = {cell[0] for cell in placed if scope.in_own_body(cell)}
@@ -100,7 +100,7 @@ async def _send(call: Call, socket: WebSocket) -> NoReturn:
 
 
 async def _receive(socket: WebSocket) -> int:
-    """Nothing is expected; this ends when the other side goes."""
+    """Discards incoming WebSocket messages until the client disconnects."""
     while (await socket.receive())["type"] != "websocket.disconnect":
         pass
     return NORMAL_CLOSURE

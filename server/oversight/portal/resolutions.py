@@ -25,12 +25,12 @@ async def list_resolutions(call: Call) -> ReceivedResolutions:
 
 
 def _resolutions(state: State) -> ReceivedResolutions:
-    found = []
+    resolutions = []
     for shown in drafts_view(state):
         draft, later = state.drafts[shown.id], range(2, shown.version + 1)
         changes = [_changed_rows(version_view(state, draft, number)) for number in later]
-        found.append(ReceivedResolution(draft=shown, changes=changes))
-    return ReceivedResolutions(resolutions=found)
+        resolutions.append(ReceivedResolution(draft=shown, changes=changes))
+    return ReceivedResolutions(resolutions=resolutions)
 
 
 def _changed_rows(text: DraftTextShown) -> DraftTextShown:

@@ -20,29 +20,29 @@ PUBLIC_TILE_FIELDS = (
 )
 
 
-def filter_board(board: CellBoard, sight: AccessScope, cells: Mapping[str, Cell]) -> CellBoard:
-    """The board as this officer may see it; `cells` are those of its sessions."""
-    hidden = {one for one, cell in cells.items() if not sight.covers_session(cell, one)}
+def filter_board(board: CellBoard, scope: AccessScope, cells: Mapping[str, Cell]) -> CellBoard:
+    """Removes what the officer may not see from the dashboard. `cells` is keyed by session id."""
+    hidden = {id_ for id_, cell in cells.items() if not scope.covers_session(cell, id_)}
     return board.model_copy(
         update={
-            "tiles": [_filter_tile(tile, sight, hidden) for tile in board.tiles],
+            "tiles": [_filter_tile(tile, scope, hidden) for tile in board.tiles],
             "unsigned": tuple(tile for tile in board.unsigned if tile.session_id not in hidden),
             "waiting": [tile for tile in board.waiting if tile.session_id not in hidden],
         }
     )
 
 
-def _filter_tile(tile: CellTile, sight: AccessScope, hidden: Collection[str]) -> CellTile:
+def _filter_tile(tile: CellTile, scope: AccessScope, hidden: Collection[str]) -> CellTile:
     cell = tile.peer_id, tile.cell_id
-    dossiers = [one for one in tile.dossiers if one.session_id not in hidden]
-    if sight.covers_cell(cell):
+    dossiers = [dossier for dossier in tile.dossiers if dossier.session_id not in hidden]
+    if scope.covers_cell(cell):
         return tile.model_copy(update={"dossiers": dossiers})
     values = {
         "dossiers": dossiers,
         "followed": False,
-        "followers": tuple(sorted(sight.assigned[cell].values(), key=name_order)),
+        "followers": tuple(sorted(scope.assigned[cell].values(), key=name_order)),
     }
     if tile.session_id is not None and tile.session_id not in hidden:
         return tile.model_copy(update=values)
-    stands = {name: getattr(tile, name) for name in PUBLIC_TILE_FIELDS}
-    return CellTile.model_validate(EMPTY_TILE | stands | values)
+    public = {name: getattr(tile, name) for name in PUBLIC_TILE_FIELDS}
+    return CellTile.model_validate(EMPTY_TILE | public | values)

@@ -37,12 +37,12 @@ async def list_sheets(call: Call) -> TallySheets:
     return TallySheets(
         sheets=[
             TallySheet(
-                seq=one.seq,
-                text=one.text,
-                figures=list(one.told),
-                jpeg=base64.b64encode(one.photo).decode(),
+                seq=count.seq,
+                text=count.text,
+                figures=list(count.told),
+                jpeg=base64.b64encode(count.photo).decode(),
             )
-            for one in results
-            if one.photo
+            for count in results
+            if count.photo
         ]
     )

@@ -1,1 +1,1 @@
-"""The register as officers read it, permits, and what both say about a reported session."""
+"""The committee's register of cells and permits, and checks of reported sessions against it."""

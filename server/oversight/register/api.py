@@ -29,21 +29,21 @@ from server.store.oversight.rows import RegisteredCell, RegisteredMember
 
 
 async def list_cells(call: Call) -> m.RegisterCells:
-    """Those that the officer may read."""
+    """Lists the cells whose register the officer may read."""
 
     def read(conn: Connection) -> m.RegisterCells:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
         names = assignments.cells_where(
             conn, scope, lambda cell: scope.in_own_body(cell) or scope.covers_cell(cell)
         )
-        held = {(one.peer_id, one.cell_id): one for one in store.cells_among(conn, names)}
+        rows = {(row.peer_id, row.cell_id): row for row in store.cells_among(conn, names)}
         alike = namesakes(names, scope.placements.body_of)
-        found = [
-            _cell(conn, cell, name, held.get(cell), cell in alike)
+        cells = [
+            _cell(conn, cell, name, rows.get(cell), cell in alike)
             for cell, name in names.items()
             if scope.covers_cell(cell)
         ]
-        return m.RegisterCells(cells=sorted(found, key=lambda one: title_order(one.name)))
+        return m.RegisterCells(cells=sorted(cells, key=lambda cell: title_order(cell.name)))
 
     return await call.services.database.read(read)
 
@@ -53,14 +53,14 @@ async def show_cell(call: Call) -> m.CellRegister:
 
 
 async def revoke_permit(call: Call[m.RevocationBody]) -> m.CellRegister:
-    """The cell fetches the revocation as it does any dispatch."""
+    """Revokes a cell's permit to meet online, and queues the revocation as a dispatch."""
     cell = call.path["peer_id"], call.path["cell_id"]
     reason = call.body.reason
     require_reason(reason)
 
     def write(conn: Connection) -> m.CellRegister:
         issued = permits.permits_of(conn, *cell)
-        permit = next((one for one in issued if one.issued.id == call.path["dispatch_id"]), None)
+        permit = next((row for row in issued if row.issued.id == call.path["dispatch_id"]), None)
         if permit is None:
             raise NotFound
         if permit.revoked:
@@ -76,20 +76,20 @@ def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
     cell = call.path["peer_id"], call.path["cell_id"]
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
-    held, entries = store.cell(conn, *cell), store.entries(conn, *cell)
+    registered, entries = store.cell(conn, *cell), store.entries(conn, *cell)
     steps, rows = history.read_steps(entries), store.members_of(conn, *cell)
     members = {row.person_id: RosterMember.from_row(row, id=row.person_id) for row in rows}
     issued, sender = permits.permits_of(conn, *cell), Sender(conn, call, cell)
-    ours, today = sender.body_for(cell), call.actor.today
+    own, today = sender.body_for(cell), call.actor.today
     return m.CellRegister(
-        cell=_cell(conn, cell, name, held, has_namesake(conn, cell, name, today)),
+        cell=_cell(conn, cell, name, registered, has_namesake(conn, cell, name, today)),
         intact=history.is_intact(entries, call.services.keys.public_keys)
         and members == (steps[-1].members if steps else {}),
         head=history.head_of(entries),
         members=_members(rows, list(members.values()), steps),
-        history=[_line(one, first=one is steps[0]) for one in reversed(steps)],
+        history=[_line(step, first=step is steps[0]) for step in reversed(steps)],
         permits=[
-            _permit(one, today, sender.is_above(one.issued_by, ours)) for one in reversed(issued)
+            _permit(row, today, sender.is_above(row.issued_by, own)) for row in reversed(issued)
         ],
         offices=_offices(conn, cell),
         can_revoke=sender.scope.assigned_to(cell),
@@ -105,13 +105,13 @@ def _offices(conn: Connection, cell: Cell) -> list[m.RegisterOffices]:
 
 
 def _cell(
-    conn: Connection, cell: Cell, name: str, held: RegisteredCell | None, alike: bool
+    conn: Connection, cell: Cell, name: str, registered: RegisteredCell | None, alike: bool
 ) -> m.RegisterCell:
     return m.RegisterCell(
         peer_id=cell[0],
         cell_id=cell[1],
         name=name,
-        changed_at=held.changed_at if held else None,
+        changed_at=registered.changed_at if registered else None,
         **(origin(conn, cell[0]) if alike else {"server": "", "key": ""}),
     )
 
@@ -119,10 +119,10 @@ def _cell(
 def _members(
     rows: Sequence[RegisteredMember], members: Sequence[RosterMember], steps: Sequence[Step]
 ) -> list[m.RegisterMember]:
-    others: dict[str, dict[str, str]] = {one.id: {} for one in members}
+    others: dict[str, dict[str, str]] = {member.id: {} for member in members}
     for group in sharing_members(members):
-        for one in group:
-            others[one.id] |= {other.id: other.name for other in group if other is not one}
+        for own in group:
+            others[own.id] |= {other.id: other.name for other in group if other is not own}
     changed = {
         change.member.id: step.entry.at
         for step in steps
@@ -140,7 +140,7 @@ def _members(
 
 
 def _line(step: Step, first: bool) -> m.RegisterLine:
-    changes = [] if first else [describe_change(one) for one in step.changes]
+    changes = [] if first else [describe_change(change) for change in step.changes]
     if not first and not changes:
         changes = [say("register.cell_renamed", name=step.entry.name)]
     return m.RegisterLine.from_row(step.entry, members=len(step.members), changes=changes)

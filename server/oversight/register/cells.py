@@ -1,4 +1,4 @@
-"""Tells apart cells that have one name."""
+"""Distinguishes cells that have the same name."""
 
 from collections import Counter
 from collections.abc import Callable, Mapping
@@ -16,7 +16,7 @@ from voting.signing import PublicKey
 
 
 def namesakes(names: Mapping[Cell, str], body_of: Callable[[Cell], str]) -> set[Cell]:
-    """The cells whose name another of their body has too, whatever the case and diacritics."""
+    """Returns the cells with a duplicate name in their Party body, ignoring case and accents."""
     folded = {cell: (body_of(cell), fold_for_matching(name)) for cell, name in names.items()}
     counts = Counter(folded.values())
     return {cell for cell, name in folded.items() if counts[name] > 1}

@@ -10,19 +10,19 @@ GMAIL = ("gmail.com", "googlemail.com")
 
 
 def sharing_members(members: Iterable[RosterMember]) -> list[list[RosterMember]]:
-    """Each group of members whose messages reach one telephone or mailbox, the largest first."""
+    """Returns the groups of members who share a phone number or mailbox, largest first."""
     reached = defaultdict[str, list[RosterMember]](list)
-    for one in members:
-        if one.phone:
-            reached[normalise_phone(one.phone) or one.phone].append(one)
-        if one.email:
-            reached[_mailbox(one.email)].append(one)
-    groups = {tuple(one.id for one in group): group for group in reached.values() if group[1:]}
+    for member in members:
+        if member.phone:
+            reached[normalise_phone(member.phone) or member.phone].append(member)
+        if member.email:
+            reached[_mailbox(member.email)].append(member)
+    groups = {tuple(row.id for row in group): group for group in reached.values() if group[1:]}
     return sorted(groups.values(), key=len, reverse=True)
 
 
 def _mailbox(address: str) -> str:
-    """Mail servers ignore a tag after `+`, and Gmail also ignores dots."""
+    """Normalises an e-mail address by dropping any `+tag` and, for Gmail, the dots."""
     name, _, host = address.casefold().rpartition("@")
     name = name.partition("+")[0]
     return f"{name.replace('.', '')}@{GMAIL[0]}" if host in GMAIL else f"{name}@{host}"

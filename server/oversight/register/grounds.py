@@ -1,4 +1,4 @@
-"""Loads what the committee keeps about a cell, and compares a reported session with it."""
+"""Checks a reported session against the committee's register, permits and rules."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -41,7 +41,7 @@ async def register_grounds(
     log: Sequence[VerifiedEntry],
     earlier: Sequence[Sequence[VerifiedEntry]],
 ) -> Outside:
-    """`earlier` are the logs of the cell's last reports, the newest first."""
+    """Checks a session against the register and the cell's `earlier` logs, newest first."""
     try:
         session, names = read_claims(log), earlier_names(earlier)
     except UNREADABLE:
@@ -63,7 +63,7 @@ def _compare(
     recent = timedelta(days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS))
     entries, until = store.entries(conn, *cell), row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
-        steps = [one for one in history.read_steps(entries) if one.entry.at <= until]
+        steps = [step for step in history.read_steps(entries) if step.entry.at <= until]
         lawful = list(roster_grounds(session, steps, recent))
     else:
         steps, lawful = [], [ground("open", "register_damaged")]

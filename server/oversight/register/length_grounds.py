@@ -13,7 +13,7 @@ MINUTE = timedelta(minutes=1)
 
 
 def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
-    """`rules` are the committee's own: a minimum that only the log cites does not count."""
+    """Yields a doubt if a session was far shorter than the committee's own minimum length."""
     least = least_minutes(session.kind, rules)
     credible = least * MINUTE * rules.number("desk.length_percent") / 100
     if session.length is not None and session.length < credible:

@@ -10,7 +10,7 @@ from voting.threshold import Threshold
 
 class OwnRules(RuleBook):
     def with_quorum(self, tile: CellTile, today: date) -> CellTile:
-        """A running session needs at least what our rules ask at the roll call."""
+        """Raises a live session tile's required attendance to at least the committee's quorum."""
         if tile.needed is None or not tile.base:
             return tile
         rules = self.of_cell((tile.peer_id, tile.cell_id), today)

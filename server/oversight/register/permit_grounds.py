@@ -15,14 +15,14 @@ SAME_MOMENT = timedelta(minutes=1)  # the chair's press and the revocation may h
 def permit_grounds(
     session: SessionClaims, permits: Sequence[Permit], can_be_told: bool
 ) -> Iterator[Ground]:
-    """`permits` are all that the body issued to this cell."""
+    """Yields verdict notes if a session's cited online permit is unknown or was revoked."""
     if not session.online:
         return
-    cited = [one for one in permits if same_number(one.issued.number, session.permit)]
+    cited = [row for row in permits if same_number(row.issued.number, session.permit)]
     if cited:
         yield from _revocation(session, cited[0], can_be_told)
         return
-    revoked = [one.revoked for one in permits if one.revoked and one.revoked.at < session.opened_at]
+    revoked = [row.revoked for row in permits if row.revoked and row.revoked.at < session.opened_at]
     if not session.permit:
         return
     if revoked:

@@ -28,26 +28,29 @@ def ground(tone: Tone, code: str, /, **params: object) -> Ground:
 def roster_grounds(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
-    """`steps` end soon after the report arrived: a change may have waited with it."""
+    """Compares a session's roster with the register's history and yields verdict notes.
+
+    `steps` end shortly after the report arrived, as a change may have been queued with it.
+    """
     if not steps:
         yield ground("info", "register_none")
         return
-    before = [one for one in steps if one.entry.at <= session.opened_at]
+    before = [step for step in steps if step.entry.at <= session.opened_at]
     if not before:
         agrees = not _differences(session, steps)
         code = "register_later" if agrees else "register_later_differs"
         yield ground("info", code, at=stamp_vi(steps[0].entry.at))
         return
-    at_summons = max(sum(one.entry.at <= session.summoned_at for one in before) - 1, 0)
+    at_summons = max(sum(step.entry.at <= session.summoned_at for step in before) - 1, 0)
     unregistered = _differences(session, steps[at_summons:])
     differing = _differences(session, before[at_summons:])
     if unregistered:
         yield ground("doubt", "register_differs", changes=_described(unregistered))
-    if late := [one for one in differing if one not in unregistered]:
+    if late := [change for change in differing if change not in unregistered]:
         yield _weighed("register_late", late, session)
     if not differing:
         yield ground("good", "register_agrees", count=len(session.roster))
-    lately = [one for one in before[1:] if session.opened_at - one.entry.at <= recent]
+    lately = [step for step in before[1:] if session.opened_at - step.entry.at <= recent]
     for code, restored in (("register_recent", False), ("register_restored", True)):
         changes = [
             change
@@ -64,8 +67,8 @@ def roster_grounds(
 def _fewer_voters(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
-    """Waiting until a change is no longer recent must not hide one that could decide a vote."""
-    voters = {one.id for one in session.roster.values() if _votes(one)}
+    """Reports voters removed since last month, if enough to have changed a vote's result."""
+    voters = {member.id for member in session.roster.values() if _votes(member)}
     lost = {
         change.member.id: change
         for step in steps
@@ -74,12 +77,12 @@ def _fewer_voters(
         if change.kind in COUNTED and change.before and _votes(change.before)
         if change.member.id not in voters
     }
-    earlier = (one for one in steps if session.opened_at - one.entry.at > recent)
-    unmentioned = any(change in lost.values() for one in earlier for change in one.changes)
+    earlier = (step for step in steps if session.opened_at - step.entry.at > recent)
+    unmentioned = any(change in lost.values() for old in earlier for change in old.changes)
     if unmentioned and session.whole_cell and session.margin and len(lost) >= session.margin:
-        found = _weighed("register_fewer", [*lost.values()], session, days=SINCE_LAST_MONTH.days)
+        note = _weighed("register_fewer", [*lost.values()], session, days=SINCE_LAST_MONTH.days)
         many = len(lost) > 1 and len(lost) >= (len(voters) + len(lost)) * LARGE_PART
-        yield found if many else replace(found, tone="info")
+        yield note if many else replace(note, tone="info")
 
 
 def _votes(member: RosterMember) -> bool:
@@ -89,28 +92,28 @@ def _votes(member: RosterMember) -> bool:
 def name_grounds(
     session: SessionClaims, steps: Sequence[Step], earlier: Mapping[str, str], recent: timedelta
 ) -> Iterator[Ground]:
-    """Ids that bore another name in the last log, or else in the register a short time ago."""
-    settled = [one for one in steps if session.opened_at - one.entry.at > recent] or steps[:1]
-    names = {one.id: one.name for one in settled[-1].members.values()} if settled else {}
-    found: dict[bool, list[str]] = {False: [], True: []}
-    for one in session.roster.values():
-        if (old := earlier.get(one.id, names.get(one.id, one.name))) != one.name:
-            pair = say("register.names", before=old, name=one.name)
-            found[is_respelling(old, one.name)].append(pair)
-    if found[False]:
-        yield ground("doubt", "renamed", count=len(found[False]), names=listed(found[False]))
-    if found[True]:
-        yield ground("info", "respelled", names=listed(found[True]))
+    """Reports member ids whose name differs from the last log or the recent register."""
+    settled = [row for row in steps if session.opened_at - row.entry.at > recent] or steps[:1]
+    names = {row.id: row.name for row in settled[-1].members.values()} if settled else {}
+    pairs: dict[bool, list[str]] = {False: [], True: []}
+    for member in session.roster.values():
+        if (old := earlier.get(member.id, names.get(member.id, member.name))) != member.name:
+            pair = say("register.names", before=old, name=member.name)
+            pairs[is_respelling(old, member.name)].append(pair)
+    if pairs[False]:
+        yield ground("doubt", "renamed", count=len(pairs[False]), names=listed(pairs[False]))
+    if pairs[True]:
+        yield ground("info", "respelled", names=listed(pairs[True]))
 
 
 def contact_grounds(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
-    """What weakens answers that come through the contacts that the cell supplied."""
-    summoned = [one for one in steps[-1].members.values() if one.id in session.roster]
+    """Reports shared or changed contacts, which weaken confirmations made through them."""
+    summoned = [member for member in steps[-1].members.values() if member.id in session.roster]
     for group in sharing_members(summoned):
         if len(group) > MAX_HOUSEHOLD:
-            names = listed((one.name for one in group), ", ")
+            names = listed((member.name for member in group), ", ")
             yield ground("doubt", "contact_shared", count=len(group), names=names)
         else:
             sentence = say("register.household", count=len(group))
@@ -137,34 +140,34 @@ def contact_grounds(
 
 
 def _lost_contact(change: Change) -> bool:
-    """Whether every number and address that had reached the member is gone."""
+    """Checks if a change replaced all of a member's earlier phone and e-mail contacts."""
     old, new = change.before, change.member
     had = {old.email, old.phone} - {""} if old and change.kind == "contact" else set()
     return bool(had) and had.isdisjoint({new.email, new.phone})
 
 
 def _differences(session: SessionClaims, steps: Sequence[Step]) -> list[Change]:
-    """How the roster differs from the first of these states, for members who agree with none."""
-    found = [_compare(session, one.members) for one in steps]
-    always = set.intersection(*({change.member.id for change in one} for one in found))
-    return [change for change in found[0] if change.member.id in always]
+    """Returns roster differences for the members who match none of these register versions."""
+    diffs = [_compare(session, step.members) for step in steps]
+    always = set.intersection(*({change.member.id for change in diff} for diff in diffs))
+    return [change for change in diffs[0] if change.member.id in always]
 
 
 def _compare(session: SessionClaims, registered: Members) -> list[Change]:
     expected = {
-        one.id: RosterMember.model_construct(id=one.id, name=one.name, standing=one.standing)
-        for one in registered.values()
-        if session.whole_cell or one.id in session.roster
+        row.id: RosterMember.model_construct(id=row.id, name=row.name, standing=row.standing)
+        for row in registered.values()
+        if session.whole_cell or row.id in session.roster
     }
-    return [one for one in compare_members(expected, session.roster) if one.kind != "respelled"]
+    return [row for row in compare_members(expected, session.roster) if row.kind != "respelled"]
 
 
 def _weighed(code: str, changes: Sequence[Change], session: SessionClaims, **params: int) -> Ground:
-    """Neutral, unless the changes concern enough voters to reverse a result."""
+    """Builds a verdict note on roster changes: a doubt if they could reverse a vote."""
     voters = {
-        one.member.id
-        for one in changes
-        if one.member.standing.official or (one.before and one.before.standing.official)
+        change.member.id
+        for change in changes
+        if change.member.standing.official or (change.before and change.before.standing.official)
     }
     sentence = say(f"register.ground.{code}", changes=_described(changes), **params)
     if session.margin is None or len(voters) < session.margin:

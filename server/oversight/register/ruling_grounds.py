@@ -15,19 +15,21 @@ NO_EFFECT_ON_SESSIONS = frozenset(rule.key for rule in OUTSIDE_SESSIONS)
 
 
 def ruling_grounds(cited: RuleSet, own: RuleSet) -> Iterator[Ground]:
-    """`own` are the body's rules on the session's day. Values are compared, not how a document
-    is cited: the two administrators typed that separately."""
-    ours = {rule.key: rule for rule in own.entries}
-    found = defaultdict[tuple[Tone, str, str], list[str]](list)
+    """Compares the rules that a log cites with the committee's `own` on the session's day.
+
+    Compares only values, because the two administrators typed the citations separately.
+    """
+    by_key = {rule.key: rule for rule in own.entries}
+    grouped = defaultdict[tuple[Tone, str, str], list[str]](list)
     for rule in cited.entries:
-        if (mine := ours.get(rule.key)) and (result := _compare(rule, mine)):
-            found[result].append(_both_values(rule, mine))
-    for (tone, code, document), rules in found.items():
+        if (own_rule := by_key.get(rule.key)) and (result := _compare(rule, own_rule)):
+            grouped[result].append(_both_values(rule, own_rule))
+    for (tone, code, document), rules in grouped.items():
         yield ground(tone, code, document=document, count=len(rules), rules=listed(rules))
 
 
 def _compare(cited: Rule, own: Rule) -> tuple[Tone, str, str] | None:
-    """The tone and code of the ground, and the document that it names."""
+    """Compares a cited rule with ours. Returns a verdict note's tone, code and source, if any."""
     they_cite, we_ruled = (rule.confidence is Confidence.DECIDED for rule in (cited, own))
     binding = own.key not in NO_EFFECT_ON_SESSIONS
     if cited.value == own.value:

@@ -1,4 +1,4 @@
-"""What a received log says of its session, as far as the register is concerned. Pure."""
+"""Extracts from a received log the claims that are checked against the register. Pure."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -31,16 +31,16 @@ class SessionClaims:
 
 
 def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
-    """Raises KeyError, TypeError or ValueError if the log is malformed or its content is gone."""
+    """Extracts a session's claims from its log. Raises KeyError, TypeError or ValueError."""
     first = log[0].data or {}
-    appointments = [one.data for one in log if one.type in ("convened", "rescheduled") and one.data]
-    rules = [one["rules"] for one in appointments if one.get("rules")]
+    appointments = [row.data for row in log if row.type in ("convened", "rescheduled") and row.data]
+    rules = [data["rules"] for data in appointments if data.get("rules")]
     starts_at = datetime.fromisoformat(appointments[-1]["starts_at"])
     return SessionClaims(
         cell_name=first["cell_name"],
         day=starts_at.astimezone(VIETNAM).date(),
         summoned_at=last_summons(log).time,
-        opened_at=next((one for one in log if one.type == "opened"), log[-1]).time,
+        opened_at=next((entry for entry in log if entry.type == "opened"), log[-1]).time,
         whole_cell=first.get("kind") not in PARTIAL,
         online=first["mode"] != ONE_ROOM,
         roster={row["member_id"]: _member(row) for row in roster_of(log)},
@@ -65,7 +65,7 @@ def _length(log: Sequence[VerifiedEntry]) -> timedelta | None:
 
 
 def earlier_names(logs: Sequence[Sequence[VerifiedEntry]]) -> dict[str, str]:
-    """The last name of each member id in these logs, of which the newest is first."""
+    """Returns each member id's most recent name, given the logs newest first."""
     return {row["member_id"]: str(row["name"]) for log in reversed(logs) for row in roster_of(log)}
 
 
@@ -75,7 +75,7 @@ def _member(row: Mapping[str, Any]) -> RosterMember:
 
 
 def _margins(log: Sequence[VerifiedEntry]) -> Iterator[int]:
-    """For each announced vote and each row of a secret ballot: how many votes would reverse it."""
+    """Yields for each announced result how many changed votes would reverse it."""
     in_favour: dict[str, list[int]] = {}
     for entry in log:
         if (data := entry.data) is None:

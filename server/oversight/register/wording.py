@@ -10,15 +10,15 @@ MAX_LISTED = 5
 
 
 def describe_change(change: Change) -> str:
-    """Without a full stop. It never contains a number or an address."""
+    """Describes a roster change in a phrase that never includes a phone number or address."""
     member, before = change.member, change.before or change.member
     old, new = before.standing.model_dump(), member.standing.model_dump()
     how = ", ".join(STANDING_CHANGES[name, new[name]] for name in new if old[name] != new[name])
     return say(f"register.change.{change.kind}", name=member.name, before=before.name, how=how)
 
 
-def listed(parts: Iterable[str], between: str = "; ") -> str:
-    """The first few, and how many more there are."""
-    every = list(dict.fromkeys(parts))
-    more = len(every) - MAX_LISTED
-    return between.join(every[:MAX_LISTED]) + (say("register.more", count=more) if more > 0 else "")
+def listed(parts: Iterable[str], sep: str = "; ") -> str:
+    """Joins the first few distinct parts, and adds how many more there are."""
+    unique = list(dict.fromkeys(parts))
+    more = len(unique) - MAX_LISTED
+    return sep.join(unique[:MAX_LISTED]) + (say("register.more", count=more) if more > 0 else "")

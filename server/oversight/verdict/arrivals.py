@@ -1,7 +1,7 @@
 """Classifies log entries by when they reached the upper committee. Pure.
 
 Whoever controls the cell's server can rewrite entries that nobody else has seen. An
-entry therefore counts as witnessed during the session only if this committee had it
+entry therefore counts as countersigned during the session only if this committee had it
 soon after its timestamp. A delay that this committee caused is not held against the cell.
 """
 
@@ -57,25 +57,24 @@ class Arrivals:
 
     @property
     def afterwards(self) -> frozenset[int]:
-        """Neither witnessed as they were written, nor in doubt."""
+        """The numbers of the log entries that did not arrive live, but whose delay is harmless."""
         return frozenset(line.seq for line in (*self.closing, *self.delayed, *self.missed))
 
 
 def classify_arrivals(
     log: Sequence[VerifiedEntry],
-    told: Mapping[int, datetime | None],
-    ours: Iterable[PublicKey],
+    sent_live: Mapping[int, datetime | None],
+    own_keys: Iterable[PublicKey],
     received_at: datetime,
     downtimes: Iterable[Downtime] = (),
 ) -> Arrivals:
-    """Classify each log entry by its arrival time.
+    """Classifies each log entry by its arrival time.
 
-    `told` has the arrival times of entries sent live; the others came with the report.
-    `ours` are our keys: our countersignatures in the log also prove by when we had an
-    entry.
+    `sent_live` has the arrival times of entries sent live; the others came with the report.
+    Countersignatures by `own_keys` in the log also prove by when we had an entry.
     """
-    signed = list(our_countersignatures(log, ours))
-    times = _times(log, told, signed, received_at)
+    signed = list(our_countersignatures(log, own_keys))
+    times = _times(log, sent_live, signed, received_at)
     offsets = measure_offsets(log, signed, times)
     opened = next((entry for entry in log if entry.type == "opened"), log[0])
     end = next((entry for entry in log if entry.type in ENDS), log[-1])
@@ -85,14 +84,16 @@ def classify_arrivals(
     unsure = LIVE_DELAY + (NONE if offsets.measured else SKEW)
     # A database restored from a backup has forgotten these, and that we were running then.
     forgotten = [
-        one.received_at for one in signed if (told.get(one.seq) or received_at) > one.received_at
+        sig.received_at
+        for sig in signed
+        if (sent_live.get(sig.seq) or received_at) > sig.received_at
     ]
     off = [
-        one
-        for one in downtimes
-        if one.end > min(due[opened.seq], end_known - LIVE_DELAY)
-        and one.begin < min(ended + unsure, end_known + LIVE_DELAY)
-        and not any(one.begin + NOTICEABLE < at < one.end for at in forgotten)
+        outage
+        for outage in downtimes
+        if outage.end > min(due[opened.seq], end_known - LIVE_DELAY)
+        and outage.begin < min(ended + unsure, end_known + LIVE_DELAY)
+        and not any(outage.begin + NOTICEABLE < at < outage.end for at in forgotten)
     ]
     kinds: dict[str, list[VerifiedEntry]] = {kind: [] for kind in KINDS}
     longest: dict[datetime, timedelta] = {}  # the delay of each delivery's first entry
@@ -107,7 +108,7 @@ def classify_arrivals(
         elif during and delay <= LIVE_DELAY:
             kind = "live"
         elif any(
-            one.begin - unsure <= written and NONE <= at - one.end <= LIVE_DELAY for one in off
+            gap.begin - unsure <= written and NONE <= at - gap.end <= LIVE_DELAY for gap in off
         ):
             kind = "missed"
         elif during:
@@ -116,75 +117,77 @@ def classify_arrivals(
             kind = "closing"
         else:
             kind = "delayed" if longest[at] <= LIVE_DELAY else "late"
-        if kind == "late" and entry.seq in told and told[entry.seq] is None:
+        if kind == "late" and entry.seq in sent_live and sent_live[entry.seq] is None:
             kind = "undated"  # it came some time before its report
         kinds[kind].append(entry)
-    down = sum((max(one.end - max(one.begin, ended), NONE) for one in off), NONE)
+    down = sum((max(gap.end - max(gap.begin, ended), NONE) for gap in off), NONE)
     excused = max(offsets.at(end.seq), NONE) + down
     return Arrivals(**kinds, times=times, offsets=offsets, downtimes=off, excused=excused)
 
 
 def _times(
     log: Sequence[VerifiedEntry],
-    told: Mapping[int, datetime | None],
+    sent_live: Mapping[int, datetime | None],
     countersignatures: Iterable[LoggedCountersignature],
     received_at: datetime,
 ) -> dict[int, datetime]:
-    """For each entry, the earliest time at which we certainly had it."""
-    signed = sorted((one.seq, one.received_at) for one in countersignatures)
+    """Returns for each log entry the earliest time by which the committee provably had it."""
+    signed = sorted((signature.seq, signature.received_at) for signature in countersignatures)
     for n in range(len(signed) - 2, -1, -1):  # having a later entry implies having this one
         signed[n] = (signed[n][0], min(signed[n][1], signed[n + 1][1]))
     ends = [seq for seq, _ in signed]
-    found = {}
+    times = {}
     for entry in log:
         place = bisect_left(ends, entry.seq)
-        known = [told.get(entry.seq) or received_at, received_at]
-        found[entry.seq] = min(known + [at for _, at in signed[place : place + 1]])
-    return found
+        known = [sent_live.get(entry.seq) or received_at, received_at]
+        times[entry.seq] = min(known + [at for _, at in signed[place : place + 1]])
+    return times
 
 
-def check_arrival_times(found: Arrivals) -> Iterable[Finding]:
-    lines = sum(len(getattr(found, kind)) for kind in KINDS)
-    if found.live:
-        times = [found.times[line.seq] for line in found.live]
+def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
+    lines = sum(len(getattr(groups, kind)) for kind in KINDS)
+    if groups.live:
+        times = [groups.times[line.seq] for line in groups.live]
         params = {"first": stamp_vi(min(times)), "last": stamp_vi(max(times))}
-        yield Finding("ok", _finding_text("live", count=len(found.live), lines=lines, **params))
-    if found.closing:
-        at = _last_arrival(found, found.closing)
-        yield Finding("ok", _finding_text("closing", count=len(found.closing), at=at))
-    for one in found.downtimes[:MAX_LISTED_SPANS]:
-        span = {"begin": stamp_vi(one.begin), "end": stamp_vi(one.end)}
+        yield Finding("ok", _finding_text("live", count=len(groups.live), lines=lines, **params))
+    if groups.closing:
+        at = _last_arrival(groups, groups.closing)
+        yield Finding("ok", _finding_text("closing", count=len(groups.closing), at=at))
+    for outage in groups.downtimes[:MAX_LISTED_SPANS]:
+        span = {"begin": stamp_vi(outage.begin), "end": stamp_vi(outage.end)}
         yield Finding("note", _finding_text("off", **span))
-    if found.missed:
-        at = _last_arrival(found, found.missed)
-        yield Finding("note", _finding_text("missed", count=len(found.missed), lines=lines, at=at))
-    if abs(offset := found.offsets.largest) > NOTICEABLE:
+    if groups.missed:
+        at = _last_arrival(groups, groups.missed)
+        yield Finding("note", _finding_text("missed", count=len(groups.missed), lines=lines, at=at))
+    if abs(offset := groups.offsets.largest) > NOTICEABLE:
         minutes = round(abs(offset) / timedelta(minutes=1))
         yield Finding("note", _finding_text("slow" if offset > NONE else "fast", minutes=minutes))
-    elif found.offsets.set_back:
+    elif groups.offsets.set_back:
         yield Finding("note", _finding_text("set_back"))
-    if found.delayed:
-        at = _last_arrival(found, found.delayed)
-        yield Finding("note", _finding_text("delayed", count=len(found.delayed), at=at))
-    yield from _behind(found.late, found.times)
-    if found.ahead:
-        most = max(line.time - found.times[line.seq] for line in found.ahead)
-        minutes = round(most / timedelta(minutes=1))
-        yield Finding("unchecked", _finding_text("ahead", count=len(found.ahead), minutes=minutes))
-    if found.undated:
-        yield Finding("note", _finding_text("undated", count=len(found.undated), lines=lines))
+    if groups.delayed:
+        at = _last_arrival(groups, groups.delayed)
+        yield Finding("note", _finding_text("delayed", count=len(groups.delayed), at=at))
+    yield from _late_findings(groups.late, groups.times)
+    if groups.ahead:
+        lead = max(line.time - groups.times[line.seq] for line in groups.ahead)
+        minutes = round(lead / timedelta(minutes=1))
+        yield Finding("unchecked", _finding_text("ahead", count=len(groups.ahead), minutes=minutes))
+    if groups.undated:
+        yield Finding("note", _finding_text("undated", count=len(groups.undated), lines=lines))
 
 
-def _last_arrival(found: Arrivals, lines: Iterable[VerifiedEntry]) -> str:
-    return stamp_vi(max(found.times[line.seq] for line in lines))
+def _last_arrival(arrivals: Arrivals, lines: Iterable[VerifiedEntry]) -> str:
+    return stamp_vi(max(arrivals.times[line.seq] for line in lines))
 
 
-def _behind(lines: Sequence[VerifiedEntry], times: Mapping[int, datetime]) -> Iterable[Finding]:
-    """One sentence for each run of entries that arrived together."""
+def _late_findings(
+    lines: Sequence[VerifiedEntry], times: Mapping[int, datetime]
+) -> Iterable[Finding]:
+    """Yields one finding for each run of late log entries that arrived together."""
     runs = [
         [line for _, line in run]
         for _, run in groupby(
-            enumerate(lines), lambda one: (one[1].seq - one[0], times[one[1].seq])
+            enumerate(lines), lambda pair: (pair[1].seq - pair[0], times[pair[1].seq])
         )
     ]
     for run in runs[:MAX_LISTED_SPANS]:

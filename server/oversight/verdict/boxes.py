@@ -25,29 +25,30 @@ async def count_grounds(
 
 
 def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) -> Iterator[Ground]:
-    """The committee gives the last share, so it has every result that the cell can have seen.
+    """Compares the secret ballot results that the committee decrypted with the reported log.
 
-    A lost answer followed by a void looks like a hidden result, so that is only a doubt. A logged
-    count that was voided or never announced is reported by the first answer, from the log.
+    The committee gives the last share, so it has every result that the cell can have seen. A lost
+    response followed by a void looks like a hidden result, so that is only a doubt. The lawfulness
+    check reports a logged count that was voided or never announced.
     """
     agreed = 0
     for box in boxes:
         if box.counted_at is None:
             continue
         entries = {
-            one.type: one for one in log if one.data and one.data.get("motion") == box.motion
+            row.type: row for row in log if row.data and row.data.get("motion") == box.motion
         }
         counted, voided = entries.get("box-counted"), entries.get("vote-voided")
-        ours, logged = BoxCount.model_validate_json(box.answer), (counted and counted.data) or {}
+        own, logged = BoxCount.model_validate_json(box.answer), (counted and counted.data) or {}
         tone: Tone = "doubt"
-        if counted and (logged.get("tally"), logged.get("result")) != (ours.tally, ours.result):
+        if counted and (logged.get("tally"), logged.get("result")) != (own.tally, own.result):
             tone, code = "bad", "changed"
         elif not counted:
             code = "voided" if voided else "unannounced"
         else:
             agreed += 1
             continue
-        figures = _figures(log, box, ours.result)
+        figures = _figures(log, box, own.result)
         sentence = say(f"trustee.verdict.{code}", at=stamp_vi(box.counted_at), figures=figures)
         about = voided or counted
         yield Ground(tone, f"box_{code}", sentence, about.seq if about else 0)

@@ -32,13 +32,16 @@ def session_kind(log: Log) -> str:
 
 
 def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
-    """Never "broken": a session whose report has not come may have given or ended a task."""
+    """Reports carried-over tasks that were dropped, changed or invented since earlier logs.
+
+    Never as "broken": a session whose report has not come may have given or ended a task.
+    """
     first, kind = log[0].data or {}, session_kind(log)
     if kind not in (*REGULAR, "committee", "group"):
         return
     convened = log[0].time.timestamp()
     ended = [
-        one for one in earlier if (session := session_timeline(one)) and session.ended < convened
+        old for old in earlier if (session := session_timeline(old)) and session.ended < convened
     ]
     known, settled = _tasks(ended)
     brought = {row["id"]: row for row in first.get("tasks", ())}
@@ -52,7 +55,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
         and (kind != "group" or task.member_id in summoned)
     ]
     # Only a monthly session lists all tasks that were open before it.
-    all_known = kind != "committee" and any(session_kind(one) in REGULAR for one in ended)
+    all_known = kind != "committee" and any(session_kind(old) in REGULAR for old in ended)
     changed, unfounded = [], []
     for name, row in brought.items():
         task = known.get(name)

@@ -44,15 +44,15 @@ def our_countersignatures(
 
 @dataclass(frozen=True, slots=True)
 class ClockOffsets:
-    """Our time minus the cell's, at the entries where it could be measured, in their order."""
+    """The committee's time minus the cell's, at each log entry where it could be measured."""
 
     measured: Sequence[tuple[int, timedelta]]
     largest: timedelta  # by the countersignatures alone
     set_back: bool  # the cell's clock was; by how much shows only once it has caught up
 
     def at(self, seq: int) -> timedelta:
-        """The larger of the two nearest measurements: a clock may have been set in between."""
-        place = bisect_left(self.measured, seq, key=lambda one: one[0])
+        """Returns the larger clock offset measured around an entry, in case a clock was reset."""
+        place = bisect_left(self.measured, seq, key=lambda pair: pair[0])
         near = self.measured[max(place - 1, 0) : place + 1]
         return max((offset for _, offset in near), default=NONE)
 
@@ -62,18 +62,18 @@ def measure_offsets(
     signed: Iterable[LoggedCountersignature],
     arrived: Mapping[int, datetime],
 ) -> ClockOffsets:
-    found = [(one.entry.seq, one.received_at - one.entry.time) for one in signed]
-    still = [one for one in _while_time_stood_still(log, arrived) if abs(one[1]) <= SKEW]
-    possible = sorted(one for one in (*found, *still) if abs(one[1]) <= SKEW)
+    offsets = [(sig.entry.seq, sig.received_at - sig.entry.time) for sig in signed]
+    still = [pair for pair in _while_time_stood_still(log, arrived) if abs(pair[1]) <= SKEW]
+    possible = sorted(pair for pair in (*offsets, *still) if abs(pair[1]) <= SKEW)
     measured = [(seq, NONE if -NOTICEABLE < by < NONE else by) for seq, by in possible]
-    largest = max((by for _, by in found if abs(by) <= SKEW), key=abs, default=NONE)
+    largest = max((by for _, by in offsets if abs(by) <= SKEW), key=abs, default=NONE)
     return ClockOffsets(measured, largest, set_back=len(still) > 1)
 
 
 def _while_time_stood_still(
     log: Sequence[VerifiedEntry], arrived: Mapping[int, datetime]
 ) -> Iterator[tuple[int, timedelta]]:
-    """After a clock is set back, entries repeat the log's last time until the clock reaches it.
+    """Yields clock offsets for entries with a repeated time, as after a clock is set back.
 
     No countersignature is logged meanwhile, so the entries' own arrival is the measurement.
     It includes whatever delayed them.

@@ -8,7 +8,7 @@ from server.verify.chain import VerifiedEntry
 
 
 def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:
-    """It explains holes in somebody's picture and sound. That is ordinary, so nobody is named."""
+    """Adds a neutral, anonymous count of reconnections, which explain gaps in the recording."""
     away, count = set[str](), 0
     for entry in log:
         person = str((entry.data or {}).get("person"))

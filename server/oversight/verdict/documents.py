@@ -36,7 +36,7 @@ _MARKUP = re.compile(r"<[^<>]*>")  # in time that grows with the page
 def check_documents_against_log(
     package: ReportPackage, log: Sequence[VerifiedEntry]
 ) -> Iterator[Finding]:
-    """`log` are the package's own entries, as far as they verify."""
+    """Renders minutes and report again from the verified log, and reports any differences."""
     emptied = [entry.seq for entry in log if entry.data is None]
     if emptied:  # no report can be written from such a log
         yield Finding("broken", _finding_text("emptied", count=len(emptied), line=emptied[0]))
@@ -50,11 +50,11 @@ def check_documents_against_log(
                 _, before = _render_from_log(package.files[LOG], version)
                 same = set(differing) - set(_differing(package, before))
                 files = files | {name: before[name] for name in same}
-        found = list(_faults(package, manifest, files))
+        faults = list(_faults(package, manifest, files))
     except (*MALFORMED_LOG_ERRORS, VotingError):
         yield Finding("unchecked", _finding_text("not_made"))
         return
-    yield from found or [Finding("ok", _finding_text("same"))]
+    yield from faults or [Finding("ok", _finding_text("same"))]
 
 
 def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
@@ -87,51 +87,55 @@ def _differing(package: ReportPackage, files: Mapping[str, bytes]) -> list[str]:
 def _faults(
     package: ReportPackage, manifest: Mapping[str, Any], files: Mapping[str, bytes]
 ) -> Iterator[Finding]:
-    if found := _first_difference(package.manifest, manifest):
-        yield _finding("broken", "other_facts", MANIFEST, *found)
+    if diff := _first_difference(package.manifest, manifest):
+        yield _finding("broken", "other_facts", MANIFEST, *diff)
     for name in _differing(package, files):
-        reported_bytes, ours = package.files.get(name, b""), files.get(name, b"")
+        reported_bytes, rendered = package.files.get(name, b""), files.get(name, b"")
         if name.endswith(".json"):
-            if found := _first_difference(
-                json.loads(reported_bytes or b"{}"), json.loads(ours or b"{}")
+            if diff := _first_difference(
+                json.loads(reported_bytes or b"{}"), json.loads(rendered or b"{}")
             ):
-                yield _finding("broken", "other_facts", name, *found)
+                yield _finding("broken", "other_facts", name, *diff)
         elif (
             name.endswith(".pdf")
-            and ours
+            and rendered
             and _reads_alike(name[:-4], reported_bytes, package.files[LOG])
         ):
             yield Finding("ok", _finding_text("other_setting", name=name))
-        elif name.endswith(".pdf") or not (found := _first_text_difference(reported_bytes, ours)):
+        elif name.endswith(".pdf") or not (
+            diff := _first_text_difference(reported_bytes, rendered)
+        ):
             yield Finding("unchecked", _finding_text("other_form", name=name))
         else:
-            yield _finding("unchecked", "other_words", name, *found)
+            yield _finding("unchecked", "other_words", name, *diff)
 
 
-def _finding(level: Any, key: str, name: str, said: str, made: str) -> Finding:
-    return Finding(level, _finding_text(key, name=name, said=quoted(said), made=quoted(made)))
+def _finding(level: Any, key: str, name: str, reported: str, rendered: str) -> Finding:
+    return Finding(
+        level, _finding_text(key, name=name, said=quoted(reported), made=quoted(rendered))
+    )
 
 
-def _first_difference(said: Any, made: Any) -> tuple[str, str] | None:
-    """The first value that differs, of the fields that both have: another version may have more."""
-    if isinstance(said, dict) and isinstance(made, dict):
+def _first_difference(reported: Any, rendered: Any) -> tuple[str, str] | None:
+    """Returns the first differing pair in two JSON values, ignoring keys that only one has."""
+    if isinstance(reported, dict) and isinstance(rendered, dict):
         pairs: Iterable[tuple[Any, Any]] = (
-            (said[key], made[key]) for key in made if key in said and key != "files"
+            (reported[key], rendered[key]) for key in rendered if key in reported and key != "files"
         )
-    elif isinstance(said, list) and isinstance(made, list):
-        pairs = zip_longest(said, made, fillvalue="")
+    elif isinstance(reported, list) and isinstance(rendered, list):
+        pairs = zip_longest(reported, rendered, fillvalue="")
     else:
-        return None if said == made else (_text(said), _text(made))
-    return next((found for pair in pairs if (found := _first_difference(*pair))), None)
+        return None if reported == rendered else (_text(reported), _text(rendered))
+    return next((diff for pair in pairs if (diff := _first_difference(*pair))), None)
 
 
 def _text(value: Any) -> str:
     return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
 
 
-def _first_text_difference(said: bytes, made: bytes) -> tuple[str, str] | None:
-    """Where the text of two pages begins to differ."""
-    pairs = zip_longest(_page_lines(said), _page_lines(made), fillvalue="")
+def _first_text_difference(reported: bytes, rendered: bytes) -> tuple[str, str] | None:
+    """Returns the first pair of text lines that differ between two HTML pages, if any."""
+    pairs = zip_longest(_page_lines(reported), _page_lines(rendered), fillvalue="")
     return next((pair for pair in pairs if pair[0] != pair[1]), None)
 
 

@@ -50,25 +50,25 @@ def check_against_other_sessions(
         yield Finding(level, message, code="same_day")
     if not beside.earlier or log[0].data is None:
         return
-    if whole := next((one for one in beside.earlier if session_kind(one) not in PARTIAL), None):
+    if whole := next((old for old in beside.earlier if session_kind(old) not in PARTIAL), None):
         yield from _people(log, whole)
     last = beside.earlier[0]
     yield from _numbers(_register(last), _register(log), _start_time_params(last))
 
 
 def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
-    """Against the last session of the whole cell, whatever parts of it have met since."""
+    """Compares the session's roster with that of the last session of the whole cell."""
     before, now = _roster(whole), _roster(log)
     if session_kind(log) in PARTIAL:
         claimed_size = (last_summons(log).data or {}).get("cell_members", 0)
-        had = sum(one.temporary != "here" for one in before)
+        had = sum(member.temporary != "here" for member in before)
         if claimed_size != had:
             yield Finding(
                 "note",
                 _finding_text("size", **_start_time_params(whole), said=claimed_size, had=had),
             )
-        summoned = {one.member_id for one in now}
-        before = [one for one in before if one.member_id in summoned]
+        summoned = {member.member_id for member in now}
+        before = [member for member in before if member.member_id in summoned]
     if changes := "; ".join(_describe_changes(compare_rosters(before, now))):
         yield Finding("note", _finding_text("roster", **_start_time_params(whole), changes=changes))
 
@@ -99,21 +99,24 @@ def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
 
 
 def _numbers(
-    then: Mapping[tuple[int, str], int], now: Mapping[tuple[int, str], int], told: Mapping[str, Any]
+    then: Mapping[tuple[int, str], int],
+    now: Mapping[tuple[int, str], int],
+    params: Mapping[str, Any],
 ) -> Iterator[Finding]:
     """Check that document numbers rise by one. Sessions that end together may swap theirs."""
-    found: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
+    problems: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
     for (year, kind), number in now.items():
         last = then.get((year, kind))
         if last is not None and number != last + 1:
-            how = "again" if number == last else "back" if number < last else "missing"
-            named = say(f"portal.beside.{kind}")
-            found[how].append(_finding_text("number", kind=named, number=number, last=last))
+            problem = "again" if number == last else "back" if number < last else "missing"
+            label = say(f"portal.beside.{kind}")
+            problems[problem].append(_finding_text("number", kind=label, number=number, last=last))
     levels: Mapping[str, Level] = {"again": "broken", "back": "unchecked", "missing": "note"}
-    for how, labels in found.items():
+    for problem, labels in problems.items():
         if labels:
             yield Finding(
-                levels[how], _finding_text(f"number_{how}", papers="; ".join(labels), **told)
+                levels[problem],
+                _finding_text(f"number_{problem}", papers="; ".join(labels), **params),
             )
 
 

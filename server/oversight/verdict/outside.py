@@ -1,4 +1,4 @@
-"""Collects what the committee knows of a session beside its report, for the three answers."""
+"""Collects the committee's own evidence about a session, beyond its report, for the verdict."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -25,12 +25,12 @@ async def gather_outside(
     now: datetime,
     earlier: Sequence[Sequence[VerifiedEntry]] = (),
 ) -> Outside:
-    """Each source adds its part. `log` is not empty, but its content is the cell's claim."""
-    found = await register_grounds(services, row, log, earlier)
-    found |= await recorded_presence(services, row, log, recording)
-    found |= note_reconnections(log)
-    found |= await members_statements(services, row)
-    found |= await restore_grounds(services, row)
-    found |= await own_record_grounds(services, row)
-    found |= await count_grounds(services, row, log)
-    return found
+    """Combines the committee's own evidence about a session. `log` is non-empty but untrusted."""
+    evidence = await register_grounds(services, row, log, earlier)
+    evidence |= await recorded_presence(services, row, log, recording)
+    evidence |= note_reconnections(log)
+    evidence |= await members_statements(services, row)
+    evidence |= await restore_grounds(services, row)
+    evidence |= await own_record_grounds(services, row)
+    evidence |= await count_grounds(services, row, log)
+    return evidence

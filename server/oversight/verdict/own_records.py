@@ -1,4 +1,4 @@
-"""Checks what this installation's database shows beside a verdict, and words the differences."""
+"""Checks the committee's own records of a session for damage, and reports it in the verdict."""
 
 from server.base.texts import say
 from server.base.times import stamp_vi
@@ -13,13 +13,13 @@ from server.verify.answers import Ground, Outside
 
 
 async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
-    """Repairs what can be derived again. Returns whether nothing had to be."""
+    """Checks and repairs a session's index and review decision. True if both were intact."""
     database = services.database
     repaired = await check_index(services, row.session_id)
-    true = await with_signed_decision(services, row)
+    verified = await with_signed_decision(services, row)
     if not (await database.read(load_access_log, row.session_id)).intact:
         await database.write(record_fault, row, "access", services.clock())
-    return not repaired and true is row
+    return not repaired and verified is row
 
 
 async def own_record_grounds(services: CoreServices, row: InboxRow) -> Outside:

@@ -11,16 +11,19 @@ from voting.kinds import ONE_ROOM
 
 
 def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iterator[Finding]:
-    """`sent` went to any cell of that installation. `permit_grounds` reports an unknown number."""
+    """Checks that the log's permit to meet online expires no later than the one we issued.
+
+    `sent` went to any cell of that installation. `permit_grounds` reports an unknown number.
+    """
     first = log[0].data or {}
     appointed = (entry.data or {} for entry in log if entry.type in ("convened", "rescheduled"))
     cited = [data["authorisation"] for data in appointed if data.get("authorisation")]
     if not cited or not cited[-1]["number"] or first.get("mode") == ONE_ROOM:
         return
     number = cited[-1]["number"]
-    to_cell = (one for one in sent if one.cell_id == first.get("cell_id"))
-    ours = (one for one in to_cell if same_number(one.number, str(number)))
-    until = max((one.until for one in ours if one.until), default=None)
+    to_cell = (permit for permit in sent if permit.cell_id == first.get("cell_id"))
+    matching = (permit for permit in to_cell if same_number(permit.number, str(number)))
+    until = max((permit.until for permit in matching if permit.until), default=None)
     if until is None:
         return
     if cited[-1]["valid_until"] > until.isoformat():

@@ -1,4 +1,4 @@
-"""What restores of either side explain in a verdict, and what the officer is told of them."""
+"""Verdict notes about restores from backup at the cell or the committee."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -21,29 +21,29 @@ COUNTED_WITHIN, OFTEN = timedelta(days=365), 3
 
 
 async def witnessed_hashes(services: CoreServices, row: InboxRow) -> dict[int, str]:
-    """The hashes that the report's log must have, by seq.
+    """Returns the countersigned hashes that the report's log must contain, by seq.
 
     A restored cell continues a log from the end of its sealed report, and so corrects it. The
-    entries that we had witnessed beyond that end were lost with the restore.
+    entries that we had countersigned beyond that end were lost with the restore.
     """
-    read, of, last = services.database.read, (row.peer_id, row.session_id), 2**31 - 1
-    if returned := await read(peers.returned_reports, *of):
+    read, key, last = services.database.read, (row.peer_id, row.session_id), 2**31 - 1
+    if returned := await read(peers.returned_reports, *key):
         restores = await read(declared_restores, row.peer_id)
-        if any(one.covers(returned[0].received_at) for one in restores):
+        if any(restore.covers(returned[0].received_at) for restore in restores):
             with suppress(Unavailable):
                 package = await load_received_package(services, returned[0].blob)
                 last = package.files.get(LOG, b"").count(b"\n")
-    return await read(peers.hashes, *of, 1, last)
+    return await read(peers.hashes, *key, 1, last)
 
 
 async def restore_grounds(services: CoreServices, row: InboxRow) -> Outside:
     restores = await services.database.read(declared_restores, row.peer_id)
-    ours = await services.database.read(own)
-    return _grounds(restores, row.received_at) | _own_grounds(ours, row.received_at)
+    own_restores = await services.database.read(own)
+    return _grounds(restores, row.received_at) | _own_grounds(own_restores, row.received_at)
 
 
 def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
-    """What we witnessed of that session is lost, and its files came late through our fault."""
+    """Notes that our own restore explains a report's late arrival and lost countersignatures."""
     times = [restore.restored_at for restore in restores if restore.covers(received_at)]
     if not times:
         return Outside()
@@ -52,16 +52,16 @@ def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
 
 
 def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
-    """The restores that concern a report received at that time, and how often there was one."""
+    """Notes a cell's restore near the report's arrival, and doubts frequent restores."""
     near = [
-        one for one in restores if one.backup_at <= received_at <= one.restored_at + SHOWN_AFTER
+        row for row in restores if row.backup_at <= received_at <= row.restored_at + SHOWN_AFTER
     ]
     if not near:
         return Outside()
     last = near[-1]
     times = {"backup": stamp_vi(last.backup_at), "restored": stamp_vi(last.restored_at)}
     grounds = [Ground("info", "restored", say("recovery.verdict.restored", **times))]
-    count = sum(abs(last.restored_at - one.restored_at) <= COUNTED_WITHIN for one in restores)
+    count = sum(abs(last.restored_at - row.restored_at) <= COUNTED_WITHIN for row in restores)
     if count > 1:
         sentence = say("recovery.verdict.repeated", count=count)
         grounds.append(Ground("doubt" if count >= OFTEN else "info", "restored_again", sentence))

@@ -13,11 +13,13 @@ from voting.signing import PublicKey
 
 
 def check_returned_reports(
-    log: Sequence[VerifiedEntry], notes: Mapping[str, str], ours: Sequence[PublicKey]
+    log: Sequence[VerifiedEntry], notes: Mapping[str, str], own_keys: Sequence[PublicKey]
 ) -> Iterator[Finding]:
-    """`notes` are ours of each report by its SHA-256; `ours` are our keys. An officer may have
-    written anew: what we signed once stands as well."""
-    by_id = {key.key_id: key for key in ours}
+    """Checks that a corrected report answers, and quotes correctly, our notes on returning it.
+
+    `notes` are keyed by report SHA-256. An earlier note signed by `own_keys` is valid too.
+    """
+    by_id = {key.key_id: key for key in own_keys}
     for correction in payloads_of(log, "report-corrected")[-1:]:
         for name in unanswered_parts(notes.get(correction["corrects"], ""), correction["text"]):
             yield Finding("note", say("portal.returns.unanswered", section=name))
@@ -31,8 +33,8 @@ def check_returned_reports(
             statement = review(entry.session, *review_fields, from_text(data["reviewed_at"]))
             if key.verify(statement, data["signature"]):
                 continue
-        true = notes.get(data["sha256"])
-        if true is None:
+        stored = notes.get(data["sha256"])
+        if stored is None:
             yield Finding("broken", say("portal.returns.unknown", line=entry.seq))
-        elif true != data["note"]:
-            yield Finding("broken", say("portal.returns.other", line=entry.seq, true=true))
+        elif stored != data["note"]:
+            yield Finding("broken", say("portal.returns.other", line=entry.seq, true=stored))
