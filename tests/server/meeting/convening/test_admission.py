@@ -1,4 +1,4 @@
-"""A machine that is full at an hour says so while another hour can still be chosen."""
+"""Convening is refused, with alternative times, when the server is fully booked."""
 
 import asyncio
 from collections.abc import Awaitable, Iterable
@@ -16,21 +16,25 @@ EVENING = NOW.replace(hour=12, minute=30)  # 19:30 in Vietnam
 HOUR = timedelta(hours=1)
 
 
-def test_sessions_count_only_while_they_need_the_machine() -> None:
-    held = [CapacitySlot.for_session(EVENING, 60), CapacitySlot.for_session(EVENING + 2 * HOUR, 60)]
-    assert not has_capacity(held, EVENING, 60, 1)
-    assert not has_capacity(held, EVENING + HOUR, 60, 1), "would last into the next one"
-    assert has_capacity(held, EVENING + HOUR, 60, 2), "the two never run together"
-    assert has_capacity(held, EVENING - 2 * HOUR, 60, 1)
-    assert has_capacity(held, EVENING + 4 * HOUR, 60, 1)
+def test_only_overlapping_sessions_count_against_server_capacity() -> None:
+    booked = [
+        CapacitySlot.for_session(EVENING, 60),
+        CapacitySlot.for_session(EVENING + 2 * HOUR, 60),
+    ]
+    assert not has_capacity(booked, EVENING, 60, 1)
+    assert not has_capacity(booked, EVENING + HOUR, 60, 1), "would last into the next one"
+    assert has_capacity(booked, EVENING + HOUR, 60, 2), "the two never run together"
+    assert has_capacity(booked, EVENING - 2 * HOUR, 60, 1)
+    assert has_capacity(booked, EVENING + 4 * HOUR, 60, 1)
 
 
-def test_the_nearest_hours_of_the_day_are_proposed() -> None:
-    held = [CapacitySlot.for_session(EVENING, 60)] * 3
-    hours = alternative_start_times(held, EVENING, 60, 3, NOW)
+def test_nearest_free_start_times_are_suggested() -> None:
+    booked = [CapacitySlot.for_session(EVENING, 60)] * 3
+    hours = alternative_start_times(booked, EVENING, 60, 3, NOW)
     assert hours == [EVENING - late * HOUR for late in (2.5, 2, 1.5)], "none at nine in the evening"
     assert (
-        alternative_start_times(held, EVENING, 60, 3, EVENING - 2 * HOUR)[0] == EVENING - 1.5 * HOUR
+        alternative_start_times(booked, EVENING, 60, 3, EVENING - 2 * HOUR)[0]
+        == EVENING - 1.5 * HOUR
     )
     assert (
         alternative_start_times(
@@ -45,21 +49,23 @@ def one_at_once(cell: Cell) -> None:
     object.__setattr__(cell.desk.services.config, "sessions_at_once", 1)
 
 
-async def test_a_full_hour_is_refused_and_others_are_named(cell: Cell, one_at_once: None) -> None:
+async def test_fully_booked_time_is_refused_with_alternatives(
+    cell: Cell, one_at_once: None
+) -> None:
     await cell.authorise()
     first = await cell.draft()
     assert first.obstacles == [], "a session does not stand in its own way"
     await cell.desk("POST", f"{SESSION}/convene", session_id=first.id)
 
     second = await cell.draft(title="Sinh hoạt chuyên đề")
-    (told,) = second.obstacles
-    assert "1 buổi họp" in told
+    (obstacle,) = second.obstacles
+    assert "1 buổi họp" in obstacle
     with pytest.raises(Conflict, match="cannot_convene") as refused:
         await cell.desk("POST", f"{SESSION}/convene", session_id=second.id)
-    assert told in refused.value.message
+    assert obstacle in refused.value.message
 
     free = STARTS + timedelta(hours=1)  # 08:30 is taken; the list begins with the hour nearest
-    assert "09:30 ngày 05/11/2026" in told
+    assert "09:30 ngày 05/11/2026" in obstacle
     body = draft_body(starts_at=free.isoformat())
     assert (await cell.desk("PUT", SESSION, body, session_id=second.id)).obstacles == []
     await cell.desk("POST", f"{SESSION}/convene", session_id=second.id)
@@ -69,7 +75,7 @@ async def test_a_full_hour_is_refused_and_others_are_named(cell: Cell, one_at_on
         await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=second.id)
 
 
-async def test_a_session_keeps_its_hour_when_only_the_place_changes(cell: Cell) -> None:
+async def test_place_only_change_skips_capacity_check(cell: Cell) -> None:
     await cell.authorise()
     for _ in range(2):
         draft = await cell.draft()
@@ -80,12 +86,12 @@ async def test_a_session_keeps_its_hour_when_only_the_place_changes(cell: Cell) 
     assert moved.place == "Trường tiểu học"
 
 
-async def granted(wishes: Iterable[Awaitable[Any]]) -> list[Any]:
-    """The answers to those of them, made in one moment, that were not refused for a full hour."""
-    answers = await asyncio.gather(*wishes, return_exceptions=True)
-    refused = [one for one in answers if isinstance(one, BaseException)]
-    assert all(isinstance(one, Conflict) and "1 buổi họp" in one.message for one in refused)
-    return [one for one in answers if one not in refused]
+async def granted(requests: Iterable[Awaitable[Any]]) -> list[Any]:
+    """Runs requests concurrently; returns the responses of those not refused for capacity."""
+    answers = await asyncio.gather(*requests, return_exceptions=True)
+    refused = [answer for answer in answers if isinstance(answer, BaseException)]
+    assert all(isinstance(error, Conflict) and "1 buổi họp" in error.message for error in refused)
+    return [answer for answer in answers if answer not in refused]
 
 
 class TestOnEitherDatabase:
@@ -110,8 +116,8 @@ class TestOnEitherDatabase:
         ids = [
             (await cell.draft(starts_at=(STARTS + n * HOUR).isoformat())).id for n in (2, 4, 6, 8)
         ]
-        for one in ids:
-            await cell.desk("POST", f"{SESSION}/convene", session_id=one)
+        for session_id in ids:
+            await cell.desk("POST", f"{SESSION}/convene", session_id=session_id)
         body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
         moves = (cell.desk("POST", f"{SESSION}/reschedule", body, session_id=s) for s in ids)
         assert len(await granted(moves)) == 1

@@ -1,4 +1,4 @@
-"""People, addresses and the room change after the convening, and the session carries on."""
+"""Changes of roster, contact details and place after a session is convened."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -40,10 +40,10 @@ async def all_sent(cell: Cell) -> None:
 
 async def waiting(cell: Cell, session_id: str) -> set[tuple[str, str, str]]:
     news = await cell.desk.services.database.read(messages.latest_notifications, session_id)
-    return {(one.member_id, one.kind, one.way) for one in news if one.state == "waiting"}
+    return {(row.member_id, row.kind, row.way) for row in news if row.state == "waiting"}
 
 
-async def test_an_amendment_summons_who_came_and_keeps_the_others_answers(
+async def test_summons_amendment_adds_new_members_and_keeps_replies(
     cell: Cell, held: str, member: Make
 ) -> None:
     await all_sent(cell)
@@ -58,7 +58,7 @@ async def test_an_amendment_summons_who_came_and_keeps_the_others_answers(
     shown = await amend(cell, held)
     assert (shown.to_amend, await service.roster_changes(held)) == ([], ())
     assert "Lý do: Quyết định 15-QĐ/ĐU." in shown.amended[0]
-    summoned = {one.member_id: one for one in shown.summons}
+    summoned = {row.member_id: row for row in shown.summons}
     assert cell.members[2].id not in summoned
     assert (summoned[cell.members[3].id].reply, summoned[cell.members[3].id].reached_at) == (
         "coming",
@@ -72,7 +72,7 @@ async def test_an_amendment_summons_who_came_and_keeps_the_others_answers(
     assert await log_of(cell, held) == ["convened", "summons-amended"]
 
 
-async def test_a_change_that_ends_eligibility_is_told_first_and_blocks_the_opening(
+async def test_roster_change_ending_online_eligibility_warns_and_blocks_amendment(
     cell: Cell, held: str, member: Make
 ) -> None:
     for n in (3, 4):
@@ -84,7 +84,7 @@ async def test_a_change_that_ends_eligibility_is_told_first_and_blocks_the_openi
         await amend(cell, held)
 
 
-async def test_the_preview_is_silent_about_an_address_and_knows_only_its_own_cell(
+async def test_roster_change_preview_ignores_email_and_other_cells(
     cell: Cell, held: str, member: Make
 ) -> None:
     assert await effects(cell, cell.members[2].id, member(2, email="sen@example.org")) == []
@@ -92,9 +92,7 @@ async def test_the_preview_is_silent_about_an_address_and_knows_only_its_own_cel
         await effects(cell, "of-another-cell", member(2))
 
 
-async def test_a_name_corrected_without_an_amendment_reaches_the_log_at_the_opening(
-    cell: Cell, held: str
-) -> None:
+async def test_name_correction_is_logged_automatically_at_opening(cell: Cell, held: str) -> None:
     await cell.change(2, name="Lò Thị Ngọc")
     service, chair = cell.desk.services.session, cell.become(0)
     with pytest.raises(Refused, match=r"recorder|recording"):  # none runs in this test
@@ -104,7 +102,7 @@ async def test_a_name_corrected_without_an_amendment_reaches_the_log_at_the_open
     assert await log_of(cell, held) == ["convened", "summons-amended"]
 
 
-async def test_the_deputy_takes_over_from_a_secretary_who_has_left(cell: Cell, held: str) -> None:
+async def test_deputy_becomes_chair_when_secretary_leaves_cell(cell: Cell, held: str) -> None:
     cell.become(1)
     await cell.change(0, left_at="2026-11-01")
     await amend(cell, held)
@@ -113,7 +111,7 @@ async def test_the_deputy_takes_over_from_a_secretary_who_has_left(cell: Cell, h
     assert await log_of(cell, held) == ["convened", "summons-amended"]
 
 
-async def test_nobody_summoned_leaves_the_cell_while_the_session_runs(
+async def test_summoned_member_cannot_leave_cell_during_session(
     cell: Cell, held: str, member: Make
 ) -> None:
     write = cell.desk.services.database.write
@@ -127,20 +125,18 @@ async def test_nobody_summoned_leaves_the_cell_while_the_session_runs(
     await write(convening.change_session, held, {"stage": "closed"})
     await cell.change(2, left_at="2026-11-01")
     listed = await cell.desk("GET", MEMBERS, cell_id=cell.id)
-    assert {one.id for one in listed.members if one.left_at} == {
+    assert {row.id for row in listed.members if row.left_at} == {
         cell.members[n].id for n in (2, -1)
     }
 
 
-async def test_another_room_keeps_the_excuses_and_is_called_a_change_of_place(
-    cell: Cell, held: str
-) -> None:
+async def test_change_of_place_keeps_replies_and_notifies_members(cell: Cell, held: str) -> None:
     cell.become(4)
     excuse = {"coming": False, "reason": "Nằm viện"}
     await cell.desk("POST", SESSION + "/reply", excuse, session_id=held)
     cell.become(0)
     shown = await move(cell, held, STARTS, place="Trường tiểu học")
-    assert ("absent", "Nằm viện") in {(one.reply, one.reason) for one in shown.summons}
+    assert ("absent", "Nằm viện") in {(row.reply, row.reason) for row in shown.summons}
     [moved] = shown.rescheduled
     assert (moved.time_changed, moved.place_changed) == (False, True)
     [notice] = await told(cell, 4)
@@ -153,7 +149,7 @@ async def test_another_room_keeps_the_excuses_and_is_called_a_change_of_place(
 @pytest.mark.parametrize(
     ("change", "way"), [({"email": "sen@example.org"}, "email"), ({"phone": "0987000111"}, "sms")]
 )
-async def test_a_corrected_address_gets_the_summons(
+async def test_summons_is_resent_to_corrected_email_or_phone(
     cell: Cell, held: str, change: dict[str, str], way: str
 ) -> None:
     await all_sent(cell)
@@ -161,7 +157,7 @@ async def test_a_corrected_address_gets_the_summons(
     assert await waiting(cell, held) == {(cell.members[5].id, "summons", way)}
 
 
-async def test_a_change_of_roles_is_previewed_as_it_turns_out(cell: Cell, held: str) -> None:
+async def test_role_change_preview_matches_actual_effect(cell: Cell, held: str) -> None:
     async def previewed(n: int, *roles: str) -> list[Any]:
         change = {"member_id": cell.members[n].id, "roles": roles}
         return list(

@@ -13,59 +13,57 @@ Make = Callable[..., bytes]
 DOCUMENT = SESSION + "/documents/{document_id}"
 
 
-async def test_an_uploaded_pdf_is_listed_shown_page_by_page_and_given_back(
-    cell: Cell, pdf: Make
-) -> None:
+async def test_uploaded_pdf_serves_page_images_and_original_file(cell: Cell, pdf: Make) -> None:
     session, data = await cell.draft(), pdf(2)
     item = session.items[1].id
-    made = await cell.upload(session.id, data, item_id=item)
-    assert (made.name, made.pages, made.size) == ("Dự thảo nghị quyết", 2, len(data))
-    assert (made.sha256, made.item_id) == (hashlib.sha256(data).hexdigest(), item)
-    where = {"session_id": session.id, "document_id": made.id}
-    page = await cell.desk("GET", DOCUMENT + "/pages/{page}", **where, page="2")
+    uploaded = await cell.upload(session.id, data, item_id=item)
+    assert (uploaded.name, uploaded.pages, uploaded.size) == ("Dự thảo nghị quyết", 2, len(data))
+    assert (uploaded.sha256, uploaded.item_id) == (hashlib.sha256(data).hexdigest(), item)
+    ids = {"session_id": session.id, "document_id": uploaded.id}
+    page = await cell.desk("GET", DOCUMENT + "/pages/{page}", **ids, page="2")
     assert page.media_type == "image/webp"
     assert bytes(page.body)[8:12] == b"WEBP"
     for beyond in ("0", "3", "-1", "x", "1.webp", "²"):
         with pytest.raises(NotFound):
-            await cell.desk("GET", DOCUMENT + "/pages/{page}", **where, page=beyond)
-    file = await cell.desk("GET", DOCUMENT + "/file", **where)
+            await cell.desk("GET", DOCUMENT + "/pages/{page}", **ids, page=beyond)
+    file = await cell.desk("GET", DOCUMENT + "/file", **ids)
     assert b"".join([bytes(chunk) async for chunk in file.body_iterator]) == data
     assert file.headers["content-disposition"].startswith("attachment; ")
     assert "D%E1%BB%B1%20th%E1%BA%A3o" in file.headers["content-disposition"]
     assert file.headers["x-content-type-options"] == "nosniff"
 
 
-async def test_of_papers_that_come_at_once_one_is_in_memory(
+async def test_concurrent_uploads_are_rendered_one_at_a_time(
     cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The secretaries of many cells send theirs on the same evening."""
-    session, held, most = await cell.draft(), 0, 0
-    drawn = attachments.render_attachment
+    """This bounds memory when many cells upload on the same evening."""
+    session, active, peak = await cell.draft(), 0, 0
+    render = attachments.render_attachment
 
     async def counted(files: list[bytes]) -> tuple[bytes, list[bytes]]:
-        nonlocal held, most
-        held += 1
-        most = max(most, held)
-        paper = await drawn(files)
-        held -= 1
+        nonlocal active, peak
+        active += 1
+        peak = max(peak, active)
+        paper = await render(files)
+        active -= 1
         return paper
 
     monkeypatch.setattr(attachments, "render_attachment", counted)
-    made = await asyncio.gather(*(cell.upload(session.id, pdf(n)) for n in (1, 2, 3)))
-    assert [one.pages for one in made] == [1, 2, 3]
-    assert most == 1
+    uploaded = await asyncio.gather(*(cell.upload(session.id, pdf(n)) for n in (1, 2, 3)))
+    assert [file.pages for file in uploaded] == [1, 2, 3]
+    assert peak == 1
 
 
-async def test_a_document_belongs_to_its_session_alone(cell: Cell, pdf: Make) -> None:
-    one, other = await cell.draft(), await cell.draft(title="Sinh hoạt chuyên đề")
-    made = await cell.upload(one.id, pdf(1))
-    where = {"session_id": other.id, "document_id": made.id}
+async def test_attachment_is_not_accessible_through_other_session(cell: Cell, pdf: Make) -> None:
+    session, other = await cell.draft(), await cell.draft(title="Sinh hoạt chuyên đề")
+    uploaded = await cell.upload(session.id, pdf(1))
+    ids = {"session_id": other.id, "document_id": uploaded.id}
     with pytest.raises(NotFound):
-        await cell.desk("GET", DOCUMENT + "/file", **where)
+        await cell.desk("GET", DOCUMENT + "/file", **ids)
     with pytest.raises(NotFound):
-        await cell.desk("DELETE", DOCUMENT, **where)
+        await cell.desk("DELETE", DOCUMENT, **ids)
     with pytest.raises(BadInput):
-        await cell.upload(other.id, pdf(1), item_id=one.items[0].id)
+        await cell.upload(other.id, pdf(1), item_id=session.items[0].id)
 
 
 @pytest.mark.parametrize(
@@ -78,12 +76,14 @@ async def test_a_document_belongs_to_its_session_alone(cell: Cell, pdf: Make) ->
         ("x" * 300 + ".pdf", "x" * 79 + "…" + "x" * 40),
     ],
 )
-async def test_the_name_is_only_a_name(cell: Cell, pdf: Make, filename: str, name: str) -> None:
+async def test_attachment_filename_is_sanitised(
+    cell: Cell, pdf: Make, filename: str, name: str
+) -> None:
     session = await cell.draft()
     assert (await cell.upload(session.id, pdf(1), filename=filename)).name == name
 
 
-async def test_long_names_keep_their_end_and_no_two_are_the_same(
+async def test_attachment_names_are_shortened_in_middle_and_made_unique(
     cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def one_page(files: list[bytes]) -> tuple[bytes, list[bytes]]:
@@ -105,10 +105,10 @@ async def test_long_names_keep_their_end_and_no_two_are_the_same(
     second = await cell.upload(session.id, pdf(5), filename="scan.pdf")
     assert second.name == "scan (2)"
     state = await cell.desk.services.session.state(session.id)
-    assert sorted(one.name for one in state.documents) == sorted([*names, "scan (2)"])
+    assert sorted(doc.name for doc in state.documents) == sorted([*names, "scan (2)"])
 
 
-async def test_what_is_refused_leaves_nothing_behind(cell: Cell, pdf: Make) -> None:
+async def test_refused_upload_leaves_no_files(cell: Cell, pdf: Make) -> None:
     session = await cell.draft()
     with pytest.raises(BadInput):
         await cell.upload(session.id, b"%PDF-1.7 broken")
@@ -130,7 +130,7 @@ async def test_what_is_refused_leaves_nothing_behind(cell: Cell, pdf: Make) -> N
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
-async def test_a_late_document_needs_a_reason(cell: Cell, pdf: Make) -> None:
+async def test_late_attachment_needs_reason(cell: Cell, pdf: Make) -> None:
     session = await cell.draft()
     cell.desk.now = STARTS - timedelta(days=1)
     assert (await cell.upload(session.id, pdf(1))).late_reason is None
@@ -142,7 +142,7 @@ async def test_a_late_document_needs_a_reason(cell: Cell, pdf: Make) -> None:
     assert late.late_reason == "Cấp trên vừa gửi văn bản"
 
 
-async def test_the_same_paper_is_not_taken_twice_for_one_place(cell: Cell, pdf: Make) -> None:
+async def test_duplicate_attachment_for_same_item_is_refused(cell: Cell, pdf: Make) -> None:
     session, paper = await cell.draft(), pdf(1)
     await cell.upload(session.id, paper)
     with pytest.raises(Conflict) as refusal:
@@ -151,27 +151,27 @@ async def test_the_same_paper_is_not_taken_twice_for_one_place(cell: Cell, pdf: 
     await cell.upload(session.id, paper, item_id=session.items[0].id)
 
 
-async def test_a_removed_document_is_gone_with_its_pictures(cell: Cell, pdf: Make) -> None:
+async def test_deleting_attachment_deletes_page_images(cell: Cell, pdf: Make) -> None:
     session = await cell.draft()
-    made = await cell.upload(session.id, pdf(2))
-    where = {"session_id": session.id, "document_id": made.id}
-    await cell.desk("POST", DOCUMENT + "/read", {"page": 1}, **where)
-    await cell.desk("DELETE", DOCUMENT, **where)
+    uploaded = await cell.upload(session.id, pdf(2))
+    ids = {"session_id": session.id, "document_id": uploaded.id}
+    await cell.desk("POST", DOCUMENT + "/read", {"page": 1}, **ids)
+    await cell.desk("DELETE", DOCUMENT, **ids)
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
     with pytest.raises(NotFound):
-        await cell.desk("GET", DOCUMENT + "/file", **where)
+        await cell.desk("GET", DOCUMENT + "/file", **ids)
 
 
-async def test_the_read_mark_is_the_furthest_page_reached(cell: Cell, pdf: Make) -> None:
+async def test_reading_progress_keeps_furthest_page(cell: Cell, pdf: Make) -> None:
     session = await cell.draft()
-    made = await cell.upload(session.id, pdf(3))
-    where = {"session_id": session.id, "document_id": made.id}
+    uploaded = await cell.upload(session.id, pdf(3))
+    ids = {"session_id": session.id, "document_id": uploaded.id}
     for page in (2, 1):
-        await cell.desk("POST", DOCUMENT + "/read", {"page": page}, **where)
+        await cell.desk("POST", DOCUMENT + "/read", {"page": page}, **ids)
     cell.become(1)
-    await cell.desk("POST", DOCUMENT + "/read", {"page": 3}, **where)
+    await cell.desk("POST", DOCUMENT + "/read", {"page": 3}, **ids)
     with pytest.raises(BadInput):
-        await cell.desk("POST", DOCUMENT + "/read", {"page": 4}, **where)
+        await cell.desk("POST", DOCUMENT + "/read", {"page": 4}, **ids)
     seen = {}
     for n in (0, 1, 2):
         cell.become(n)
@@ -180,12 +180,12 @@ async def test_the_read_mark_is_the_furthest_page_reached(cell: Cell, pdf: Make)
     assert seen == {0: (2, 2), 1: (3, 2), 2: (0, 2)}
 
 
-async def test_documents_of_a_dropped_item_stay_with_the_session(cell: Cell, pdf: Make) -> None:
+async def test_attachments_of_deleted_agenda_item_stay_with_session(cell: Cell, pdf: Make) -> None:
     session = await cell.draft()
     kept = await cell.upload(session.id, pdf(1), item_id=session.items[0].id)
     dropped = await cell.upload(session.id, pdf(1), item_id=session.items[1].id)
     body = session.model_dump(mode="json", include={"title", "starts_at", "place", "mode"})
     items = [session.items[0].model_dump(exclude={"number"})]
     changed = await cell.desk("PUT", SESSION, body | {"items": items}, session_id=session.id)
-    found = {d.id: d.item_id for d in changed.documents}
-    assert found == {kept.id: session.items[0].id, dropped.id: None}
+    item_ids = {d.id: d.item_id for d in changed.documents}
+    assert item_ids == {kept.id: session.items[0].id, dropped.id: None}

@@ -1,4 +1,4 @@
-"""A draft warns of a secret vote that is too large for devices."""
+"""A draft session warns if a secret ballot would be too large for members' devices."""
 
 from collections.abc import Callable
 
@@ -10,7 +10,7 @@ from tests.support.convening import Cell
 @pytest.mark.parametrize(
     ("mode", "marks", "warned"), [("online", 167, 1), ("online", 168, 0), ("in_room", 167, 0)]
 )
-async def test_six_voters_classify_seven(
+async def test_online_draft_warns_when_secret_ballot_exceeds_size_limit(
     cell: Cell, ruled: Callable[..., None], mode: str, marks: int, warned: int
 ) -> None:
     values = {"secret_ballot_allowed": "true", "barred_contents": "", "paper_only": ""}
@@ -22,4 +22,4 @@ async def test_six_voters_classify_seven(
     item = {"kind": "vote", "title": "Xếp loại", "minutes": 10, "motion": "Xếp loại năm 2026."}
     draft = await cell.draft(mode=mode, items=[item | {"decision": "classify_member"}])
     assert len(draft.warnings) == warned
-    assert all("nhiều nhất 5 người; chi bộ có 6" in one for one in draft.warnings)
+    assert all("nhiều nhất 5 người; chi bộ có 6" in warning for warning in draft.warnings)

@@ -1,7 +1,7 @@
-"""A cell holds a session of every kind on two instances with one database, pressed by chance.
+"""Fuzzes a session of every kind on two instances that share a database.
 
-Presses go out twice, chair and deputy press at once, and instances lose all that they knew.
-`make fuzz` holds over a thousand such sessions.
+Commands are sent twice, chair and deputy act at once, and instances restart. `make fuzz` runs over
+a thousand such sessions.
 """
 
 import asyncio
@@ -53,21 +53,21 @@ class Walk:
         )
 
     async def press(self, actors: list[str], command: str, body: dict[str, Any]) -> None:
-        """Each of them at both instances at once, under one id."""
+        """Sends one command, with one id, from every actor to both instances concurrently."""
         command_id = f"{self.chance.getrandbits(64):016x}"
-        given = LAWS[command].carries.model_validate({"command_id": command_id, **body})
+        request = LAWS[command].carries.model_validate({"command_id": command_id, **body})
 
         async def give(instance: SessionService, actor: str) -> None:
             who = Principal("account", member_id=self.state.members[actor].line.member_id)
             try:
                 ack = await instance.execute_command(
-                    self.state.session, command, given, who, self.now
+                    self.state.session, command, request, who, self.now
                 )
             except Unlawful:
                 return
             self.acknowledged.add(ack.hash)
 
-        await asyncio.gather(*(give(one, actor) for one in self.instances for actor in actors))
+        await asyncio.gather(*(give(app, actor) for app in self.instances for actor in actors))
         self.state = await self.chance.choice(self.instances).state(self.state.session)
 
     async def step(self) -> None:
@@ -104,7 +104,7 @@ class Walk:
         person, text = pick(list(state.members)), f"Việc {self.chance.randrange(9)}"
         earlier = pick([line.id for line in state.convened.tasks] or [""])
         judged = [line for line in score_sheet(state, self.now, {}) if not line.whole]
-        found: list[tuple[str, dict[str, Any]]] = [
+        commands: list[tuple[str, dict[str, Any]]] = [
             ("take-chair", {}),
             ("mark-in-room", {"person": person}),
             ("enter-hand", {"motion": "m1", "person": person, "choice": "approve"}),
@@ -115,23 +115,23 @@ class Walk:
             ("begin-step", {"item": state.current or "", "step": pick(get_args(e.Step))}),
             ("note", {"item": state.current, "person": person, "text": text}),
             ("correct-note", {"note": "n1", "text": pick(["", text])}),
-            ("claim-score", {"points": {one.key: pick([0, one.most]) for one in judged}}),
+            ("claim-score", {"points": {row.key: pick([0, row.most]) for row in judged}}),
             ("agree-score", {"total": state.work.score.total if state.work.score else 0}),
         ]
-        return [one for one in found if state.stage in LAWS[one[0]].stages]
+        return [command for command in commands if state.stage in LAWS[command[0]].stages]
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_every_kind_comes_to_its_close_with_nothing_lost_or_written_twice(
+async def test_fuzzed_sessions_close_without_lost_or_duplicate_commands(
     cell: Cell, member: Callable[..., dict[str, Any]], seed: int
 ) -> None:
-    chance, some = random.Random(seed), [one.id for one in cell.members[2:5]]
+    chance, ids = random.Random(seed), [row.id for row in cell.members[2:5]]
     for day, kind in enumerate(get_args(SessionKind)):
         for n in range(7, 50) if kind == "group" else ():
             await cell.desk("POST", "/api/cells/{cell_id}/members", member(n), cell_id=cell.id)
         hour = (STARTS + timedelta(days=day)).isoformat()
         first = await convened(
-            cell, kind=kind, participants=some, items=[TALK, VOTE], starts_at=hour
+            cell, kind=kind, participants=ids, items=[TALK, VOTE], starts_at=hour
         )
         walk = Walk(cell, first, chance)
         for _ in range(600):

@@ -1,4 +1,4 @@
-"""The calendar of a cell, and the work that one session leaves to the next."""
+"""A cell's calendar of duties, and the tasks carried from one session to the next."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -27,22 +27,22 @@ def held(
 
 
 def told(topic: str, now: datetime, *sittings: CalendarSession) -> list[tuple[str, str]]:
-    found = calendar_duties(sittings, rules_at(now.date()), now)
-    return [(one.urgency, one.sentence) for one in found if one.topic == topic]
+    duties = calendar_duties(sittings, rules_at(now.date()), now)
+    return [(duty.urgency, duty.sentence) for duty in duties if duty.topic == topic]
 
 
-def test_day_03_and_its_exceptions() -> None:
-    found = told("month", at(9, 20), held(6), held(7, 8), held(8, kind="thematic"), held(9, 7))
-    assert [(urgency, sentence[6:13]) for urgency, sentence in found] == [
+def test_calendar_marks_monthly_sessions_due_met_or_missed() -> None:
+    duties = told("month", at(9, 20), held(6), held(7, 8), held(8, kind="thematic"), held(9, 7))
+    assert [(urgency, sentence[6:13]) for urgency, sentence in duties] == [
         ("due", "10/2026"),
         ("met", "09/2026"),
         ("missed", "08/2026"),
         ("missed", "07/2026"),
     ]
-    assert "cuối tuần" in found[0][1]
+    assert "cuối tuần" in duties[0][1]
 
 
-def test_a_session_that_was_broken_off_is_not_called_none() -> None:
+def test_calendar_distinguishes_abandoned_session_from_no_session() -> None:
     begun = replace(held(9), stage="abandoned")
     assert told("month", at(9, 20), begun)[1] == (
         "missed",
@@ -53,19 +53,19 @@ def test_a_session_that_was_broken_off_is_not_called_none() -> None:
 
 
 @pytest.mark.parametrize(("day", "urgency"), [(7, "due"), (8, "missed")])
-def test_a_month_is_missed_after_its_first_week(day: int, urgency: str) -> None:
-    assert [one for one, _ in told("month", at(12, day))] == ["due", urgency]
+def test_monthly_session_counts_as_missed_after_first_week(day: int, urgency: str) -> None:
+    assert [level for level, _ in told("month", at(12, day))] == ["due", urgency]
 
 
-def test_only_a_whole_quarter_without_a_theme_is_missed() -> None:
-    found = told("theme", at(10), held(2), held(5, kind="monthly_thematic"))
-    assert [(urgency, text[:5]) for urgency, text in found] == [
+def test_thematic_session_is_missed_only_after_full_quarter() -> None:
+    duties = told("theme", at(10), held(2), held(5, kind="monthly_thematic"))
+    assert [(urgency, text[:5]) for urgency, text in duties] == [
         ("due", "Quý 4"),
         ("missed", "Quý 3"),
     ]
 
 
-def test_absent_three_times_running_or_three_months_without_a_reason() -> None:
+def test_calendar_flags_three_consecutive_or_unexcused_absences() -> None:
     sittings = (
         held(1, An=False, Chi=True),
         held(2, An=False, Bình=True, Chi=True),
@@ -80,7 +80,7 @@ def test_absent_three_times_running_or_three_months_without_a_reason() -> None:
     assert len(told("absence", at(1).replace(year=2027), *sittings)) == 1
 
 
-async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
+async def test_open_tasks_carry_over_to_later_sessions(cell: Cell) -> None:
     tasks = [("give-task", {"person": "p01", "text": x, "due": "2027-01-31"}) for x in "ABCD"]
     first = await hold(cell, 1, *tasks, ("withdraw-task", {"task": "t4"}))
     assert [task.text for task in (await cell.draft()).tasks] == ["A", "B", "C"]
@@ -102,8 +102,8 @@ async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
     assert sum(third.name("p07") in duty.sentence for duty in shown.duties) == 2
     reports = [duty.urgency for duty in shown.duties if duty.topic == "report"]
     assert reports == ["missed", "missed", "due"]
-    assert next(one.session_id for one in shown.duties if one.topic == "report") == first.session
-    assert [(one.text, one.answer) for one in shown.petitions] == [("Sửa cầu", "")]
+    assert next(duty.session_id for duty in shown.duties if duty.topic == "report") == first.session
+    assert [(row.text, row.answer) for row in shown.petitions] == [("Sửa cầu", "")]
     cell.become(3)
     assert (await cell.desk("GET", "/api/me/tasks")).tasks == []
 
@@ -116,11 +116,11 @@ async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
         (datetime(2030, 1, 20, tzinfo=UTC), "Mùng hai Tết"),  # in China it is the first day
     ],
 )
-def test_a_public_holiday_on_day_03_is_named(now: datetime, said: str) -> None:
+def test_calendar_names_public_holiday_on_regular_session_day(now: datetime, said: str) -> None:
     assert any(said in sentence for _, sentence in told("month", now))
 
 
-def test_a_body_adds_a_day_off_and_a_session_moved_for_it_needs_no_reason() -> None:
+def test_session_moved_for_ruled_day_off_needs_no_reason() -> None:
     def november(rules: RuleSet) -> str:
         return calendar_duties([held(11, 4)], rules, at(11, 20))[1].sentence
 

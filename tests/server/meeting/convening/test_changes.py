@@ -1,4 +1,4 @@
-"""After the convening: another hour, no session after all, papers taken back or replaced."""
+"""Rescheduling or cancelling a convened session, and withdrawing its attachments."""
 
 import json
 from collections.abc import Callable
@@ -35,7 +35,7 @@ async def to_committee(cell: Cell) -> list[dict[str, Any]]:
     return [json.loads(body) for body in await cell.desk.services.database.read(queued)]
 
 
-async def test_another_hour_summons_everybody_anew(cell: Cell, held: str) -> None:
+async def test_rescheduling_resends_summons_and_resets_replies(cell: Cell, held: str) -> None:
     cell.desk.now = NOW + timedelta(hours=5)
     shown = await move(cell, held)
     assert (shown.starts_at, shown.place, shown.stage) == (LATER, "Trực tuyến", "convened")
@@ -49,7 +49,7 @@ async def test_another_hour_summons_everybody_anew(cell: Cell, held: str) -> Non
         [text] = await told(cell, n)
         assert "Bão số 12" in text
         assert "12/11/2026" in text
-    assert await told(cell, 0) == []  # who did it knows
+    assert await told(cell, 0) == []  # the actor gets no notice
     assert await log_of(cell, held) == ["convened", "rescheduled"]
     state = await cell.desk.services.session.state(held)
     assert (state.starts_at, state.place) == (LATER, "Trực tuyến")
@@ -61,13 +61,13 @@ async def test_another_hour_summons_everybody_anew(cell: Cell, held: str) -> Non
     assert (listed.starts_at, listed.place) == (LATER, "Trực tuyến")
 
 
-async def test_the_same_hour_again_tells_nobody(cell: Cell, held: str) -> None:
+async def test_rescheduling_to_same_time_notifies_nobody(cell: Cell, held: str) -> None:
     place = (await cell.desk("GET", SESSION, session_id=held)).place
     assert (await move(cell, held, STARTS, place=place)).rescheduled == []
     assert await told(cell, 3) == []
 
 
-async def test_what_somebody_typed_with_a_stop_ends_with_one(cell: Cell, held: str) -> None:
+async def test_reason_in_notice_gets_no_doubled_punctuation(cell: Cell, held: str) -> None:
     await move(cell, held, reason="Bão số 12.")
     [text] = await told(cell, 3)
     assert "Lý do: Bão số 12. Mời đồng chí trả lời lại là có dự hay không." in text
@@ -76,7 +76,7 @@ async def test_what_somebody_typed_with_a_stop_ends_with_one(cell: Cell, held: s
     assert text.endswith("Lý do: Cầu trôi mất rồi!")
 
 
-async def test_only_the_newest_word_on_the_hour_waits_to_be_read(cell: Cell, held: str) -> None:
+async def test_newer_schedule_notice_replaces_unread_one(cell: Cell, held: str) -> None:
     await move(cell, held)
     [text] = await told(cell, 3)
     assert "12/11/2026" in text
@@ -90,7 +90,9 @@ async def test_only_the_newest_word_on_the_hour_waits_to_be_read(cell: Cell, hel
     assert "không họp nữa" in text
 
 
-async def test_notices_of_other_matters_and_sessions_stay(cell: Cell, held: str, pdf: Make) -> None:
+async def test_schedule_notice_does_not_replace_unrelated_notices(
+    cell: Cell, held: str, pdf: Make
+) -> None:
     paper = await cell.upload(held, pdf(1))
     body = {"reason": "Nhầm tệp"}
     await cell.desk("POST", PAPER + "/withdraw", body, session_id=held, document_id=paper.id)
@@ -110,7 +112,7 @@ async def test_notices_of_other_matters_and_sessions_stay(cell: Cell, held: str,
         (datetime(2027, 2, 1, 12, tzinfo=STARTS.tzinfo), {}, "cannot_reschedule"),
     ],
 )
-async def test_an_hour_that_cannot_be_is_refused(
+async def test_invalid_reschedule_is_refused(
     cell: Cell, held: str, to: datetime, more: dict[str, Any], code: str
 ) -> None:
     with pytest.raises(Refused) as refusal:
@@ -122,7 +124,7 @@ async def test_an_hour_that_cannot_be_is_refused(
     assert await told(cell, 3) == []
 
 
-async def test_papers_that_would_become_late_hold_the_hour(
+async def test_reschedule_that_makes_attachments_late_is_refused(
     cell: Cell, held: str, pdf: Make
 ) -> None:
     await cell.upload(held, pdf(1))
@@ -131,9 +133,7 @@ async def test_papers_that_would_become_late_hold_the_hour(
     assert "Dự thảo nghị quyết" in refusal.value.message
 
 
-async def test_a_roster_that_changed_holds_the_hour_until_the_summons_is_amended(
-    cell: Cell, held: str
-) -> None:
+async def test_roster_change_blocks_rescheduling_but_not_cancelling(cell: Cell, held: str) -> None:
     await cell.change(4, suspended=True)
     name = cell.members[4].name
     shown = await cell.desk("GET", SESSION, session_id=held)
@@ -144,7 +144,7 @@ async def test_a_roster_that_changed_holds_the_hour_until_the_summons_is_amended
     assert (await cancel(cell, held)).cancelled
 
 
-async def test_whoever_adds_a_member_is_told_which_summoned_session_cannot_be_opened(
+async def test_roster_lists_convened_sessions_affected_by_new_member(
     cell: Cell, held: str, member: Make
 ) -> None:
     members = "/api/cells/{cell_id}/members"
@@ -156,7 +156,7 @@ async def test_whoever_adds_a_member_is_told_which_summoned_session_cannot_be_op
     assert (await cell.desk("GET", members, cell_id=cell.id)).sessions_touched == []
 
 
-async def test_a_new_day_brings_the_rules_in_force_on_it(cell: Cell, held: str) -> None:
+async def test_rescheduled_session_gets_rules_of_new_date(cell: Cell, held: str) -> None:
     session = cell.desk.services.session
     old = (await session.state(held)).rules.version
     ruling = {
@@ -185,7 +185,7 @@ async def test_a_new_day_brings_the_rules_in_force_on_it(cell: Cell, held: str) 
     assert await log_of(cell, held) == ["convened", "rescheduled", "rescheduled"]
 
 
-async def test_rules_of_the_new_day_that_bar_the_agenda_hold_the_hour(
+async def test_reschedule_is_refused_if_new_rules_forbid_agenda(
     cell: Cell, ruled: Callable[..., None], held: str
 ) -> None:
     ruled(
@@ -198,7 +198,7 @@ async def test_rules_of_the_new_day_that_bar_the_agenda_hold_the_hour(
     assert await log_of(cell, held) == ["convened"]
 
 
-async def test_once_people_gather_the_hour_stands(cell: Cell, held: str) -> None:
+async def test_reschedule_is_refused_once_members_gather(cell: Cell, held: str) -> None:
     session = cell.desk.services.session
     cell.desk.now = STARTS - timedelta(minutes=20)
     await session.log.append(
@@ -216,7 +216,9 @@ def system_presence(state: Any, now: datetime) -> Any:
     return presence_events(state, frozenset({"p03"}), now)
 
 
-async def test_a_cancelled_session_is_over_and_everybody_knows_why(cell: Cell, held: str) -> None:
+async def test_cancelling_ends_session_and_notifies_members_of_reason(
+    cell: Cell, held: str
+) -> None:
     shown = await cancel(cell, held)
     assert (shown.stage, shown.cancelled, shown.end_reason) == ("abandoned", True, "Bão số 12")
     [text] = await told(cell, 6)
@@ -235,7 +237,7 @@ async def test_a_cancelled_session_is_over_and_everybody_knows_why(cell: Cell, h
         await cell.desk("POST", SESSION + "/reply", {"coming": True}, session_id=held)
 
 
-async def test_a_draft_is_edited_not_moved(cell: Cell) -> None:
+async def test_draft_session_cannot_be_rescheduled_or_cancelled(cell: Cell) -> None:
     draft = await cell.draft()
     for act in (move(cell, draft.id), cancel(cell, draft.id)):
         with pytest.raises(Conflict) as refusal:
@@ -243,7 +245,7 @@ async def test_a_draft_is_edited_not_moved(cell: Cell) -> None:
         assert refusal.value.code == "not_convened"
 
 
-async def test_adjourning_in_the_room_tells_those_who_are_not_there(cell: Cell, held: str) -> None:
+async def test_adjournment_notifies_absent_members(cell: Cell, held: str) -> None:
     body = {"command_id": "a-command-1", "reason": "Mất điện", "until": LATER.isoformat()}
     await cell.desk("POST", SESSION + "/commands/adjourn", body, session_id=held)
     [text] = await told(cell, 5)
@@ -252,34 +254,34 @@ async def test_adjourning_in_the_room_tells_those_who_are_not_there(cell: Cell, 
     assert (await to_committee(cell))[-1]["stage"] == "adjourned"
 
 
-async def test_a_withdrawn_paper_is_gone_and_leaves_its_trace(
+async def test_withdrawn_attachment_is_deleted_but_stays_in_log(
     cell: Cell, held: str, pdf: Make
 ) -> None:
-    made = await cell.upload(held, pdf(2))
-    where = {"session_id": held, "document_id": made.id}
+    uploaded = await cell.upload(held, pdf(2))
+    ids = {"session_id": held, "document_id": uploaded.id}
     with pytest.raises(BadInput):
-        await cell.desk("POST", PAPER + "/withdraw", {"reason": ""}, **where)
-    shown = await cell.desk("POST", PAPER + "/withdraw", {"reason": "Nhầm bản"}, **where)
+        await cell.desk("POST", PAPER + "/withdraw", {"reason": ""}, **ids)
+    shown = await cell.desk("POST", PAPER + "/withdraw", {"reason": "Nhầm bản"}, **ids)
     assert shown.documents == []
     [gone] = shown.withdrawn
-    assert (gone.sha256, gone.reason, gone.replaced_by) == (made.sha256, "Nhầm bản", None)
+    assert (gone.sha256, gone.reason, gone.replaced_by) == (uploaded.sha256, "Nhầm bản", None)
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
     [text] = await told(cell, 4)
     assert "thu hồi" in text
-    assert made.name in text
+    assert uploaded.name in text
     cell.become(4)
     for path in (PAPER + "/file", PAPER + "/pages/{page}"):
         with pytest.raises(NotFound):
-            await cell.desk("GET", path, **where, page="1")
+            await cell.desk("GET", path, **ids, page="1")
     [trace] = (await cell.desk("GET", SESSION, session_id=held)).withdrawn
     assert trace == gone
     assert await log_of(cell, held) == ["convened", "document-added", "document-withdrawn"]
     cell.become(0)
     with pytest.raises(NotFound):
-        await cell.desk("POST", PAPER + "/withdraw", {"reason": "Nhầm bản"}, **where)
+        await cell.desk("POST", PAPER + "/withdraw", {"reason": "Nhầm bản"}, **ids)
 
 
-async def test_a_replacement_obeys_the_day_before_and_names_its_reasons(
+async def test_late_attachment_replacement_needs_reasons_for_change_and_lateness(
     cell: Cell, held: str, pdf: Make
 ) -> None:
     old = await cell.upload(held, pdf(1))
@@ -308,9 +310,11 @@ async def test_a_replacement_obeys_the_day_before_and_names_its_reasons(
     assert (await log_of(cell, held))[-2:] == ["document-added", "document-withdrawn"]
 
 
-async def test_nothing_changes_once_the_session_is_open(cell: Cell, held: str, pdf: Make) -> None:
-    """The log decides, whatever the list's copy of it says."""
-    made = await cell.upload(held, pdf(1))
+async def test_opened_session_refuses_reschedule_cancel_and_attachment_withdrawal(
+    cell: Cell, held: str, pdf: Make
+) -> None:
+    """The stage is read from the log, not from the session row's copy of it."""
+    uploaded = await cell.upload(held, pdf(1))
     session = cell.desk.services.session
     cell.desk.now = STARTS
 
@@ -328,7 +332,7 @@ async def test_nothing_changes_once_the_session_is_open(cell: Cell, held: str, p
             PAPER + "/withdraw",
             {"reason": "Nhầm bản"},
             session_id=held,
-            document_id=made.id,
+            document_id=uploaded.id,
         ),
     ):
         with pytest.raises(Refused) as refusal:
@@ -336,7 +340,7 @@ async def test_nothing_changes_once_the_session_is_open(cell: Cell, held: str, p
         assert refusal.value.code == "opened_already"
 
 
-async def test_if_the_notices_cannot_be_written_nothing_is_moved(
+async def test_reschedule_rolls_back_if_notices_fail(
     cell: Cell, held: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(*_: object, **__: object) -> None:

@@ -14,7 +14,7 @@ from voting.rules import rules_at
 
 
 class Log:
-    """Stands before the session's log: remembers what it was given, and can break down."""
+    """A spy on the session service that records `convene` calls and can inject failures."""
 
     def __init__(self, real: Any) -> None:
         self.real = real
@@ -51,16 +51,17 @@ async def refused(cell: Cell, session_id: str) -> str:
     with pytest.raises(Conflict) as refusal:
         await convene(cell, session_id)
     shown = await cell.desk("GET", SESSION, session_id=session_id)
-    why = " ".join(shown.obstacles)
+    obstacles = " ".join(shown.obstacles)
     assert (
-        refusal.value.message == f"Chưa triệu tập được. {why} Mời đồng chí sửa rồi triệu tập lại."
+        refusal.value.message
+        == f"Chưa triệu tập được. {obstacles} Mời đồng chí sửa rồi triệu tập lại."
     )
     assert shown.stage == "draft"
     assert shown.summons == []
     return refusal.value.message
 
 
-async def test_convening_summons_every_member_and_begins_the_log(cell: Cell, log: Log) -> None:
+async def test_convening_summons_every_member_and_starts_log(cell: Cell, log: Log) -> None:
     await cell.authorise()
     draft = await cell.draft()
     assert (draft.obstacles, draft.eligible, draft.authorised) == ([], True, True)
@@ -82,20 +83,22 @@ async def test_convening_summons_every_member_and_begins_the_log(cell: Cell, log
         await convene(cell, draft.id)
 
 
-async def test_documents_stand_in_the_log_by_their_hash(cell: Cell, log: Log, pdf: Any) -> None:
+async def test_convening_logs_attachment_hashes_and_freezes_draft(
+    cell: Cell, log: Log, pdf: Any
+) -> None:
     await cell.authorise()
     draft = await cell.draft()
-    made = await cell.upload(draft.id, pdf(1))
+    uploaded = await cell.upload(draft.id, pdf(1))
     await convene(cell, draft.id)
     [line] = log.given[0][1].documents
-    assert (line.id, line.sha256, line.pages) == (made.id, made.sha256, 1)
+    assert (line.id, line.sha256, line.pages) == (uploaded.id, uploaded.sha256, 1)
     for act in (
         cell.desk("PUT", SESSION, draft_body(), session_id=draft.id),
         cell.desk(
             "DELETE",
             SESSION + "/documents/{document_id}",
             session_id=draft.id,
-            document_id=made.id,
+            document_id=uploaded.id,
         ),
     ):
         with pytest.raises(Conflict) as refusal:
@@ -103,13 +106,11 @@ async def test_documents_stand_in_the_log_by_their_hash(cell: Cell, log: Log, pd
         assert refusal.value.code == "already_convened"
 
 
-async def test_a_document_after_the_convening_enters_the_log_before_it_is_shown(
-    cell: Cell, pdf: Any
-) -> None:
+async def test_attachment_added_after_convening_is_logged(cell: Cell, pdf: Any) -> None:
     await cell.authorise()
     draft = await cell.draft()
     await convene(cell, draft.id)
-    made = await cell.upload(draft.id, pdf(1), item_id=draft.items[0].id)
+    uploaded = await cell.upload(draft.id, pdf(1), item_id=draft.items[0].id)
     cell.desk.now = STARTS - timedelta(hours=2)
     with pytest.raises(Conflict) as refusal:
         await cell.upload(draft.id, pdf(1))
@@ -118,15 +119,15 @@ async def test_a_document_after_the_convening_enters_the_log_before_it_is_shown(
     session = cell.desk.services.session
     state = await session.state(draft.id)
     assert [(d.id, d.sha256, d.late_reason) for d in state.added] == [
-        (made.id, made.sha256, None),
+        (uploaded.id, uploaded.sha256, None),
         (late.id, late.sha256, "Cấp trên vừa gửi"),
     ]
     cell.become(3)
     shown = await cell.desk("GET", SESSION, session_id=draft.id)
-    assert [d.id for d in shown.documents] == [made.id, late.id]
+    assert [d.id for d in shown.documents] == [uploaded.id, late.id]
 
 
-async def test_a_running_session_takes_no_documents(cell: Cell, pdf: Any) -> None:
+async def test_running_session_refuses_uploads(cell: Cell, pdf: Any) -> None:
     await cell.authorise()
     draft = await cell.draft()
     await convene(cell, draft.id)
@@ -139,7 +140,9 @@ async def test_a_running_session_takes_no_documents(cell: Cell, pdf: Any) -> Non
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
-async def test_exactly_one_half_may_not_convene(cell: Cell, log: Log) -> None:
+async def test_online_convening_is_refused_when_only_half_cannot_gather(
+    cell: Cell, log: Log
+) -> None:
     await cell.authorise()
     await cell.change(5, exempt=True)
     draft = await cell.draft()
@@ -154,7 +157,7 @@ async def test_exactly_one_half_may_not_convene(cell: Cell, log: Log) -> None:
         ({"date": "2026-01-05", "valid_until": "2026-11-04"}, False),
     ],
 )
-async def test_the_authorisation_must_hold_on_the_day_itself(
+async def test_online_authorisation_must_be_valid_on_session_day(
     cell: Cell, log: Log, dates: dict[str, str], allowed: bool
 ) -> None:
     await cell.authorise(**dates)
@@ -165,7 +168,7 @@ async def test_the_authorisation_must_hold_on_the_day_itself(
         assert "còn hiệu lực vào ngày 05/11/2026" in await refused(cell, draft.id)
 
 
-async def test_every_obstacle_is_named_at_once(cell: Cell, log: Log) -> None:
+async def test_convening_refusal_lists_all_obstacles(cell: Cell, log: Log) -> None:
     for n in range(2, 6):
         await cell.change(n, kind="probationary", circumstance="none")
     draft = await cell.draft(items=[], starts_at=(NOW - timedelta(hours=1)).isoformat())
@@ -181,7 +184,7 @@ async def test_every_obstacle_is_named_at_once(cell: Cell, log: Log) -> None:
     assert len((await cell.desk("GET", SESSION, session_id=draft.id)).obstacles) == 5
 
 
-async def test_a_cell_without_a_leader_has_nobody_to_chair(cell: Cell, log: Log) -> None:
+async def test_cell_without_leader_cannot_convene(cell: Cell, log: Log) -> None:
     await cell.authorise()
     draft = await cell.draft()
     for n in (0, 1):
@@ -190,7 +193,9 @@ async def test_a_cell_without_a_leader_has_nobody_to_chair(cell: Cell, log: Log)
     assert "chủ trì" in await refused(cell, draft.id)
 
 
-async def test_a_document_that_became_late_needs_a_reason(cell: Cell, log: Log, pdf: Any) -> None:
+async def test_attachment_made_late_by_earlier_start_blocks_convening(
+    cell: Cell, log: Log, pdf: Any
+) -> None:
     await cell.authorise()
     draft = await cell.draft()
     await cell.upload(draft.id, pdf(1))
@@ -199,7 +204,7 @@ async def test_a_document_that_became_late_needs_a_reason(cell: Cell, log: Log, 
     assert "Dự thảo nghị quyết" in await refused(cell, draft.id)
 
 
-async def test_suspended_and_detained_members_stand_on_the_roster_but_are_not_summoned(
+async def test_suspended_and_detained_members_are_listed_but_not_summoned(
     cell: Cell, log: Log
 ) -> None:
     await cell.authorise()
@@ -220,7 +225,7 @@ async def test_suspended_and_detained_members_stand_on_the_roster_but_are_not_su
     assert all(lines[row.member_id].id == row.person for row in rows)
 
 
-async def test_each_confirmed_upper_committee_is_sent_the_schedule(cell: Cell, log: Log) -> None:
+async def test_schedule_is_sent_only_to_confirmed_committees(cell: Cell, log: Log) -> None:
     def peers(conn: Any) -> None:
         for name, kind, confirmed in (
             ("a", "committee", NOW),
@@ -248,7 +253,7 @@ async def test_each_confirmed_upper_committee_is_sent_the_schedule(cell: Cell, l
     assert "name" not in message
 
 
-async def test_an_interrupted_convening_is_finished_by_asking_again(cell: Cell, log: Log) -> None:
+async def test_interrupted_convening_succeeds_on_retry(cell: Cell, log: Log) -> None:
     await cell.authorise()
     draft = await cell.draft()
     log.broken = True
@@ -261,7 +266,7 @@ async def test_an_interrupted_convening_is_finished_by_asking_again(cell: Cell, 
     assert len((await convene(cell, draft.id)).summons) == 7
 
 
-async def test_a_log_that_already_begins_is_not_begun_twice(cell: Cell, log: Log) -> None:
+async def test_convening_retry_does_not_start_log_twice(cell: Cell, log: Log) -> None:
     await cell.authorise()
     draft = await cell.draft()
     log.dies = True
@@ -272,7 +277,7 @@ async def test_a_log_that_already_begins_is_not_begun_twice(cell: Cell, log: Log
     assert len(log.given) == 1
 
 
-async def test_members_see_sessions_once_convened_and_their_own_summons(
+async def test_member_sees_only_convened_sessions_and_own_summons(
     cell: Cell, log: Log, pdf: Any
 ) -> None:
     await cell.authorise()
@@ -287,11 +292,11 @@ async def test_members_see_sessions_once_convened_and_their_own_summons(
     cell.become(4)
     [listed] = (await cell.desk("GET", "/api/sessions")).sessions
     assert (listed.i_chair, listed.documents, listed.documents_read) == (False, 1, 0)
-    where = {"session_id": draft.id, "document_id": document.id}
+    ids = {"session_id": draft.id, "document_id": document.id}
     path = SESSION + "/documents/{document_id}/read"
-    await cell.desk("POST", path, {"page": 1}, **where)
+    await cell.desk("POST", path, {"page": 1}, **ids)
     assert (await cell.desk("GET", "/api/sessions")).sessions[0].documents_read == 0
-    await cell.desk("POST", path, {"page": 2}, **where)
+    await cell.desk("POST", path, {"page": 2}, **ids)
     assert (await cell.desk("GET", "/api/sessions")).sessions[0].documents_read == 1
     cell.desk.now = NOW + timedelta(hours=1)
     shown = await cell.desk("GET", SESSION, session_id=draft.id)
@@ -303,7 +308,7 @@ async def test_members_see_sessions_once_convened_and_their_own_summons(
     assert sum(s.seen_at is not None for s in seen) == 2
 
 
-async def test_replies_are_kept_and_absence_takes_a_reason(cell: Cell, log: Log) -> None:
+async def test_summons_reply_is_saved_and_absence_needs_reason(cell: Cell, log: Log) -> None:
     await cell.authorise()
     draft = await cell.draft()
     with pytest.raises(Conflict):
@@ -342,7 +347,7 @@ async def test_replies_are_kept_and_absence_takes_a_reason(cell: Cell, log: Log)
     ],
 )
 @pytest.mark.parametrize("mode", ["online", "hybrid"])
-async def test_what_the_rules_bar_online_is_refused_with_its_source(
+async def test_agenda_item_forbidden_online_is_refused_with_reason(
     cell: Cell, decision: str, why: str, mode: str
 ) -> None:
     item = {
@@ -373,13 +378,13 @@ async def test_what_the_rules_bar_online_is_refused_with_its_source(
         {"items": [{"kind": "report", "title": "Báo cáo", "minutes": 5}] * 41},
     ],
 )
-async def test_an_incomplete_draft_is_refused(cell: Cell, more: dict[str, Any]) -> None:
+async def test_invalid_draft_session_is_refused(cell: Cell, more: dict[str, Any]) -> None:
     with pytest.raises(BadInput):
         await cell.draft(**more)
     assert (await cell.desk("GET", "/api/sessions")).sessions == []
 
 
-async def test_a_changed_draft_keeps_the_ids_of_its_items(cell: Cell) -> None:
+async def test_editing_draft_keeps_agenda_item_ids(cell: Cell) -> None:
     draft = await cell.draft()
     items = [item.model_dump(exclude={"number"}) for item in reversed(draft.items)]
     body = draft_body(items=[*items, {"kind": "discussion", "title": "Thảo luận", "minutes": 20}])
@@ -390,7 +395,7 @@ async def test_a_changed_draft_keeps_the_ids_of_its_items(cell: Cell) -> None:
         await cell.desk("PUT", SESSION, body, session_id="nothing")
 
 
-async def test_what_comes_first_stands_first_and_what_is_over_last(cell: Cell) -> None:
+async def test_session_list_shows_upcoming_first_and_ended_last(cell: Cell) -> None:
     ids = []
     for day, stage in ((5, "convened"), (3, "closed"), (4, "closed"), (2, "items")):
         draft = await cell.draft(starts_at=f"2026-12-0{day}T12:00:00Z")

@@ -1,4 +1,4 @@
-"""A session that was called off is prepared again in one act."""
+"""Copying a cancelled session into a new draft."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -22,7 +22,7 @@ async def copy(cell: Cell, session_id: str, **more: Any) -> Any:
 
 
 async def cancelled(cell: Cell, *papers: bytes) -> Any:
-    """A session convened with these papers, the first to its second item, and then called off."""
+    """Convenes and cancels a session with these attachments; the first belongs to item 2."""
     await cell.authorise()
     draft = await cell.draft()
     for n, data in enumerate(papers):
@@ -33,16 +33,14 @@ async def cancelled(cell: Cell, *papers: bytes) -> Any:
     return await cell.desk("POST", SESSION + "/cancel", reason, session_id=draft.id)
 
 
-async def test_agenda_and_papers_come_along_and_the_copy_can_be_convened(
-    cell: Cell, pdf: Make
-) -> None:
+async def test_copied_session_keeps_agenda_and_attachments(cell: Cell, pdf: Make) -> None:
     old = await cancelled(cell, pdf(pages=2), pdf(pages=1))
     new = await copy(cell, old.id)
     assert (new.stage, new.starts_at, new.cancelled) == ("draft", LATER, False)
     assert (new.title, new.place, new.mode) == (old.title, old.place, old.mode)
-    kept = ("number", "kind", "title", "minutes", "motion", "decision")
-    assert [[getattr(i, k) for k in kept] for i in new.items] == [
-        [getattr(i, k) for k in kept] for i in old.items
+    fields = ("number", "kind", "title", "minutes", "motion", "decision")
+    assert [[getattr(i, k) for k in fields] for i in new.items] == [
+        [getattr(i, k) for k in fields] for i in old.items
     ]
     assert not {i.id for i in new.items} & {i.id for i in old.items}
     assert {(d.name, d.pages, d.sha256) for d in new.documents} == {
@@ -62,14 +60,14 @@ async def test_agenda_and_papers_come_along_and_the_copy_can_be_convened(
     assert convened.stage == "convened"
     assert len(convened.summons) == 7
     [line] = [
-        one
-        for one in await cell.desk.services.database.read(people.audit_lines, 20)
-        if one.action == "session.copy"
+        entry
+        for entry in await cell.desk.services.database.read(people.audit_lines, 20)
+        if entry.action == "session.copy"
     ]
     assert line.subject == old.title
 
 
-async def test_the_copy_stands_on_its_own(cell: Cell, pdf: Make) -> None:
+async def test_editing_session_copy_leaves_original_unchanged(cell: Cell, pdf: Make) -> None:
     old = await cancelled(cell, pdf(pages=1))
     new = await copy(cell, old.id)
     [paper] = new.documents
@@ -81,7 +79,7 @@ async def test_the_copy_stands_on_its_own(cell: Cell, pdf: Make) -> None:
     assert await cell.desk.services.blobs.get(file_blob(old.documents[0].id))
 
 
-async def test_papers_that_would_come_late_need_their_reason(cell: Cell, pdf: Make) -> None:
+async def test_session_copy_with_late_attachments_needs_reason(cell: Cell, pdf: Make) -> None:
     old = await cancelled(cell, pdf(pages=1))
     soon = (NOW + timedelta(hours=12)).isoformat()
     with pytest.raises(Conflict) as refused:
@@ -95,7 +93,7 @@ async def test_papers_that_would_come_late_need_their_reason(cell: Cell, pdf: Ma
     assert [d.late_reason for d in timely.documents] == [None]
 
 
-async def test_only_what_was_called_off_is_copied(cell: Cell) -> None:
+async def test_draft_or_convened_session_cannot_be_copied(cell: Cell) -> None:
     await cell.authorise()
     draft = await cell.draft()
     for session_id, error in ((draft.id, Conflict), ("nowhere", NotFound)):
@@ -107,7 +105,7 @@ async def test_only_what_was_called_off_is_copied(cell: Cell) -> None:
     assert refused.value.code == "not_called_off"
 
 
-async def test_a_copy_is_made_whole_or_not_at_all(
+async def test_session_copy_is_atomic(
     cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = await cancelled(cell, pdf(pages=1))

@@ -22,7 +22,7 @@ async def last_audited(cell: Cell) -> str:
     return str((await cell.desk("GET", "/api/admin/audit")).lines[0].action)
 
 
-async def test_a_draft_goes_with_its_files_and_a_convened_session_stays(
+async def test_draft_is_deleted_with_files_but_convened_session_is_not(
     cell: Cell, pdf: Callable[..., bytes]
 ) -> None:
     desk, services = cell.desk, cell.desk.services
@@ -49,13 +49,13 @@ async def test_a_draft_goes_with_its_files_and_a_convened_session_stays(
     await desk("DELETE", SESSION, session_id=copy.id)
 
     assert await files() == before
-    assert [one.id for one in (await desk("GET", "/api/sessions")).sessions] == [first]
+    assert [row.id for row in (await desk("GET", "/api/sessions")).sessions] == [first]
     assert await last_audited(cell) == "session.delete"
     with pytest.raises(NotFound):
         await desk("DELETE", SESSION, session_id=copy.id)
 
 
-async def test_a_member_entered_by_mistake_and_an_empty_cell_can_be_deleted(
+async def test_only_unused_member_or_empty_cell_can_be_deleted(
     cell: Cell, member: Callable[..., dict[str, Any]]
 ) -> None:
     desk, wrong, other = cell.desk, cell.members[4], cell.members[3]
@@ -78,4 +78,4 @@ async def test_a_member_entered_by_mistake_and_an_empty_cell_can_be_deleted(
         await desk("DELETE", "/api/cells/{cell_id}", cell_id=second.id)
     spare = await desk("POST", "/api/cells", {"name": "Chi bộ thừa", "committee": "Đảng ủy xã"})
     await desk("DELETE", "/api/cells/{cell_id}", cell_id=spare.id)
-    assert {one.id for one in (await desk("GET", "/api/cells")).cells} == {cell.id, second.id}
+    assert {row.id for row in (await desk("GET", "/api/cells")).cells} == {cell.id, second.id}

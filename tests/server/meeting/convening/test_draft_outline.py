@@ -1,4 +1,4 @@
-"""A typed resolution becomes sections, points and tasks, and no word is lost on the way."""
+"""Parsing a typed resolution into sections, points and tasks without losing words."""
 
 import io
 import random
@@ -58,7 +58,7 @@ def shown(outline: Outline) -> list[str]:
     "saved",
     [TYPED, TYPED.replace("\n", "\r\n\r\n", 12), "\ufeff" + unicodedata.normalize("NFD", TYPED)],
 )
-def test_a_resolution_as_cells_type_it(saved: str) -> None:
+def test_typed_resolution_is_parsed_into_sections_points_and_tasks(saved: str) -> None:
     outline = read(saved)
     assert outline.text.title == "Nghị quyết lãnh đạo thực hiện nhiệm vụ tháng 01/2027"
     assert shown(outline) == [
@@ -97,11 +97,11 @@ def test_a_resolution_as_cells_type_it(saved: str) -> None:
         "Chi bộ giao bí thư ký ban hành.",
     ],
 )
-def test_what_only_looks_like_a_mark_or_a_letterhead_stays_as_typed(line: str) -> None:
+def test_text_resembling_numbering_or_letterhead_is_kept_verbatim(line: str) -> None:
     assert shown(read(f"{line}\n1. Làm đường.")) == [f"[] {line}", "[1.] Làm đường."]
 
 
-def test_a_list_within_a_point_keeps_its_numbers_and_other_changed_numbers_are_named() -> None:
+def test_nested_list_keeps_numbers_and_renumbering_is_noted() -> None:
     outline = read(
         "I. Việc\n1. Làm đường:\n1) đổ đá;\n2) rải nhựa.\n2. Nước\nII. Nữa\n3. Điện lưới"
     )
@@ -109,12 +109,12 @@ def test_a_list_within_a_point_keeps_its_numbers_and_other_changed_numbers_are_n
     assert outline.notes == ["Đã đánh lại số: 3 thành 1 (“Điện lưới…”)."]
 
 
-def test_text_typed_in_an_old_font_is_converted() -> None:
+def test_draft_in_legacy_font_is_converted_to_unicode() -> None:
     typed = "1. Chi bé thèng nhÊt lµm ®\xadêng n\xadíc s¹ch cho b¶n."
     assert shown(read(typed)) == ["[1.] Chi bộ thống nhất làm đường nước sạch cho bản."]
 
 
-def test_a_sentence_copied_from_a_pdf_is_one_part() -> None:
+def test_line_wrapped_sentence_is_joined_into_one_point() -> None:
     begun = "Mỗi đảng viên giúp một hộ khó khăn trong bản làm"
     outline = read(f"1. {begun}\nchuồng trại.\nb) Việc khác")
     assert shown(outline) == [f"[1.] {begun} chuồng trại.", "[] b) Việc khác"]
@@ -139,7 +139,7 @@ def test_a_sentence_copied_from_a_pdf_is_one_part() -> None:
         ("", None, "Làm đường", ""),
     ],
 )
-def test_a_person_is_taken_only_when_one_member_fits(
+def test_task_assignee_is_set_only_when_one_member_matches(
     who: str, person: str | None, text: str, noted: str
 ) -> None:
     outline = read(f"1. Việc.\n{HEAD}1\tLàm đường\t{who}\t31/01/2027")
@@ -162,7 +162,7 @@ def test_a_person_is_taken_only_when_one_member_fits(
         ("Thường xuyên", None, True),
     ],
 )
-def test_a_deadline_is_taken_only_when_it_is_one_day(
+def test_task_deadline_is_parsed_only_from_single_valid_date(
     when: str, due: str | None, noted: bool
 ) -> None:
     outline = read(f"1. Việc.\n{HEAD}1\tLàm đường\tHà Thị Mến\t{when}")
@@ -170,7 +170,7 @@ def test_a_deadline_is_taken_only_when_it_is_one_day(
     assert (task.due, when in task.text, bool(outline.notes)) == (due, due is None, noted)
 
 
-def test_a_table_of_results_gives_no_tasks_and_an_appendix_after_the_signature_does() -> None:
+def test_tasks_are_parsed_from_appendix_but_not_results_table() -> None:
     results = "Nhiệm vụ\tNgười thực hiện\tKết quả thực hiện\nSửa mương\tHà Thị Mến\tXong"
     outline = read(f"1. Việc.\n{results}\nT/M CHI BỘ\nPHỤ LỤC\n{HEAD}1\tLàm đường\t\t")
     assert shown(outline)[2:] == ["[] Sửa mương | Hà Thị Mến | Xong", "[] PHỤ LỤC"]
@@ -180,7 +180,7 @@ def test_a_table_of_results_gives_no_tasks_and_an_appendix_after_the_signature_d
     )
 
 
-def test_words_automatic_numbers_and_merged_cells_of_a_word_file() -> None:
+def test_docx_draft_import_handles_auto_numbering_and_merged_cells() -> None:
     document, data = docx.Document(), io.BytesIO()
     document.add_heading("Nghị quyết tháng 12", 0)
     document.add_heading("Nhiệm vụ", 1)
@@ -200,14 +200,14 @@ def test_words_automatic_numbers_and_merged_cells_of_a_word_file() -> None:
     ]
 
 
-def test_in_any_order_of_lines_every_word_is_kept_or_listed_as_left_out() -> None:
+def test_draft_parser_loses_no_words_in_any_line_order() -> None:
     def words(text: str) -> Counter[str]:
         return Counter(re.findall(r"[^\W\d_]{2,}|\d{3,}", re.sub(r"\bII\b", "", text).lower()))
 
     chance, lines = random.Random(29), TYPED.replace(HEAD, "").splitlines()
     for _ in range(300):
         typed = "\n".join(chance.sample(lines, chance.randint(1, len(lines))))
-        found = read(typed)
-        parts = [part.text for part in found.text.parts]
-        kept = " ".join([found.text.title, *parts, *found.letterhead, *found.closing])
+        outline = read(typed)
+        parts = [part.text for part in outline.text.parts]
+        kept = " ".join([outline.text.title, *parts, *outline.letterhead, *outline.closing])
         assert words(kept) == words(typed), typed

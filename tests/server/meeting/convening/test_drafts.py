@@ -30,7 +30,7 @@ async def listed(cell: Cell, session: str) -> Any:
 
 
 async def comment(cell: Cell, session: str, n: int, part: str, words: str, **more: Any) -> Any:
-    """As member n; no words withdraw it."""
+    """Posts a comment on the draft resolution as member n; empty `words` deletes it."""
     cell.become(n)
     path = {"session_id": session, "item_id": (await listed(cell, session)).drafts[0].item_id}
     try:
@@ -44,7 +44,7 @@ async def comments(cell: Cell, session: str, n: int = 0) -> list[tuple[str, str,
     cell.become(n)
     (draft,) = (await listed(cell, session)).drafts
     cell.become(0)
-    return sorted((one.text, one.quote, one.since) for one in draft.comments)
+    return sorted((row.text, row.quote, row.since) for row in draft.comments)
 
 
 async def append(cell: Cell, session: str, *events: e.Event) -> None:
@@ -60,7 +60,7 @@ async def circulated(cell: Cell) -> str:
     return session
 
 
-async def test_an_import_is_a_preview_and_bad_input_is_told_why(cell: Cell) -> None:
+async def test_draft_import_only_previews_and_explains_bad_input(cell: Cell) -> None:
     session = (await cell.draft()).id
 
     async def imported(words: str) -> Any:
@@ -72,18 +72,18 @@ async def test_an_import_is_a_preview_and_bad_input_is_told_why(cell: Cell) -> N
     assert preview.text.title == f"Nghị quyết sinh hoạt tháng {STARTS.month} năm {STARTS.year}"
     assert (preview.text.tasks[0].person, preview.closing[1]) == (cell.members[4].id, "- Lưu.")
     assert (await listed(cell, session)).drafts == []
-    for words, told in (
+    for words, expected in (
         (" \n-----", "Không thấy nội dung"),
         ("Dài. " * 20_000, "tối đa 40000 ký tự"),
         ("- Việc.\n" * 301, "300"),
     ):
         with pytest.raises(Refused) as refusal:
             await imported(words)
-        assert told in refusal.value.message
+        assert expected in refusal.value.message
 
 
-async def test_a_word_file_is_read_and_a_damaged_one_refused(cell: Cell) -> None:
-    """A DOCX does not wait for the papers that are being converted."""
+async def test_draft_import_reads_docx_and_refuses_damaged_file(cell: Cell) -> None:
+    """Reading a DOCX does not wait for running attachment conversions."""
     session, data = (await cell.draft()).id, word_file(LEVY)
     async with office._one_at_a_time, asyncio.timeout(30):
         preview = await cell.upload(session, data, to="draft-import/file")
@@ -94,12 +94,14 @@ async def test_a_word_file_is_read_and_a_damaged_one_refused(cell: Cell) -> None
             await cell.upload(session, bad, to="draft-import/file")
 
 
-async def test_a_draft_gets_an_item_and_keeps_it_while_the_agenda_changes(cell: Cell) -> None:
+async def test_draft_resolution_stays_attached_to_vote_item_through_agenda_edits(
+    cell: Cell,
+) -> None:
     closing = {"kind": "other", "title": "Bế mạc", "minutes": 5}
     session = (await cell.draft(items=[REPORT, closing])).id
     draft = await save(cell, session, revision="")
     items = (await cell.desk("GET", SESSION, session_id=session)).items
-    assert [(one.kind, one.id == draft.item_id) for one in items] == [
+    assert [(item.kind, item.id == draft.item_id) for item in items] == [
         ("report", False),
         ("vote", True),
         ("other", False),
@@ -124,7 +126,7 @@ async def test_a_draft_gets_an_item_and_keeps_it_while_the_agenda_changes(cell: 
     assert await cell.desk.services.database.read(draft_store.texts, session) == {}
 
 
-async def test_a_stale_form_overwrites_nothing_before_or_after_the_convening(cell: Cell) -> None:
+async def test_saving_draft_with_stale_revision_is_refused(cell: Cell) -> None:
     await cell.authorise()
     session = (await cell.draft()).id
     first = await save(cell, session, revision="")
@@ -136,7 +138,9 @@ async def test_a_stale_form_overwrites_nothing_before_or_after_the_convening(cel
         await save(cell, session, "Khác.", revision=first.revision)
 
 
-async def test_convening_and_each_later_change_log_a_version(cell: Cell, circulated: str) -> None:
+async def test_draft_version_is_logged_at_convening_and_each_change(
+    cell: Cell, circulated: str
+) -> None:
     await save(cell, circulated)
     await move(cell, circulated)
     draft = await save(cell, circulated, LABOUR)
@@ -153,7 +157,7 @@ async def test_convening_and_each_later_change_log_a_version(cell: Cell, circula
         await save(cell, circulated)
 
 
-async def test_a_save_during_the_convening_is_not_lost(
+async def test_draft_saved_during_convening_is_not_lost(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await cell.authorise()
@@ -172,18 +176,20 @@ async def test_a_save_during_the_convening_is_not_lost(
     assert (draft.version, draft.text.parts[1].text) == (0, LABOUR)
 
 
-async def test_a_task_names_only_somebody_who_is_summoned(cell: Cell) -> None:
+async def test_draft_task_assignee_must_be_summoned(cell: Cell) -> None:
     await cell.authorise()
     session = (await cell.draft()).id
     await save(cell, session)
     await cell.change(4, suspended=True)
     obstacles = (await cell.desk("GET", SESSION, session_id=session)).obstacles
-    assert any("Việc 1 trong dự thảo" in one for one in obstacles)
+    assert any("Việc 1 trong dự thảo" in obstacle for obstacle in obstacles)
     with pytest.raises(BadInput, match="draft_task_person"):
         await save(cell, session)
 
 
-async def test_who_sees_a_comment_and_until_when_it_can_change(cell: Cell, circulated: str) -> None:
+async def test_draft_comments_are_private_to_author_and_session_leaders(
+    cell: Cell, circulated: str
+) -> None:
     await comment(cell, circulated, 3, "levy", "Xin giảm.")
     await comment(cell, circulated, 3, "levy", "Xin góp công.")
     await comment(cell, circulated, 4, "~all", "Nhất trí.")
@@ -194,7 +200,7 @@ async def test_who_sees_a_comment_and_until_when_it_can_change(cell: Cell, circu
     seen = [await comments(cell, circulated, n) for n in range(6)]
     assert seen == [both, both, [], both[1:], both[:1], []]
     cell.become(2)
-    assert [one.name for one in (await listed(cell, circulated)).people] == [cell.members[4].name]
+    assert [row.name for row in (await listed(cell, circulated)).people] == [cell.members[4].name]
     with pytest.raises(NotFound):
         await comment(cell, circulated, 3, "nowhere", "Ý kiến.")
     state = await cell.desk.services.session.state(circulated)
@@ -206,7 +212,7 @@ async def test_who_sees_a_comment_and_until_when_it_can_change(cell: Cell, circu
             await comment(cell, circulated, 3, "levy", words)
 
 
-async def test_a_comment_outlives_its_point_and_its_draft(cell: Cell, circulated: str) -> None:
+async def test_comment_survives_deletion_of_its_point_or_draft(cell: Cell, circulated: str) -> None:
     draft = await save(cell, circulated, LABOUR)
     await comment(cell, circulated, 3, "levy", "Xin giảm.", version=1)  # her page was not reloaded
     assert await comments(cell, circulated) == [("Xin giảm.", LEVY, "changed")]
@@ -217,9 +223,7 @@ async def test_a_comment_outlives_its_point_and_its_draft(cell: Cell, circulated
     assert await comments(cell, circulated, 3) == [("Xin giảm.", LEVY, "deleted")]
 
 
-async def test_draft_and_comments_come_along_to_a_copy_and_after_an_adjournment(
-    cell: Cell, circulated: str
-) -> None:
+async def test_draft_and_comments_carry_over_after_adjournment(cell: Cell, circulated: str) -> None:
     await comment(cell, circulated, 3, "levy", "Xin giảm.")
     last = await save(cell, circulated, LABOUR)
     later = STARTS + timedelta(days=7)
@@ -238,13 +242,13 @@ async def test_draft_and_comments_come_along_to_a_copy_and_after_an_adjournment(
         await save(cell, anew.id, continues=f"{copy.id}:{copy.items[1].id}")
 
 
-async def test_the_last_adopted_text_is_offered_without_its_deadlines(cell: Cell) -> None:
-    held = adopt(at_draft()).give("p01", "abandon", reason="Mất điện")
-    row = {"id": held.state.session, "cell_id": cell.id, "title": "Họp", "mode": "hybrid"}
+async def test_last_adopted_resolution_is_offered_as_template_without_deadlines(cell: Cell) -> None:
+    past = adopt(at_draft()).give("p01", "abandon", reason="Mất điện")
+    row = {"id": past.state.session, "cell_id": cell.id, "title": "Họp", "mode": "hybrid"}
 
     def write(conn: Connection) -> None:
         store.create_session(conn, row | {"starts_at": NOW, "created_at": NOW, "stage": "convened"})
-        event_store.append(conn, row["id"], held.entries, "abandoned", NOW, NOW)
+        event_store.append(conn, row["id"], past.entries, "abandoned", NOW, NOW)
 
     session = (await cell.draft()).id
     await cell.desk.services.database.write(write)
@@ -256,7 +260,7 @@ async def test_the_last_adopted_text_is_offered_without_its_deadlines(cell: Cell
     assert [part.kind for part in template.text.parts].count("section") == 3
 
 
-async def test_the_list_of_sessions_has_only_my_own_reply(cell: Cell, circulated: str) -> None:
+async def test_session_list_shows_only_own_summons_reply(cell: Cell, circulated: str) -> None:
     cell.become(3)
     body = {"coming": False, "reason": "Đi viện"}
     await cell.desk("POST", SESSION + "/reply", body, session_id=circulated)

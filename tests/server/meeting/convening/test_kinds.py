@@ -1,4 +1,4 @@
-"""Kinds of session, the session in one room, and what may be declared of items and papers."""
+"""Kinds of session, in-person sessions, and sensitive agenda items and attachments."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -13,7 +13,7 @@ from tests.support.convening import SESSION, STARTS, Cell, draft_body
 from tests.support.evidence import faults
 
 
-async def test_one_room_needs_neither_permission_nor_members_far_away(cell: Cell) -> None:
+async def test_in_person_session_needs_no_online_authorisation_or_eligibility(cell: Cell) -> None:
     await cell.change(3, circumstance="none")
     assert len((await cell.draft()).obstacles) == 2
     state = await convened(cell)
@@ -23,14 +23,14 @@ async def test_one_room_needs_neither_permission_nor_members_far_away(cell: Cell
 
 @pytest.mark.parametrize("mode", ["online", "hybrid"])
 @pytest.mark.parametrize("content", ["state_secret", "discipline", "personnel"])
-async def test_what_is_declared_bars_even_its_discussion(
+async def test_sensitive_topic_cannot_be_discussed_online(
     cell: Cell, mode: str, content: str
 ) -> None:
     with pytest.raises(Conflict, match="item_barred"):
         await cell.draft(mode=mode, items=[{**TALK, "contents": [content]}])
 
 
-async def test_nothing_of_a_secret_is_kept(cell: Cell) -> None:
+async def test_state_secret_item_stores_no_text_or_attachments(cell: Cell) -> None:
     state = await convened(cell, items=[{**SECRET, "kind": "vote", "motion": "Duyệt phòng thủ"}])
     shown = await cell.desk("GET", SESSION, session_id=state.session)
     assert "phòng thủ" not in f"{state.convened} {shown}"
@@ -39,7 +39,7 @@ async def test_nothing_of_a_secret_is_kept(cell: Cell) -> None:
             await cell.upload(state.session, b"%PDF", **fields)
 
 
-async def test_a_paper_for_one_room_keeps_its_session_there(
+async def test_sensitive_attachment_requires_in_person_session(
     cell: Cell, pdf: Callable[..., bytes]
 ) -> None:
     with pytest.raises(Conflict, match="paper_barred"):
@@ -53,13 +53,13 @@ async def test_a_paper_for_one_room_keeps_its_session_there(
     assert "kỷ luật" in online.obstacles[0]
 
 
-async def test_no_congress_is_held_online(cell: Cell) -> None:
+async def test_congress_cannot_be_held_online(cell: Cell) -> None:
     await cell.authorise()
-    (why,) = (await cell.draft(kind="congress", mode="online")).obstacles
-    assert "Đại hội" in why
+    (obstacle,) = (await cell.draft(kind="congress", mode="online")).obstacles
+    assert "Đại hội" in obstacle
 
 
-async def test_the_committee_is_the_leaders_and_those_named(cell: Cell) -> None:
+async def test_cell_committee_session_summons_leaders_and_named_members(cell: Cell) -> None:
     state = await convened(cell, kind="committee", participants=[cell.members[4].id])
     on_roster = [line.member_id for line in state.convened.roster]
     assert on_roster == [cell.members[n].id for n in (0, 1, 4)]
@@ -69,7 +69,7 @@ async def test_the_committee_is_the_leaders_and_those_named(cell: Cell) -> None:
         await cell.draft(kind="committee", items=[TALK], participants=["stranger"])
 
 
-async def test_groups_meet_from_fifty_members_in_three_months_a_year(
+async def test_group_sessions_need_fifty_members_and_are_limited_yearly(
     cell: Cell, member: Callable[..., dict[str, Any]]
 ) -> None:
     group = {"kind": "group", "participants": [cell.members[n].id for n in (4, 2, 3)]}
