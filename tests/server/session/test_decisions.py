@@ -32,7 +32,7 @@ def test_page_marks_exactly_the_cautious_rules():
 
 
 def open_vote_needs(decision: str, needed: int) -> None:
-    """Of nine, one of whom is away with a reason."""
+    """Asserts that an open vote among nine members, one excused, needs `needed` approvals."""
     m = hall(decision, excused=("p09",))
     assert m.openly(needed - 1).result.sentence_vi.endswith(f"/9, cần {needed}: không thông qua")
     m.give("p01", "propose-motion", item="i1", text="Biểu quyết lần nữa", decision=decision)
@@ -47,8 +47,8 @@ def one_room(purpose: str, **settings: Any) -> Hall:
 def paper_needs(purpose: str, person: str, needed: int, **settings: Any) -> Hall:
     m = one_room(purpose, excused=("p09",), **settings).board()
     for yes in (needed - 1, needed):
-        found = m.propose(purpose, person).on_paper([yes, 8 - yes, 0])
-        assert (found.base, found.passed) == (9, yes == needed)
+        outcome = m.propose(purpose, person).on_paper([yes, 8 - yes, 0])
+        assert (outcome.base, outcome.passed) == (9, yes == needed)
     m.holds()
     return m
 
@@ -58,12 +58,12 @@ def committee(names: int = 4, seats: int = 3, **settings: Any) -> Hall:
     return m.propose("committee", *people(1, names), seats=seats)
 
 
-def test_resolution():
+def test_resolution_needs_more_than_half_of_voting_base():
     open_vote_needs("resolution", 5)
     open_vote_needs("ordinary", 5)
 
 
-def test_secret_by_choice():
+def test_cell_can_vote_to_make_resolution_ballot_secret():
     few = hall("ordinary", 3, kind="committee")
     assert few.not_proposed("secret", of="m1").code == "for_the_whole_cell"
     m = hall("resolution")
@@ -75,56 +75,56 @@ def test_secret_by_choice():
     m.holds()
 
 
-def test_admission():
+def test_admitting_member_needs_two_thirds():
     open_vote_needs("admit_member", 6)
 
 
-def test_official_membership():
+def test_recognising_official_membership_needs_two_thirds():
     open_vote_needs("recognise_official", 6)
 
 
-def test_striking_off():
+def test_striking_off_needs_two_thirds_and_probationary_member():
     assert paper_needs("strike", "p10", 6).not_proposed("strike", "p04").code == "not_nameable"
 
 
-def test_progress():
+def test_vote_on_members_progress_needs_two_thirds():
     m = paper_needs("progress", "p04", 6, exempt=1)
     assert m.state.members["p11"].present
 
 
-def test_discipline():
+def test_disciplinary_warning_needs_majority_and_one_named_member():
     m = paper_needs("warning", "p04", 5)
     assert m.not_proposed("warning", "p04", "p05").code == "names_too_many"
     bare = {"item": "i1", "text": "Như đã bàn", "decision": "discipline"}
     assert m.refused("p01", "propose-motion", **bare).code == "matter_missing"
 
 
-def test_expulsion():
+def test_expulsion_needs_two_thirds_and_higher_bodys_decision():
     assert "cấp có thẩm quyền quyết định" in minutes_to_read_out(
         paper_needs("expulsion", "p04", 6).state
     )
 
 
-def test_classification():
+def test_classification_counts_higher_grades_downwards_only_if_configured():
     marks = ([6, 4, 0, 0], [0, 9, 0, 0], [0, 4, 6, 0], [0, 0, 0, 10], [4, 4, 2, 0])
     for added, last in ((True, "good"), (False, "unclassed")):
         m = hall("classify_member", exempt=1, rules={"classes.added_downwards": added})
         assert m.not_proposed("classify", "p11").code == "not_nameable"
-        found = m.propose("classify", *people(6, 10)).board().on_paper(*marks)
-        assert found.verdicts == ("excellent", "good", "fulfilled", "unfulfilled", last)
+        outcome = m.propose("classify", *people(6, 10)).board().on_paper(*marks)
+        assert outcome.verdicts == ("excellent", "good", "fulfilled", "unfulfilled", last)
     m.press().openly()
     assert m.on_paper([2, 8, 0, 0]).those("good") == ("p10",)
     m.holds()
 
 
-def test_election():
+def test_election_needs_official_candidate_with_more_than_half():
     m = hall("elect_committee")
     assert m.not_proposed("delegates", "p01", "p10", seats=2).code == "not_nameable"
     m.propose("delegates", "p01", "p02", seats=2).board()
     assert m.on_paper([5, 4], [4, 5]).verdicts == ("elected", "not_elected")
 
 
-def test_offices_of_the_session():
+def test_session_officers_are_elected_by_majority_of_those_present():
     m = hall("elect_presidium", absent=("p08", "p09"))
     for purpose, *names in (("presidium", "p01"), ("scribe", "p04"), ("board", "p05", "p06")):
         assert m.propose(purpose, *names).openly(4).result.sentence_vi == "4/7, cần 4: thông qua"
@@ -132,7 +132,7 @@ def test_offices_of_the_session():
     m.closed().holds()
 
 
-def test_own_powers():
+def test_sanctions_beyond_cells_powers_become_proposals_to_committee():
     m = one_room("reprimand")
     assert m.propose("reprimand", "p04").motion.text == "Kỷ luật khiển trách đồng chí Đảng viên 04"
     assert m.propose("warning", "p04", from_above=True).motion.text.startswith("Đề nghị cấp trên")
@@ -141,7 +141,7 @@ def test_own_powers():
     assert few.not_proposed("reprimand", "p04").code == "for_the_whole_cell"
 
 
-def test_wrong_name():
+def test_new_disciplinary_proposal_replaces_unvoted_one():
     m = one_room("warning").propose("warning", "p05")
     assert (
         "thay cho “Kỷ luật cảnh cáo đồng chí Đảng viên 05”" in list(matter_offers(m.state))[-1].who
@@ -152,7 +152,7 @@ def test_wrong_name():
     m.holds()
 
 
-def test_one_outcome():
+def test_member_cannot_be_sanctioned_or_classified_twice():
     m = one_room("warning").board()
     m.propose("warning", "p04").on_paper([4, 5, 0])
     m.propose("reprimand", "p04").on_paper([5, 4, 0])
@@ -163,7 +163,7 @@ def test_one_outcome():
     assert m.view("p01").next.act.code == "finish_item"
 
 
-def test_put_again():
+def test_minutes_note_when_failed_proposal_is_voted_again():
     m = one_room("warning").board()
     for person in ("p04", "p05"):
         m.propose("warning", person).on_paper([4, 5, 0])
@@ -173,7 +173,7 @@ def test_put_again():
     m.closed().holds()
 
 
-def test_hands():
+def test_minutes_say_who_recorded_each_raised_hand():
     m = hall("ordinary", 5).press()
     for writer, person in (("p01", "p04"), ("p03", "p05")):
         m.give(writer, "enter-hand", motion="m1", person=person, choice="approve")
@@ -186,38 +186,40 @@ def test_hands():
     assert "chủ trì ghi tên" not in words
 
 
-def test_effect_of_discipline():
+def test_reprimand_takes_effect_on_announcement():
     m = one_room("reprimand").propose("reprimand", "p04").board().collected()
     assert m.entered([5, 4, 0]).confirm().view("p04").motion.paper.effect == ""
     assert "có hiệu lực ngay khi công bố" in minutes_to_read_out(m.press().state)
 
 
-def test_abstention():
+def test_abstentions_and_missing_ballots_do_not_lower_threshold():
     m = hall("ordinary", 5, afar=("p05",)).press()
     m.cast("p01", "approve").cast("p02", "approve").cast("p03", "abstain").drop("p05")
-    found = m.press().press().state.motions["m1"].result
-    assert (found.disapprove, found.abstain, found.not_voted, found.passed) == (0, 1, 2, False)
+    tally = m.press().press().state.motions["m1"].result
+    assert (tally.disapprove, tally.abstain, tally.not_voted, tally.passed) == (0, 1, 2, False)
 
 
-def test_minority_opinion():
+def test_minority_opinion_is_recorded_in_minutes():
     m = hall("resolution", 5)
     m.openly(4)
     m.give("p05", "reserve-opinion", text="Chỉ tiêu quá cao")
     assert "Chỉ tiêu quá cao" in minutes_to_read_out(m.state)
 
 
-def test_lost_quorum():
+def test_vote_cannot_open_after_quorum_is_lost():
     m = hall("admit_member", 5)
     m.give("p04", "leave").give("p05", "leave")
     assert m.not_opened().code == "vote_lacks_two_thirds"
 
 
-def test_examples():
-    found = {base: [one.needed(base) for one in Threshold] for base in (20, 9, 3, 4, 10)}
-    assert found == {20: [11, 14], 9: [5, 6], 3: [2, 2], 4: [3, 3], 10: [6, 7]}
+def test_thresholds_match_documented_examples():
+    needed = {
+        base: [threshold.needed(base) for threshold in Threshold] for base in (20, 9, 3, 4, 10)
+    }
+    assert needed == {20: [11, 14], 9: [5, 6], 3: [2, 2], 4: [3, 3], 10: [6, 7]}
 
 
-def test_quorum_of_a_congress():
+def test_congress_quorum_is_two_thirds_including_excused_members():
     m = hall("resolution", kind="congress", excused=("p07", "p08", "p09"))
     m.give("p06", "leave")
     assert m.not_opened().params["needed"] == 6
@@ -225,7 +227,7 @@ def test_quorum_of_a_congress():
         hall("resolution", kind="congress", excused=tuple(people(6, 9)))
 
 
-def test_queue():
+def test_voting_while_speakers_are_queued_needs_recorded_reason():
     m = hall("resolution", 5)
     for person in ("p02", "p04", "p05"):
         m.give(person, "ask-floor")
@@ -237,7 +239,7 @@ def test_queue():
     assert "Đảng viên 05. Chủ trì nêu lý do: Xin nói về mục sau." in minutes_to_read_out(m.state)
 
 
-def test_wording():
+def test_ordinary_motion_resembling_personnel_decision_needs_reason():
     m = hall("ordinary", 5, text="Giao đồng chí An giữ quỹ")
     assert "đồng chí An" in m.view("p01").next.act.params["doubt"]
     assert m.not_opened(why_ordinary="").code == "wording_names"
@@ -254,7 +256,7 @@ def test_wording():
     assert hall("admit_member", 3).refused("p01", "propose-motion", **vague).code.endswith("item")
 
 
-def test_older_programs():
+def test_older_clients_may_omit_reasons_except_for_sanctions():
     m = hall("ordinary", 5, text="Giao đồng chí An giữ quỹ")
     m.give("p05", "ask-floor")
     m.openly()
@@ -273,12 +275,12 @@ def test_older_programs():
     )
 
 
-def test_where():
+def test_allowed_decisions_depend_on_session_mode():
     def possible(**settings: Any) -> set[str]:
         return {
-            one.purpose
-            for one in matter_offers(hall("ordinary", **settings).state)
-            if not one.refused
+            offer.purpose
+            for offer in matter_offers(hall("ordinary", **settings).state)
+            if not offer.refused
         }
 
     online, hybrid = possible(mode="online"), possible()
@@ -290,37 +292,37 @@ def test_where():
     assert possible(mode="in_room") - hybrid == grave
 
 
-def test_state_secret():
+def test_state_secret_item_is_voted_without_naming_anybody():
     m = one_room("warning", contents=("state_secret",))
     assert m.not_proposed("warning", "p04").code == "secret_words"
     assert m.press().board().on_paper([5, 4, 0]).passed
     m.holds()
 
 
-def test_approval():
+def test_minutes_say_election_needs_upper_committees_approval():
     m = committee().board()
     m.on_paper([9], [8], [7], [3])
     assert "phải được cấp ủy cấp trên chuẩn y" in minutes_to_read_out(m.state)
 
 
-def test_base_of_an_election():
+def test_election_base_includes_absent_but_not_excused_members():
     away = {"afar": ("p10",), "absent": ("p11",), "excused": ("p12",)}
     shown = committee(official=12, kind="monthly", **away).view("p01").motion
     assert (shown.base, shown.needed, shown.paper.without) == (11, 6, ["p10", "p11"])
 
 
-def test_elected():
-    found = committee().board().on_paper([5], [4], [4], [2], invalid=4)
-    assert found.those("elected") == ("p01",)
+def test_invalid_ballots_do_not_lower_election_threshold():
+    outcome = committee().board().on_paper([5], [4], [4], [2], invalid=4)
+    assert outcome.those("elected") == ("p01",)
 
 
-def test_validity_per_name():
+def test_ballot_stays_valid_when_one_candidate_is_unmarked():
     m = hall("elect_committee").propose("delegates", "p01", "p02", seats=2).board()
-    found = m.on_paper([9, 0], [4, 1])
-    assert (found.sheet.valid, found.those("elected")) == (9, ("p01",))
+    outcome = m.on_paper([9, 0], [4, 1])
+    assert (outcome.sheet.valid, outcome.those("elected")) == (9, ("p01",))
 
 
-def test_surplus():
+def test_candidate_list_must_exceed_seats_by_limited_surplus():
     m = hall("elect_committee", 12)
     fits = "board_missing"
     for seats, codes in ((3, [fits]), (7, [fits, fits])):
@@ -329,7 +331,7 @@ def test_surplus():
     assert m.refused("p01", "open-vote", motion="m2").code == "motion_replaced"
 
 
-def test_nominations():
+def test_nominations_and_withdrawals_need_cells_vote():
     m = committee().propose("nominate", "p05", of="m1")
     assert m.refused("p01", "open-vote", motion="m1").code == "list_unsettled"
     m.openly(5)
@@ -343,7 +345,7 @@ def test_nominations():
     m.holds()
 
 
-def test_order():
+def test_secretary_and_deputy_are_elected_from_new_committee():
     m = hall("elect_committee", kind="congress")
     assert m.not_proposed("secretary", "p01").code == "committee_first"
     m.propose("committee", *people(1, 4), seats=3).board().on_paper([3], [9], [8], [7])
@@ -357,7 +359,7 @@ def test_order():
     m.closed().holds()
 
 
-def test_committee_binds():
+def test_secretary_must_come_from_committee_even_after_suspension():
     m = hall("elect_committee", kind="congress")
     m.propose("committee", *people(1, 4), seats=3).board().on_paper([3], [9], [8], [7])
     barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
@@ -367,7 +369,7 @@ def test_committee_binds():
     m.closed().holds()
 
 
-def test_no_secretary():
+def test_congress_without_elected_secretary_gets_warning():
     for marks, warned in (([4, 4], True), ([8, 0], False)):
         m = hall("elect_committee", 8, kind="congress").propose("secretary", "p05").board()
         m.on_paper(marks)
@@ -375,21 +377,21 @@ def test_no_secretary():
         assert m.view("p01").work.secretary_unelected == warned
 
 
-def test_size():
+def test_committee_needs_nine_members_and_has_limited_seats():
     small = hall("elect_committee", 8, kind="congress")
     assert small.not_proposed("committee", *people(1, 4), seats=3).code == "committee_not_wanted"
     assert small.propose("secretary", "p05").motion.slip.seats == 1
     assert committee().not_proposed("committee", *people(1, 9), seats=8).code == "seats_unfit"
 
 
-def test_vacancy():
+def test_vacant_deputy_post_is_filled_from_existing_committee():
     m = hall("elect_committee")
     assert m.not_proposed("deputy", "p05").code == "not_nameable"
     assert m.propose("deputy", "p02").board().on_paper([7, 2]).passed
     assert m.not_proposed("committee", *people(1, 4), seats=3).code == "committee_too_late"
 
 
-def test_tie():
+def test_tie_for_last_seat_leads_to_runoff():
     assert committee().board().on_paper([8], [7], [5], [6]).those("not_elected") == ("p03",)
     for majority, third in ((True, []), (False, ["p04"])):
         m = committee(rules={"election.runoff_needs_majority": majority}).board()
@@ -402,7 +404,7 @@ def test_tie():
         m.holds()
 
 
-def test_second_round():
+def test_second_election_round_needs_cells_vote():
     m = committee().board()
     m.on_paper([9], [4], [4], [4])
     m.press().openly(4)
@@ -412,19 +414,19 @@ def test_second_round():
     assert m.on_paper([7], [6], [5]).those("elected") == ("p02", "p03")
 
 
-def test_open_seats():
+def test_unfilled_committee_seats_must_be_settled_before_electing_secretary():
     m = committee().board()
     m.on_paper([9], [8], [5], [5])
     assert m.not_proposed("secretary", "p01").code == "committee_incomplete"
     m.press().openly()
     assert m.refused("p01", "finish-item", item="i1").code == "round_owed"
-    assert [one.code for one in m.view("p01").next.others] == ["postpone_item"]
+    assert [act.code for act in m.view("p01").next.others] == ["postpone_item"]
     m.on_paper([4], [4])
     m.press().openly(0)
     assert m.propose("secretary", "p01").on_paper([9, 0]).passed
 
 
-def test_suspended_candidate():
+def test_candidate_list_can_be_redone_after_suspension():
     m = committee(3, official=10).propose("nominate", "p04", of="m1")
     m.openly()
     m.board().press().give("p01", "void-vote", motion="m1", reason="Có người bị đình chỉ")
@@ -434,23 +436,23 @@ def test_suspended_candidate():
     m.holds()
 
 
-def test_cycle():
-    held, rules = (
+def test_next_congress_falls_due_thirty_months_after_last():
+    sessions, rules = (
         [CalendarSession("Đại hội", "congress", START, "closed", True, None)],
         rules_at(START.date()),
     )
     days = (date(2028, 11, 30), date(2028, 12, 1), date(2029, 12, 31), date(2030, 1, 1))
-    found = [duty for day in days for duty in next_congress(held, rules, day)]
-    assert [duty.urgency for duty in found] == ["met", "due", "due", "missed"]
-    assert "khoảng tháng 06/2029" in found[0].sentence
+    duties = [duty for day in days for duty in next_congress(sessions, rules, day)]
+    assert [duty.urgency for duty in duties] == ["met", "due", "due", "missed"]
+    assert "khoảng tháng 06/2029" in duties[0].sentence
 
 
-def test_no_election_online():
+def test_election_is_refused_in_online_session():
     refusal = hall("ordinary", mode="online").not_proposed("secretary", "p01")
     assert "Bầu cử không tiến hành trực tuyến" in refusal.reason
 
 
-def test_board_leaves():
+def test_vote_is_repeated_when_counting_board_leaves_before_confirming():
     m = committee().board().collected().entered([9], [8], [7], [3]).confirm("p06")
     assert m.give("p06", "leave").view("p01").next.blocked.code == "count_not_confirmed"
     assert "phòng họp: Đảng viên 07." in m.give("p07", "leave").view("p01").next.blocked.reason
@@ -459,7 +461,7 @@ def test_board_leaves():
     assert m.board("p08", "p09").on_paper([7], [7], [7], [0]).passed
 
 
-def test_figures_set_aside():
+def test_minutes_keep_confirmed_counts_that_were_replaced_or_voided():
     m = one_room("warning").propose("warning", "p04").board().collected()
     m.entered([1, 8, 0]).confirm("p06").entered([2, 7, 0]).confirm().entered([3, 6, 0]).confirm()
     m.give("p01", "void-vote", motion=m.motion.id, reason="Đếm nhầm")

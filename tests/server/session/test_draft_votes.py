@@ -1,4 +1,4 @@
-"""Votes on a draft resolution, its points and its amendments, and what follows from them."""
+"""Tests votes on a draft resolution, on its points and on amendments to it."""
 
 import hashlib
 import random
@@ -42,7 +42,7 @@ def bar(m: Meeting) -> list[str]:
     return [act.code for act in (step.act, *step.others) if act and act.code != "postpone_item"]
 
 
-def test_one_press_opens_a_vote_whose_ballots_sign_the_version() -> None:
+def test_ballots_on_draft_sign_hash_of_its_text() -> None:
     m = at_draft()
     assert bar(m) == ["put_draft", "edit_draft"]
     act = m.view("p01").next.act
@@ -59,7 +59,7 @@ def test_one_press_opens_a_vote_whose_ballots_sign_the_version() -> None:
     holds(m)
 
 
-def test_nothing_changes_the_draft_during_its_vote_or_after_it_passed() -> None:
+def test_draft_is_frozen_during_vote_and_after_adoption() -> None:
     m = amend(at_draft()).give("p01", "take-amendment", amendment="a1")
     attempts: dict[str, dict[str, Any]] = {
         "edit-draft": edited(m, "levy", LEVY),
@@ -79,7 +79,7 @@ def test_nothing_changes_the_draft_during_its_vote_or_after_it_passed() -> None:
     }
 
 
-def test_the_adopted_tasks_are_the_only_ones_that_the_vote_gives() -> None:
+def test_adopting_draft_assigns_exactly_its_tasks() -> None:
     m = adopt(at_draft())
     [task] = m.view("p04").work.tasks
     assert (task.name, task.text, task.due, task.item) == (
@@ -94,7 +94,7 @@ def test_the_adopted_tasks_are_the_only_ones_that_the_vote_gives() -> None:
     assert m.give("p01", "give-task", **later).view("p05").work.tasks[1].item is None
 
 
-def test_a_task_that_could_not_be_given_is_named_before_the_vote() -> None:
+def test_draft_with_invalid_task_cannot_be_put_to_vote() -> None:
     m = circulated()
     m.append([amendment(m.state, {"p04": None})], "p01")
     m.gather().open().roll_call().to_items().to_vote()
@@ -106,7 +106,7 @@ def test_a_task_that_could_not_be_given_is_named_before_the_vote() -> None:
     holds(decide(m, passes=True))
 
 
-def test_the_bar_leads_through_every_open_amendment_before_the_whole() -> None:
+def test_open_amendments_must_be_settled_before_voting_on_draft() -> None:
     m = amend(amend(at_draft()), "p05", "pipe", "Lắp xong 300 m.")
     refusal = m.refused("p01", "put-draft", **seen(m))
     assert refusal.reason.startswith("Còn 2 đề nghị sửa chưa được xem xét")
@@ -120,7 +120,7 @@ def test_the_bar_leads_through_every_open_amendment_before_the_whole() -> None:
 
 @pytest.mark.parametrize("before", [None, "take-amendment", "set-aside-amendment"])
 @pytest.mark.parametrize("passes", [True, False])
-def test_a_vote_on_an_amendment_decides_its_point(before: str | None, passes: bool) -> None:
+def test_vote_on_amendment_fixes_its_points_wording(before: str | None, passes: bool) -> None:
     m = amend(at_draft())
     if before:
         m.give("p01", before, amendment="a1")
@@ -137,7 +137,7 @@ def test_a_vote_on_an_amendment_decides_its_point(before: str | None, passes: bo
 
 
 @pytest.mark.parametrize(("passes", "left"), [(True, LEVY), (False, None)])
-def test_a_contested_point_stays_only_with_a_majority(passes: bool, left: str | None) -> None:
+def test_contested_point_is_kept_only_with_majority(passes: bool, left: str | None) -> None:
     m = at_draft()
     m.give("p01", "put-point", **seen(m), part="levy")
     assert m.view("p05").motion.text == f"Giữ điểm 2 trong dự thảo: {LEVY}"
@@ -146,18 +146,18 @@ def test_a_contested_point_stays_only_with_a_majority(passes: bool, left: str | 
     holds(m)
 
 
-def test_a_rejected_draft_is_edited_and_put_again() -> None:
+def test_rejected_draft_can_be_edited_and_voted_again() -> None:
     m = at_draft()
     decide(m.give("p01", "put-draft", **seen(m)), passes=False)
     assert (bar(m), m.view("p05").drafts[0].state) == (["finish_item", "edit_draft"], "rejected")
     assert (adopted_texts(m.state), m.state.work.tasks) == ([], {})
     m.give("p03", "edit-draft", **edited(m, "levy", LABOUR))
     assert bar(m) == ["put_draft", "edit_draft", "finish_item"]
-    assert [one.version for one in adopted_texts(adopt(m).state)] == [2]
+    assert [adopted.version for adopted in adopted_texts(adopt(m).state)] == [2]
     holds(m)
 
 
-def test_a_void_vote_is_repeated_only_on_the_same_version() -> None:
+def test_voided_vote_can_be_repeated_only_on_unchanged_draft() -> None:
     m = at_draft()
     m.give("p01", "put-draft", **seen(m)).give("p01", "void-vote", motion="m1", reason="Mất điện")
     assert bar(m)[0] == "repeat_vote"
@@ -171,7 +171,7 @@ def test_a_void_vote_is_repeated_only_on_the_same_version() -> None:
     holds(adopt(m))
 
 
-def test_without_a_quorum_nothing_is_proposed_and_the_adjournment_leaves_a_draft() -> None:
+def test_adjournment_without_quorum_leaves_draft_unadopted() -> None:
     m = amend(at_draft()).drop("p02", "p04", "p05")
     assert m.refused("p01", "put-amendment", amendment="a1").code == "vote_lacks_half"
     m.give("p01", "adjourn", reason="Mất mạng", until="2026-12-10T12:00:00Z")
@@ -180,20 +180,20 @@ def test_without_a_quorum_nothing_is_proposed_and_the_adjournment_leaves_a_draft
     assert "Lắp xong" not in report
 
 
-def test_a_postponed_item_keeps_its_draft_and_is_voted_when_it_comes_back() -> None:
+def test_postponed_item_keeps_draft_for_later_vote() -> None:
     m = at_draft().give("p01", "postpone-item", item="i2", reason="Chờ số liệu")
     m.give("p01", "recess").give("p03", "edit-draft", **edited(m, "levy", LABOUR))
     assert m.give("p01", "resume").refused("p01", "put-draft", **seen(m)).code == "item_not_current"
     holds(adopt(m.item("i2")))
 
 
-def test_a_draft_begun_in_the_session_takes_the_place_of_the_agendas_motion() -> None:
+def test_draft_started_in_session_replaces_agendas_motion() -> None:
     m = at_vote().give("p03", "edit-draft", item="i2", version=0, text=asdict(TEXT))
     assert (bar(m)[0], m.view("p05").motion) == ("put_draft", None)
     assert bar(adopt(m)) == ["finish_item"]
 
 
-def test_a_plain_motion_for_a_resolution_still_works_and_adopts_no_text() -> None:
+def test_plain_resolution_motion_does_not_adopt_draft_text() -> None:
     m = at_draft()
     text = "Thông qua Nghị quyết tháng 12"
     m.give("p01", "propose-motion", item="i2", text=text, decision="resolution")
@@ -214,7 +214,7 @@ def test_a_plain_motion_for_a_resolution_still_works_and_adopts_no_text() -> Non
         (["Không có ai bị xử lý kỷ luật.", "Giao đồng chí Đảng viên 05 sửa mương."], None),
     ],
 )
-def test_no_sanction_or_election_passes_unexplained_inside_a_draft(
+def test_draft_mentioning_sanction_or_election_needs_reason(
     passages: list[str], code: str | None
 ) -> None:
     parts = tuple(Part(f"x{n}", "point", text) for n, text in enumerate(passages))
@@ -227,20 +227,20 @@ def test_no_sanction_or_election_passes_unexplained_inside_a_draft(
     holds(m)
 
 
-def test_an_amendments_own_words_are_checked_and_a_name_alone_is_no_cause() -> None:
+def test_amendment_is_refused_for_sanction_wording_but_not_names() -> None:
     m = amend(amend(at_draft(), text="Khai trừ đồng chí Đảng viên 05."), text="Giao Đảng viên 05.")
     assert m.refused("p01", "put-amendment", amendment="a1").code == "wording_sanctions"
     m.give("p01", "put-amendment", amendment="a2")
 
 
-def test_a_secret_ballot_on_a_draft_stays_secret_after_an_edit_and_gives_the_tasks() -> None:
+def test_draft_vote_stays_secret_after_edit_and_assigns_tasks() -> None:
     m = hall("resolution").give("p03", "edit-draft", item="i1", version=0, text=asdict(TEXT))
     m.give("p01", "put-draft", item="i1", version=1, open=False).propose("secret", of="m2").openly()
     m.give("p03", "edit-draft", item="i1", version=1, text=asdict(replace(TEXT, title="Mới")))
     assert m.press().motion.slip
     m.board().collected().give("p01", "void-vote", motion=m.motion.id, reason="Phát nhầm phiếu")
     assert m.on_paper([6, 3, 0]).passed
-    assert [one.version for one in adopted_texts(m.state)] == [2]
+    assert [adopted.version for adopted in adopted_texts(m.state)] == [2]
     assert [task.text for task in m.state.work.tasks.values()] == ["Mua ống nước"]
     m.closed().holds()
 
@@ -248,11 +248,11 @@ def test_a_secret_ballot_on_a_draft_stays_secret_after_an_edit_and_gives_the_tas
 def report_text(m: Meeting) -> str:
     facts = fold_ended_log("s1", [entry.logged() for entry in m.entries]).ended
     return "\n".join(
-        plain(one) for one in report_document(facts).blocks if isinstance(one, Paragraph)
+        plain(block) for block in report_document(facts).blocks if isinstance(block, Paragraph)
     )
 
 
-def test_minutes_report_and_search_have_the_adopted_text_and_every_amendment() -> None:
+def test_minutes_report_and_search_include_adopted_text_and_amendments() -> None:
     m = debated().to_close()
     for document in (m.state.minutes_text, report_text(m)):
         for passage in (
@@ -267,14 +267,14 @@ def test_minutes_report_and_search_have_the_adopted_text_and_every_amendment() -
         ):
             assert passage in document
         assert ("500.000" in document, "Gửi nhầm" in document) == (False, False)
-    found = {(one.kind, one.text, one.name) for one in passages_of(m.state, [])}
-    assert {("resolution", LABOUR, ""), ("opinion", "Trồng cây.", "Đảng viên 06")} <= found
+    indexed = {(hit.kind, hit.text, hit.name) for hit in passages_of(m.state, [])}
+    assert {("resolution", LABOUR, ""), ("opinion", "Trồng cây.", "Đảng viên 06")} <= indexed
     holds(m)
 
 
 def any_command(m: Meeting, chance: random.Random) -> tuple[str, dict[str, Any]]:
     draft = m.state.drafts["i2"]
-    part = chance.choice([*(one.id for one in current(m).parts), "levy"])
+    part = chance.choice([*(row.id for row in current(m).parts), "levy"])
     text = chance.choice([LEVY, LABOUR, "Trồng cây.", "Thăm hộ nghèo."])
     of_part = {**seen(m), "part": part}
     named = {"amendment": f"a{len(draft.amendments) - chance.randrange(3)}"}
@@ -293,7 +293,7 @@ def any_command(m: Meeting, chance: random.Random) -> tuple[str, dict[str, Any]]
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_after_any_debate_the_bar_leads_to_the_text_that_members_saw(seed: int) -> None:
+def test_adopted_text_matches_displayed_draft_after_random_debate(seed: int) -> None:
     m, chance = at_draft(), random.Random(seed)
     for _ in range(60):
         command, body = any_command(m, chance)
@@ -309,6 +309,8 @@ def test_after_any_debate_the_bar_leads_to_the_text_that_members_saw(seed: int) 
             break
         if m.give("p01", view.next.act.command, **view.next.act.body).state.pending:
             decide(m, passes=True)
-    shown = [one.text for one in view.drafts[0].parts if one.change != "deleted"]
-    assert [[part.text for part in one.text.parts] for one in adopted_texts(m.state)] == [shown]
+    shown = [part.text for part in view.drafts[0].parts if part.change != "deleted"]
+    assert [[part.text for part in adopted.text.parts] for adopted in adopted_texts(m.state)] == [
+        shown
+    ]
     holds(m.to_close())

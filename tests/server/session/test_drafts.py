@@ -1,4 +1,4 @@
-"""Versions of a draft resolution and amendments to it, as law, view and minutes have them."""
+"""Tests a draft resolution's versions and amendments in the rules, the view and the minutes."""
 
 import json
 from dataclasses import asdict, replace
@@ -30,7 +30,7 @@ from tests.support.hall import hall
 from tests.support.meeting import AGENDA, at_vote, meeting
 
 
-def test_changes_are_shown_against_the_last_version_that_members_could_read() -> None:
+def test_draft_changes_are_shown_against_last_circulated_version() -> None:
     m = circulated()
     assert circulate(m.state, "p01", "i2", TEXT) == []
     m.append(circulate(m.state, "p02", "i2", replace(TEXT, title="Nghị quyết mới")), "p02")
@@ -40,7 +40,7 @@ def test_changes_are_shown_against_the_last_version_that_members_could_read() ->
     m.give("p03", "edit-draft", **edited(m, "levy", LABOUR), asked_by="p05")
     [draft] = m.view("p06").drafts
     assert (draft.version, draft.since, draft.title_runs) == (3, 2, [])
-    assert [(one.label, one.change, one.changed_in) for one in draft.parts] == [
+    assert [(part.label, part.change, part.changed_in) for part in draft.parts] == [
         ("1.", "kept", None),
         ("2.", "changed", 3),
         ("3.", "kept", None),
@@ -52,7 +52,7 @@ def test_changes_are_shown_against_the_last_version_that_members_could_read() ->
     holds(m)
 
 
-def test_the_second_of_two_editors_is_told_and_overwrites_nothing() -> None:
+def test_edit_of_stale_draft_version_is_refused() -> None:
     m = at_draft()
     late = edited(m, "pipe", "Lắp xong 300 m.")
     m.give("p03", "edit-draft", **edited(m, "levy", LABOUR))
@@ -63,7 +63,7 @@ def test_the_second_of_two_editors_is_told_and_overwrites_nothing() -> None:
     assert m.refused("p04", "edit-draft", **edited(m, "pipe", "x")).status == 403
 
 
-def test_pasted_text_is_tidied_and_empty_rows_are_left_out() -> None:
+def test_pasted_draft_is_cleaned_and_empty_rows_dropped() -> None:
     m = at_vote()
     parts = [
         {"id": "a", "kind": "point", "text": " Ho\u0323p\u00a0 dân\u00ad <b> "},
@@ -92,13 +92,15 @@ def points(count: int, length: int) -> tuple[Part, ...]:
         ({"tasks": (replace(TEXT.tasks[0], person="p99"),)}, "draft_task_stranger"),
     ],
 )
-def test_a_text_past_a_limit_is_refused_with_a_remedy(change: dict[str, Any], code: str) -> None:
+def test_invalid_or_oversized_draft_is_refused_with_remedy(
+    change: dict[str, Any], code: str
+) -> None:
     m = circulated().gather().open()
     refusal = m.refused("p03", "edit-draft", **seen(m), text=asdict(replace(TEXT, **change)))
     assert (refusal.code, bool(refusal.remedy)) == (code, True)
 
 
-def test_only_an_unfinished_plain_item_of_the_whole_cell_has_a_draft() -> None:
+def test_draft_needs_unfinished_ordinary_item_in_full_cell_session() -> None:
     begun = {"version": 0, "text": asdict(TEXT)}
     m = at_vote()
     assert m.refused("p03", "edit-draft", item="i1", **begun).code == "draft_item_done"
@@ -113,7 +115,7 @@ def test_only_an_unfinished_plain_item_of_the_whole_cell_has_a_draft() -> None:
         circulate(early.state, "p01", "i2", TEXT)
 
 
-def test_everybody_sees_an_amendment_at_once_and_the_draft_is_unchanged() -> None:
+def test_proposed_amendment_is_visible_to_all_without_changing_draft() -> None:
     m = amend(at_draft(), "p06")
     for viewer in ("p01", "p05", "guest"):
         [draft] = m.view(viewer).drafts
@@ -126,7 +128,7 @@ def test_everybody_sees_an_amendment_at_once_and_the_draft_is_unchanged() -> Non
     assert m.refused("p01", "take-amendment", amendment="a1").code == "amendment_closed"
 
 
-def test_only_who_is_present_proposes_and_only_the_two_officers_for_another() -> None:
+def test_amendment_is_proposed_by_present_member_or_via_secretary() -> None:
     m = at_draft().give("p05", "leave")
     body = {**seen(m), "action": "delete", "part": "levy"}
     assert m.refused("p05", "propose-amendment", **body).code == "not_checked_in"
@@ -140,7 +142,7 @@ def test_only_who_is_present_proposes_and_only_the_two_officers_for_another() ->
     holds(m.give("p03", "withdraw-amendment", amendment="a1"))
 
 
-def test_one_member_cannot_fill_the_log_with_amendments() -> None:
+def test_amendments_per_member_are_limited() -> None:
     m = at_draft()
     more = {**seen(m), "action": "add", "text": "Thêm nữa"}
     for n in range(1, 21):
@@ -153,14 +155,14 @@ def test_one_member_cannot_fill_the_log_with_amendments() -> None:
     m.give("p05", "propose-amendment", **more)
 
 
-def test_an_amendment_survives_the_change_of_another_point_but_not_of_its_own() -> None:
+def test_amendment_becomes_outdated_only_when_its_own_point_changes() -> None:
     m = at_draft()
     typed = {**seen(m), "action": "change", "text": "Lời của tôi."}
     m.give("p03", "edit-draft", **edited(m, "levy", LABOUR))
     assert m.refused("p05", "propose-amendment", **typed, part="levy").code == "draft_part_changed"
     m.give("p05", "propose-amendment", **typed, part="pipe")
     amend(m, "p06", "pipe", "Lắp xong 300 m.").give("p01", "take-amendment", amendment="a2")
-    assert [one.outdated for one in m.view("p05").drafts[0].amendments] == [True, False]
+    assert [shown.outdated for shown in m.view("p05").drafts[0].amendments] == [True, False]
     for command in ("take-amendment", "put-amendment"):
         assert m.refused("p01", command, amendment="a1").code == "amendment_outdated"
     assert m.view("p01").next.act.code == "set_aside_amendment"
@@ -171,7 +173,7 @@ def test_an_amendment_survives_the_change_of_another_point_but_not_of_its_own() 
     holds(m)
 
 
-def test_a_new_point_finds_its_place_when_the_one_before_it_is_gone() -> None:
+def test_added_point_is_placed_correctly_after_predecessor_is_deleted() -> None:
     m = at_draft()
     m.give("p04", "propose-amendment", **seen(m), action="add", part="levy", text="Trồng cây.")
     m.give("p05", "propose-amendment", **seen(m), action="delete", part="levy")
@@ -181,7 +183,7 @@ def test_a_new_point_finds_its_place_when_the_one_before_it_is_gone() -> None:
     assert [part.id for part in current(m).parts] == ["pipe", "added-a1", "canal"]
 
 
-def test_keeping_a_point_as_it_was_undoes_one_change_at_a_time() -> None:
+def test_restoring_point_undoes_one_change_at_a_time() -> None:
     m = amend(at_draft()).give("p01", "take-amendment", amendment="a1")
     m.give("p03", "edit-draft", **edited(m, "levy", "Góp 3 ngày công."))
     assert m.refused("p01", "set-aside-amendment", amendment="a1").code == "draft_part_changed"
@@ -194,7 +196,7 @@ def test_keeping_a_point_as_it_was_undoes_one_change_at_a_time() -> None:
     holds(m)
 
 
-def test_a_changed_task_shows_its_earlier_member_and_deadline() -> None:
+def test_edited_task_shows_previous_assignee_and_deadline() -> None:
     m = at_draft()
     m.give("p03", "edit-draft", **with_task(m, person="p05", due="2026-12-30"))
     task = m.view("p06").drafts[0].tasks[0]
@@ -202,7 +204,7 @@ def test_a_changed_task_shows_its_earlier_member_and_deadline() -> None:
     assert (task.old_due, task.due) == ("2026-12-20", "2026-12-30")
 
 
-def test_a_withdrawn_draft_leaves_the_item_to_a_plain_motion_and_a_trace_in_the_minutes() -> None:
+def test_withdrawn_draft_is_noted_in_minutes_and_allows_plain_motion() -> None:
     m = amend(at_draft()).give("p01", "withdraw-draft", item="i2")
     view = m.view("p01")
     assert (view.drafts, view.next.act.code) == ([], "propose_motion")
@@ -211,7 +213,7 @@ def test_a_withdrawn_draft_leaves_the_item_to_a_plain_motion_and_a_trace_in_the_
     assert m.view("p05").drafts[0].version == 2
 
 
-def test_an_unchanged_draft_is_neither_built_nor_sent_again() -> None:
+def test_unchanged_draft_view_is_not_rebuilt_or_resent() -> None:
     m = at_draft()
     before = m.view("p05")
     after = m.give("p04", "ask-floor").view("p06")

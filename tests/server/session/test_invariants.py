@@ -1,4 +1,4 @@
-"""Random commands by random people at random moments never break what must always hold."""
+"""Tests that a session's invariants hold under random commands by random people."""
 
 import contextlib
 import random
@@ -145,13 +145,13 @@ class Sessions(RuleBasedStateMachine):
     def begin(self, far: str, kind: str, mode: str, seed: int) -> None:
         items = tuple(replace(i, decision="ordinary") if kind in PARTIAL else i for i in AGENDA)
         mode = "hybrid" if (kind, mode) == ("congress", "online") else mode
-        held = {"kind": kind, "mode": mode, "items": items, "tasks": BROUGHT, "cell_members": 50}
-        self.m = meeting(official=4, probationary=1, **held).gather()
+        options = {"kind": kind, "mode": mode, "items": items, "tasks": BROUGHT, "cell_members": 50}
+        self.m = meeting(official=4, probationary=1, **options).gather()
         if far == "paper" and mode != "online" and kind not in PARTIAL:
             self.m = _counting(self.m.state.convened)
             self.on_paper(seed, 4 + seed % 6)
         elif far == "box" and mode != "in_room" and kind not in PARTIAL:
-            self.m = _keying(held)
+            self.m = _keying(options)
             self.on_paper(seed, seed % 6)
         elif far != "waiting":
             self.m.open().roll_call().to_items()
@@ -181,7 +181,7 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(data=st.data())
     def next_step(self, data: st.DataObject) -> None:
-        """The chair presses the button that the screen shows."""
+        """Gives the command that the chair's view suggests as the next step."""
         chair = self.m.state.chair
         step = self.m.view(chair).next
         if step.act is None or step.blocked is not None:
@@ -192,7 +192,7 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(seed=st.integers(0, 2**32), steps=st.integers(1, 12))
     def on_paper(self, seed: int, steps: int) -> None:
-        """Matters, boards, counts, photographs and confirmations; also where there is no paper."""
+        """Takes random steps of a secret vote, also in sessions that allow no paper ballots."""
         walk = Walk(self.m, random.Random(seed))
         for _ in range(steps):
             if self.m.state.stage is Stage.ITEMS and self.m.state.current:
@@ -216,7 +216,7 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(actor=PEOPLE, whose=PEOPLE)
     def revoke(self, actor: str, whose: str) -> None:
-        """A device's key, one's own or not; what it signed before stays counted."""
+        """Tries to revoke a device key and checks that ballots already cast are unchanged."""
         if whose not in self.m.keys:
             return
         key, casts = self.m.keys[whose].key_id, _casts(self.m)
@@ -228,18 +228,18 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(returned=st.booleans(), text=st.sampled_from(["Đã bổ sung", " "]), actor=PEOPLE)
     def correct(self, returned: bool, text: str, actor: str) -> None:
-        """The end, a report, what the upper committee says of it, and the answer."""
+        """Tries to correct the report, returned or not, and checks the version numbers."""
         if self.m.state.stage in ENDED and returned:
             seal = f"{len(self.m.entries):064x}"
             self.m.append([e.ReportSealed(seal, (), "key", "signature")], e.SYSTEM)
-            said = e.ReportReviewed(seal, "returned", "Bổ sung", to_text(self.m.now), "key", "s")
-            self.m.append([said], e.UPPER)
+            review = e.ReportReviewed(seal, "returned", "Bổ sung", to_text(self.m.now), "key", "s")
+            self.m.append([review], e.UPPER)
         before = len(self.m.state.corrections)
         self.attempt(actor, "correct-report", text=text)
         after = self.m.state.corrections
-        assert [one.version for one in after] == list(range(2, len(after) + 2))
+        assert [correction.version for correction in after] == list(range(2, len(after) + 2))
         assert len(after) <= before + 1
-        assert all(one.text.strip() for one in after)
+        assert all(correction.text.strip() for correction in after)
 
     @rule(people=st.sets(PEOPLE))
     def connections(self, people: set[str]) -> None:
@@ -314,10 +314,10 @@ class Sessions(RuleBasedStateMachine):
     @invariant()
     def present_are_no_more_than_the_base(self) -> None:
         count, members = quorum_now(self.m.state), self.m.state.members.values()
-        left = 4 - sum(one.barred is not None and one.line.official for one in members)
+        left = 4 - sum(member.barred is not None and member.line.official for member in members)
         if self.m.state.convened.kind == "congress":
             excused = (x for x in members if x.attendance == "absent_reason" and not x.attended)
-            left -= sum(one.line.official and one.barred is None for one in excused)
+            left -= sum(member.line.official and member.barred is None for member in excused)
         assert 0 <= count.present <= count.base == base_now(self.m.state).size == left
 
     @invariant()
@@ -358,7 +358,7 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(slow=st.sets(PEOPLE))
     def screens_follow(self, slow: set[str]) -> None:
-        """Every device that is not behind has exactly the server's view of it."""
+        """Updates every client not in `slow` and checks that its view equals the server's."""
         edition = self.showing.edition()
         for reader in self.readers:
             if reader.viewer.person not in slow:
@@ -387,7 +387,7 @@ class Sessions(RuleBasedStateMachine):
 
 
 def _counting(first: e.Convened) -> Hall:
-    """An election without a winner, which one of the board has confirmed."""
+    """Returns a session with a tied paper count that one board member has confirmed."""
     m = Hall(first)
     m.code_good = True
     m.gather().open().give("p01", "start-roll-call")
@@ -398,10 +398,10 @@ def _counting(first: e.Convened) -> Hall:
     return m.entered([2], [2]).confirm("p03")
 
 
-def _keying(held: dict[str, Any]) -> BoxHall:
-    """An election on devices, whose key has been asked for."""
+def _keying(options: dict[str, Any]) -> BoxHall:
+    """Returns a session with an election on devices that is waiting for its key."""
     seal = PrivateKey.generate()
-    m = BoxHall(convened(official=4, probationary=1, rules=RULING, seal=seal, **held))
+    m = BoxHall(convened(official=4, probationary=1, rules=RULING, seal=seal, **options))
     m.cell_key = seal
     m.gather().open().roll_call().to_items().item("i1")
     return m.propose("secretary", "p01", "p02").board("p03", "p04", "p05")
@@ -412,7 +412,7 @@ def _casts(m: Meeting) -> dict[str, Any]:
 
 
 def _reachable(stage: Any) -> frozenset[Any]:
-    """One command may make two moves at most."""
+    """Returns the stages that one command can reach, which is at most two transitions."""
     once = TRANSITIONS[stage]
     return once | frozenset(further for way in once for further in TRANSITIONS[way])
 

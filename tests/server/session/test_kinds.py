@@ -1,4 +1,4 @@
-"""Each kind of session by its own quorum and base; one room without a recording; secrets."""
+"""Tests in-room sessions, congresses, committee sessions and state-secret items."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ from tests.server.session.kinds import YES, reported
 from tests.support.meeting import AGENDA, at_vote, meeting
 
 
-def test_one_room_is_held_to_its_close_without_a_recorder() -> None:
+def test_in_room_session_runs_to_close_without_recorder() -> None:
     m = at_vote(mode="in_room").wait(600).tick()
     assert m.refused("p04", "check-in", **m.check_in_of("p04")).code == "one_room"
     m.voted(**YES).to_close()
@@ -16,7 +16,7 @@ def test_one_room_is_held_to_its_close_without_a_recorder() -> None:
     assert "họp trực tuyến" not in m.state.minutes_text
 
 
-def test_a_congress_needs_two_thirds_of_those_summoned_excused_or_not() -> None:
+def test_congress_needs_two_thirds_of_all_summoned_members() -> None:
     m = meeting(mode="in_room", kind="congress", official=9, probationary=0)
     m.gather("p02", "p03", "p04", "p05").open().give("p01", "start-roll-call")
     for person in m.connected():
@@ -30,7 +30,7 @@ def test_a_congress_needs_two_thirds_of_those_summoned_excused_or_not() -> None:
     assert all(words in reported(m) for words in ("4/7", "T/M ĐẠI HỘI", "ít nhất 2/3"))
 
 
-def test_a_committee_takes_no_decision_of_the_cell() -> None:
+def test_committee_session_cannot_pass_cells_resolution() -> None:
     m = meeting(kind="committee", official=3, probationary=0, items=AGENDA[:1], cell_members=20)
     m.gather().open().roll_call().to_items().item("i1")
     motion = {"item": "i1", "text": "Thông qua dự thảo"}
@@ -40,7 +40,7 @@ def test_a_committee_takes_no_decision_of_the_cell() -> None:
     assert "3 đồng chí của chi ủy; chi bộ có 20" in reported(m)
 
 
-def test_no_word_about_a_secret_item_reaches_the_log() -> None:
+def test_text_about_state_secret_item_never_enters_log() -> None:
     items = (replace(AGENDA[0], contents=("state_secret",)),)
     m = meeting(mode="in_room", items=items).gather().open().roll_call().to_items().item("i1")
     words = "kho X9"

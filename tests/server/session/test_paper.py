@@ -20,7 +20,7 @@ MARKS = ([8], [6], [5], [2])
 
 
 def election(**settings: Any) -> Hall:
-    """Nine in the base, p09 afar; three seats."""
+    """Returns a session electing three committee members, with one of nine voters remote."""
     m = hall("elect_committee", **{"afar": ("p09",), **settings})
     return m.propose("committee", *people(1, 4), seats=3)
 
@@ -29,7 +29,7 @@ def counting() -> Hall:
     return election().board().collected()
 
 
-def test_the_chairs_button_leads_through_it_and_says_what_is_missing():
+def test_chairs_next_step_guides_paper_vote_and_names_blockers():
     def step() -> tuple[str, str | None]:
         shown = m.view("p01").next
         return shown.act.code, shown.blocked and shown.blocked.code
@@ -54,7 +54,7 @@ def test_the_chairs_button_leads_through_it_and_says_what_is_missing():
     m.holds()
 
 
-def test_those_afar_learn_before_it_opens_that_they_are_in_the_base_and_do_not_vote():
+def test_remote_members_count_in_base_but_cannot_vote_on_paper():
     m = election()
     shown = m.view("p09").motion
     assert (shown.state, shown.base, shown.paper.without) == ("proposed", 9, ["p09"])
@@ -65,12 +65,12 @@ def test_those_afar_learn_before_it_opens_that_they_are_in_the_base_and_do_not_v
     assert m.refused("p03", "enter-hand", **hand).code == "vote_on_paper"
 
 
-def test_a_room_that_could_not_carry_the_vote_gets_no_papers():
+def test_paper_vote_is_refused_with_too_few_in_room():
     refusal = election(afar=tuple(people(5, 9))).not_opened()
     assert (refusal.code, refusal.params["present"]) == ("room_too_few", 4)
 
 
-def test_who_reaches_the_room_before_the_close_gets_a_paper_and_was_there():
+def test_latecomer_before_close_gets_paper_ballot_and_counts_present():
     m = election(afar=(), absent=("p09",)).board().press()
     m.give("p03", "mark-in-room", person="p09")
     m.press().entered(*MARKS).confirm().press().holds()
@@ -78,7 +78,7 @@ def test_who_reaches_the_room_before_the_close_gets_a_paper_and_was_there():
     assert m.refused("p03", "strike-check-in", person="p09").code == "entered_and_voted"
 
 
-def test_the_board_is_two_in_the_room_who_are_not_on_the_slip_and_have_devices():
+def test_counting_board_needs_two_in_room_non_candidates_with_devices():
     m = election()
     assert m.not_proposed("board", "p06", "p06").code == "names_too_few"
     for unfit in ("p01", "p09"):
@@ -89,7 +89,7 @@ def test_the_board_is_two_in_the_room_who_are_not_on_the_slip_and_have_devices()
     assert m.not_opened().code == "board_without_devices"
 
 
-def test_only_the_board_counts_and_sees_figures_that_are_not_confirmed():
+def test_only_counting_board_enters_and_sees_unconfirmed_count():
     m = election().board().press()
     assert m.refused("p06", "enter-count", **m.sheet(*MARKS)).code == "nothing_to_count"
     assert m.press().refused("p01", "enter-count", **m.sheet(*MARKS)).status == 403
@@ -98,7 +98,7 @@ def test_only_the_board_counts_and_sees_figures_that_are_not_confirmed():
     assert m.confirm("p07").view("p09").motion.paper.sheet.valid == 8
 
 
-def test_sums_that_do_not_add_up_are_refused_with_their_numbers():
+def test_inconsistent_paper_count_is_refused_with_figures():
     m = counting()
     for marks, change, words in [
         (MARKS, {"issued": 9}, "Phát ra 9 phiếu, nhưng phòng họp chỉ có 8"),
@@ -112,7 +112,7 @@ def test_sums_that_do_not_add_up_are_refused_with_their_numbers():
         assert words in m.refused("p06", "enter-count", **m.sheet(*marks, **change)).reason
 
 
-def test_a_correction_undoes_the_confirmations_and_old_ones_do_not_return():
+def test_correcting_count_invalidates_earlier_confirmations():
     m = counting().entered(*MARKS)
     old = confirmation(m, "p06")
     m.confirm().give("p07", "enter-count", **m.sheet([8], [6], [2], [5]))
@@ -124,11 +124,11 @@ def test_a_correction_undoes_the_confirmations_and_old_ones_do_not_return():
     assert m.motion.counting.confirmed == {}
 
 
-def test_a_confirmation_is_signed_by_ones_own_device():
+def test_count_confirmation_must_be_signed_by_own_device():
     m = counting().entered(*MARKS).confirm("p06")
-    theirs, key = confirmation(m, "p06"), m.keys["p06"]
-    assert m.refused("p07", "confirm-count", **theirs).code == "device_not_certified"
-    wrong = confirmation(m, "p07") | {"signature": theirs["signature"]}
+    first, key = confirmation(m, "p06"), m.keys["p06"]
+    assert m.refused("p07", "confirm-count", **first).code == "device_not_certified"
+    wrong = confirmation(m, "p07") | {"signature": first["signature"]}
     assert m.refused("p07", "confirm-count", **wrong).code == "count_signature_invalid"
     spki = base64.urlsafe_b64encode(key.public.spki).decode().rstrip("=")
     m.append([e.DeviceCertified("p07", key.key_id, spki, "", "factor", "")], "p07")
@@ -136,7 +136,7 @@ def test_a_confirmation_is_signed_by_ones_own_device():
     assert m.refused("p07", "confirm-count", **confirmation(m, "p07")).code == "count_same_device"
 
 
-def test_only_a_whole_small_jpeg_is_a_photograph_and_only_so_many():
+def test_tally_sheet_photos_are_validated_and_limited_in_number():
     m = counting()
     large = base64.b64encode(base64.b64decode(photo()) + bytes(300_000)).decode()
     for unfit in ("", "ảnh", photo(form="PNG"), photo()[:600], photo(-1), photo(4000), large):
@@ -147,7 +147,7 @@ def test_only_a_whole_small_jpeg_is_a_photograph_and_only_so_many():
     assert refusal.code == "photos_too_many"
 
 
-def test_when_the_board_breaks_up_the_vote_is_repeated_with_another():
+def test_vote_is_repeated_with_new_board_after_counter_leaves():
     m = counting()
     m.give("p06", "photograph-sheet", motion="m1", jpeg=photo()).give("p07", "leave")
     m.give("p01", "void-vote", motion="m1", reason="Ban kiểm phiếu thiếu người")
@@ -159,12 +159,12 @@ def test_when_the_board_breaks_up_the_vote_is_repeated_with_another():
     assert "lần 2" in minutes_to_read_out(m.state)
 
 
-def test_nothing_is_announced_unrecorded():
+def test_result_cannot_be_announced_while_recorder_is_down():
     m = counting().entered(*MARKS).confirm().recorder_stops()
     assert m.refused("p01", "announce", motion="m1").code == "recorder_silent"
 
 
-def test_minutes_report_verifier_and_recount_carry_it(tmp_path, capsys):
+def test_paper_vote_appears_in_minutes_report_and_recount(tmp_path, capsys):
     key = PrivateKey.generate()
     m = election(seal=key).board()
     m.on_paper([7], [6], [5], [2], invalid=1)
@@ -185,7 +185,7 @@ def test_minutes_report_verifier_and_recount_carry_it(tmp_path, capsys):
 
 
 def changed(kind: str, change: dict[str, Any] | None) -> list[Any]:
-    """A log in which the last line of that kind is another, or left out."""
+    """Returns a forged log whose last entry of that kind is altered, or removed if None."""
     entries = classified().entries
     last = max(line.seq for line in entries if line.type == kind)
 
@@ -212,11 +212,11 @@ def changed(kind: str, change: dict[str, Any] | None) -> list[Any]:
     ],
     ids=lambda part: part if isinstance(part, str) else "",
 )
-def test_the_verifier_names_a_forged_count(kind, change, words):
+def test_verifier_detects_forged_paper_count(kind, change, words):
     assert any(words in fault for fault in faults(changed(kind, change)))
 
 
-def test_the_recount_names_a_wrong_result_and_refuses_what_is_no_log(tmp_path, capsys):
+def test_recount_reports_wrong_result_and_refuses_invalid_log(tmp_path, capsys):
     path = tmp_path / "log.jsonl"
     for kind in ("count-announced", "vote-announced"):
         path.write_bytes(lines(changed(kind, {"passed": False})))

@@ -1,4 +1,4 @@
-"""The patches of the live socket: any value can be told, small changes are told small."""
+"""Tests that the live socket's JSON patches can express any change and stay small."""
 
 import json
 from pathlib import Path
@@ -32,7 +32,7 @@ VALUES = st.recursive(
 
 @settings(max_examples=400, deadline=None)
 @given(VALUES, VALUES)
-def test_any_value_becomes_any_other_through_json(old: Any, new: Any) -> None:
+def test_applying_diff_turns_any_json_value_into_any_other(old: Any, new: Any) -> None:
     patch = diff(old, new)
     if patch is UNCHANGED:
         assert old == new
@@ -43,12 +43,12 @@ def test_any_value_becomes_any_other_through_json(old: Any, new: Any) -> None:
 
 
 @pytest.mark.parametrize("case", VECTORS["cases"], ids=lambda case: case["name"])
-def test_vectors_that_the_web_client_reads_too(case: dict[str, Any]) -> None:
+def test_diff_and_patch_match_vectors_shared_with_web_client(case: dict[str, Any]) -> None:
     assert apply_patch(case["old"], case["patch"]) == case["new"]
     assert diff(case["old"], case["new"]) == case["patch"]
 
 
-def test_a_recorded_session_that_the_web_client_follows_too() -> None:
+def test_recorded_session_patches_reproduce_expected_view_hashes() -> None:
     view = VECTORS["session"]["view"]
     for step in VECTORS["session"]["steps"]:
         view = apply_patch(view, step["patch"])
@@ -56,11 +56,11 @@ def test_a_recorded_session_that_the_web_client_follows_too() -> None:
 
 
 def size(reader: Reader) -> int:
-    """Bytes of the last patch."""
+    """Returns the size in bytes of the last patch that the client received."""
     return len(json.dumps(reader.patches[-1], ensure_ascii=False, separators=(",", ":")).encode())
 
 
-def test_what_one_person_does_is_told_without_the_others() -> None:
+def test_one_members_change_produces_patch_of_only_that_member() -> None:
     m = meeting(official=30).gather().open().roll_call()
     showing, chair, other = Showing(m), Reader("p01"), Reader("p20")
     whole = 0
@@ -80,7 +80,7 @@ def test_what_one_person_does_is_told_without_the_others() -> None:
             assert size(other) < 700 < whole / 20
 
 
-def test_a_ballot_is_told_to_the_others_as_a_count() -> None:
+def test_ballot_reaches_other_members_only_as_count() -> None:
     m = at_vote(official=30).open_vote()
     showing, chair, other = Showing(m), Reader("p01"), Reader("p20")
     for voter in ("p03", "p04", "p05"):
@@ -93,14 +93,14 @@ def test_a_ballot_is_told_to_the_others_as_a_count() -> None:
     assert size(other) < 800
 
 
-def test_what_is_the_same_for_all_is_compared_once() -> None:
+def test_shared_view_parts_are_reused_between_viewers() -> None:
     m = meeting(official=30).gather().open()
     showing = Showing(m)
-    one, two = Reader("p05"), Reader("p06")
+    first, second = Reader("p05"), Reader("p06")
     for _ in range(2):
         edition = showing.edition()
-        one.follow(edition, m)
-        two.follow(edition, m)
+        first.follow(edition, m)
+        second.follow(edition, m)
         m.drop("p07")
-    assert one.view["people"] == two.view["people"]
-    assert edition.view(one.viewer)["people"] is edition.view(two.viewer)["people"]
+    assert first.view["people"] == second.view["people"]
+    assert edition.view(first.viewer)["people"] is edition.view(second.viewer)["people"]
