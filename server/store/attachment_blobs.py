@@ -2,7 +2,7 @@
 
 
 def attachment_folder(document_id: str) -> str:
-    """Holds all that is derived from the attachment, and is destroyed as a whole."""
+    """Returns the blob folder of an attachment and all files derived from it."""
     return f"document/{document_id}"
 
 
@@ -19,10 +19,10 @@ def text_blob(document_id: str) -> str:
 
 
 def partial_text_blob(document_id: str) -> str:
-    """The text while scanned pages wait for character recognition."""
+    """Returns the blob name of an attachment's interim text, while OCR is pending."""
     return f"document/{document_id}/text-partial.json"
 
 
 def speech_blob(document_id: str, digest: str) -> str:
-    """A passage read aloud; `digest` is of its words and the voice."""
+    """Returns the blob name of a passage's speech audio. `digest` covers text and voice."""
     return f"document/{document_id}/speech-{digest}.mp3"

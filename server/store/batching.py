@@ -44,7 +44,7 @@ class Batcher(Generic[K, T]):
             await self._answer(batch)
 
     async def _answer(self, batch: list[tuple[K, asyncio.Future[T]]]) -> None:
-        """Halves a batch that fails, until only the item at fault gets the error."""
+        """Runs a batch, bisecting it on failure so that only the faulty item gets the error."""
         try:
             results = await self._run([item for item, _ in batch])
             for (_, answer), result in zip(batch, results, strict=True):

@@ -30,9 +30,9 @@ class InventoriedBlobs:
 
     async def put_if_absent(self, name: str, data: bytes) -> None:
         await self.files.put_if_absent(name, data)
-        there = await stream_sha256(await self.files.read(name))
-        ours = there == hashlib.sha256(data).hexdigest()
-        await self.database.write(store.put if ours else store.add, name, there)
+        stored = await stream_sha256(await self.files.read(name))
+        matches = stored == hashlib.sha256(data).hexdigest()
+        await self.database.write(store.put if matches else store.add, name, stored)
 
     async def delete(self, name: str) -> None:
         await self._forget(name)
@@ -64,8 +64,8 @@ class InventoriedBlobs:
             await self.database.write(store.forget, name)
 
 
-async def stream_sha256(piece: BlobStream) -> str:
+async def stream_sha256(stream: BlobStream) -> str:
     digest = hashlib.sha256()
-    async for chunk in piece.chunks:
+    async for chunk in stream.chunks:
         digest.update(chunk)
     return digest.hexdigest()

@@ -54,7 +54,7 @@ def open_blobs(url: str) -> Blobs:
 
 
 class LocalBlobs:
-    """One file each under a folder. A file is there whole and synced, or not at all."""
+    """Blob store in a local folder, with atomic and durable writes."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -172,7 +172,7 @@ async def _pieces(file: BinaryIO, start: int, end: int) -> AsyncIterator[bytes]:
 
 
 class S3Blobs:
-    """Objects under a bucket and prefix. An object is there whole once `put` has returned."""
+    """Blob store in an S3 bucket. An object is complete once `put` returns."""
 
     def __init__(self, url: str, silence: float = MAX_SILENCE) -> None:
         self.silence = silence
@@ -196,7 +196,7 @@ class S3Blobs:
                 await self._upload(name, data, "create")
 
     async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
-        """Waits as long as the bucket answers other requests, down to the slowest rate.
+        """Uploads an object, waiting while the bucket answers probes, up to a size-based limit.
 
         The library does not report an upload's progress. Raises TimeoutError.
         """
@@ -233,13 +233,13 @@ class S3Blobs:
 
     async def clear(self, folder: str) -> None:
         with translate_s3_errors(validate_name(folder)):
-            async for found in obstore.list(self.store, folder):
-                await obstore.delete_async(self.store, [one["path"] for one in found])
+            async for page in obstore.list(self.store, folder):
+                await obstore.delete_async(self.store, [entry["path"] for entry in page])
 
     async def list_folder(self, folder: str) -> list[str]:
         with translate_s3_errors(folder):
-            found = await obstore.list(self.store, folder).collect_async()
-        return [one["path"] for one in found if NAME.fullmatch(one["path"])]
+            entries = await obstore.list(self.store, folder).collect_async()
+        return [entry["path"] for entry in entries if NAME.fullmatch(entry["path"])]
 
     async def get(self, name: str) -> bytes:
         with translate_s3_errors(validate_name(name)):
@@ -259,7 +259,7 @@ class S3Blobs:
         try:
             return (await obstore.head_async(self.store, name))["size"]
         except FileNotFoundError:
-            # An answer without a body cannot say whether file or bucket is missing; this one can.
+            # HEAD cannot tell a missing file from a missing bucket, but GET can.
             return (await obstore.get_async(self.store, name)).meta["size"]
 
     async def delete(self, name: str) -> None:
@@ -279,7 +279,7 @@ class S3Blobs:
 
 
 def _open_bucket(url: str, options: "ClientConfig") -> S3Store:
-    """Retries briefly: the library's default would keep a person waiting for three minutes."""
+    """Opens an S3 bucket with few retries, as the default would block for three minutes."""
     return S3Store.from_url(
         url,
         client_options={"connect_timeout": "3s", "timeout": "3h", "allow_http": True, **options},

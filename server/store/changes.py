@@ -69,7 +69,7 @@ def collect(conn: Connection) -> Change:
 
 
 def notify(conn: Connection, change: Change) -> None:
-    """Publishes on PostgreSQL. Call it inside the transaction: the server sends at commit."""
+    """Publishes a change with PostgreSQL's NOTIFY, which is sent when the transaction commits."""
     conn.execute(select(func.pg_notify(CHANNEL, change.encode())))
 
 
@@ -78,7 +78,7 @@ def pipe_path(url: URL) -> str:
 
 
 def write_to_pipe(url: URL, change: Change) -> None:
-    """Publishes on SQLite, after the commit. Never blocks, and never fails the write."""
+    """Publishes a committed SQLite change through the named pipe. Never blocks or raises."""
     with suppress(OSError):  # no worker listens, or it is paused and the pipe is full
         pipe = os.open(pipe_path(url), os.O_WRONLY | os.O_NONBLOCK)
         try:

@@ -19,26 +19,26 @@ RESTARTED = "comparison_restarted"  # a topic that wakes jobs
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """Both sides count their comparisons in `sequence`, which a restored side has wrong."""
+    """Progress of the comparison with a peer. A mismatch in `sequence` reveals a restore."""
 
     sequence: int = 0
     cursor: str = ""  # the last subject of the archive that was compared
     restarted: str = ""  # when the last comparison of everything began
 
     def after(self, page: Sequence[str], size: int) -> "Progress":
-        """A short page is the archive's last, so the next one is its first."""
+        """Advances the cursor past this page, wrapping to the start after a short last page."""
         return replace(self, cursor=page[-1] if len(page) == size else "")
 
 
 def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:
-    """Has the subjects compared. Call it in the transaction that changes them."""
+    """Marks subjects for comparison with a peer. Call it in the transaction that changes them."""
     row = {"peer_id": peer_id, "stamp": _new_stamp()}
     if subjects:
         conn.execute(_upsert(conn), [row | {"subject": subject} for subject in subjects])
 
 
 def mark_for_all_peers(conn: Connection, subject: str) -> None:
-    """Has the subject compared with every confirmed peer, in one statement for thousands."""
+    """Marks a subject for comparison with every confirmed peer, in a single statement."""
     rows = select(peer.c.id, literal(subject), literal(_new_stamp()))
     confirmed = rows.where(peer.c.confirmed_at.is_not(None))
     conn.execute(_upsert(conn).from_select(["peer_id", "subject", "stamp"], confirmed))
@@ -56,7 +56,7 @@ def _upsert(conn: Connection) -> Insert:
 
 
 def mark_session(conn: Connection, session_id: str) -> None:
-    """Has a session compared, on either side. Does nothing before the session has a report."""
+    """Marks a session for comparison with its peer. Does nothing before it has a report."""
     sent = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
     received = select(inbox.c.peer_id).filter_by(session_id=session_id)
     for peer_id in conn.scalars(sent.union(received)).all():
@@ -64,22 +64,22 @@ def mark_session(conn: Connection, session_id: str) -> None:
 
 
 def mark_all(conn: Connection, peer_id: str, ids: Select[Any]) -> None:
-    """Has all these subjects compared, but after any that change meanwhile."""
+    """Marks all these subjects for comparison, at a lower priority than new changes."""
     # SQLite needs the WHERE to parse ON CONFLICT after a SELECT.
     rows = select(literal(peer_id), ids.subquery(), literal(0)).where(true())
     insert = dialect_insert(conn.dialect.name, changed_subject)
     conn.execute(insert.from_select(["peer_id", "subject", "stamp"], rows).on_conflict_do_nothing())
 
 
-def changed(conn: Connection, peer_id: str, most: int) -> dict[str, int]:
-    """The newest changes with their stamps, in the order in which they were made."""
+def changed(conn: Connection, peer_id: str, limit: int) -> dict[str, int]:
+    """Returns the latest subjects marked for comparison with their stamps, oldest first."""
     query = select(changed_subject).filter_by(peer_id=peer_id)
-    rows = conn.execute(query.order_by(changed_subject.c.stamp.desc()).limit(most)).all()
+    rows = conn.execute(query.order_by(changed_subject.c.stamp.desc()).limit(limit)).all()
     return {row.subject: row.stamp for row in reversed(rows)}
 
 
 def forget_changes(conn: Connection, peer_id: str, compared: Mapping[str, int]) -> None:
-    """Keeps a subject that has changed again, and so has another stamp."""
+    """Clears the marks of compared subjects, unless they have changed again."""
     same = {"peer_id": peer_id, "subject": bindparam("id"), "stamp": bindparam("compared")}
     if rows := [{"id": subject, "compared": stamp} for subject, stamp in compared.items()]:
         conn.execute(delete(changed_subject).filter_by(**same), rows)
@@ -113,7 +113,7 @@ def restart(conn: Connection, peer_id: str, now: datetime) -> Progress:
 
 
 def forget_progress(conn: Connection) -> None:
-    """After a restore: compares everything again, and drops the differences found earlier."""
+    """Resets all comparison progress and drops queued differences, as needed after a restore."""
     for peer_id in key_values.with_prefix(conn, PREFIX):
         key_values.forget(conn, PREFIX + peer_id)
     conn.execute(delete(outbox).where(outbox.c.subject.is_not(None)))

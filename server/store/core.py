@@ -29,7 +29,7 @@ class Blobs(Protocol):
     async def get(self, name: str) -> bytes: ...
 
     async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
-        """From `first` to `last`, both included, in chunks that are never the whole file."""
+        """Streams the bytes from `first` to `last` inclusive, without loading the whole blob."""
         ...
 
     async def put_if_absent(self, name: str, data: bytes) -> None:

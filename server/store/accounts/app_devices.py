@@ -33,7 +33,7 @@ class AppDevice:
 
 
 def by_id(conn: Connection, device_id: str, now: datetime) -> AppDevice | None:
-    """None if it is unknown, revoked, long unused, or of a disabled account."""
+    """Returns a device, unless it is unknown, revoked, long unused or of a disabled account."""
     query = (
         select(app_device, sign_in.c.account_id)
         .select_from(_WITH_ACCOUNT)
@@ -45,9 +45,9 @@ def by_id(conn: Connection, device_id: str, now: datetime) -> AppDevice | None:
 def create(
     conn: Connection, device_id: str, account_id: str, sign_in_id: str, now: datetime
 ) -> None:
-    """Makes room by forgetting the account's devices that were used least recently."""
-    theirs = select(app_device.c.id).select_from(_WITH_ACCOUNT).where(account.c.id == account_id)
-    surplus = conn.execute(theirs.order_by(app_device.c.seen_at.desc())).scalars().all()[MOST - 1 :]
+    """Registers a device, evicting the account's least recently used ones over the limit."""
+    owned = select(app_device.c.id).select_from(_WITH_ACCOUNT).where(account.c.id == account_id)
+    surplus = conn.execute(owned.order_by(app_device.c.seen_at.desc())).scalars().all()[MOST - 1 :]
     _forget(conn, app_device.c.id.in_(surplus) | (app_device.c.seen_at <= now - UNUSED))
     conn.execute(insert(app_device).values(id=device_id, sign_in_id=sign_in_id, seen_at=now))
 
@@ -59,7 +59,7 @@ def touch(conn: Connection, device_id: str, sign_in_id: str, now: datetime) -> N
 
 
 def subscribe(conn: Connection, device_id: str, endpoint: str, p256dh: str, auth: str) -> None:
-    """One browser has one subscription, so an earlier holder loses it."""
+    """Stores a device's push subscription, removing that endpoint from any other device."""
     conn.execute(update(app_device).filter_by(endpoint=endpoint).values(**_NO_SUBSCRIPTION))
     values = {"endpoint": endpoint, "p256dh": p256dh, "auth": auth}
     conn.execute(update(app_device).filter_by(id=device_id).values(**values))
@@ -75,7 +75,7 @@ def forget(conn: Connection, device_id: str) -> None:
 
 
 def forget_revoked(conn: Connection) -> None:
-    """Call after ending sign-ins."""
+    """Deletes the devices of revoked sign-ins. Call it after ending sign-ins."""
     ended = select(sign_in.c.id).where(
         sign_in.c.id == app_device.c.sign_in_id, sign_in.c.revoked_at.is_not(None)
     )
@@ -89,19 +89,19 @@ def _forget(conn: Connection, which: ColumnElement[bool]) -> None:
 
 
 def push_copies(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
-    """Queues each of these messages to members once for each of their subscribed devices."""
-    named = {row["member_id"] for row in rows if row.get("member_id")}
+    """Queues a push copy of each message for every subscribed device of its recipient."""
+    member_ids = {row["member_id"] for row in rows if row.get("member_id")}
     devices = conn.execute(
         select(member.c.id, app_device.c.id)
         .select_from(_WITH_ACCOUNT.join(member, member.c.account_id == account.c.id))
-        .where(member.c.id.in_(named), app_device.c.endpoint.is_not(None))
+        .where(member.c.id.in_(member_ids), app_device.c.endpoint.is_not(None))
     ).all()
     for member_id, device_id in devices:
         _queue(conn, device_id, [row for row in rows if row.get("member_id") == member_id])
 
 
 def push_notice(conn: Connection, account_ids: Collection[str], now: datetime) -> None:
-    """Queues word that a notice waits on the home page."""
+    """Queues a push to these accounts' devices, saying that they have a new notice."""
     query = (
         select(app_device.c.id)
         .select_from(_WITH_ACCOUNT)
@@ -115,7 +115,7 @@ def _queue(conn: Connection, device_id: str, rows: Sequence[Mapping[str, Any]]) 
     for row in rows:
         session_id = row.get("session_id")
         same = {"way": PUSH, "recipient": device_id, "session_id": session_id, "kind": row["kind"]}
-        # All of one kind read the same, so the newest replaces the others.
+        # Pushes of one kind have the same text, so the newest replaces the others.
         conn.execute(delete(message).filter_by(**same))
         conn.execute(
             insert(message).values(

@@ -57,33 +57,34 @@ def create(conn: Connection, row: ApprovalRow) -> None:
 
 
 def find(conn: Connection, **having: str) -> list[ApprovalRow]:
-    """Those with these values in their columns, the oldest first."""
+    """Returns the approval requests with these column values, oldest first."""
     query = select(approval).filter_by(**having).order_by(approval.c.asked_at)
     return fetch_all(conn, ApprovalRow, query)
 
 
 def waiting_near(conn: Connection, account_id: str, most_own: int) -> list[ApprovalRow]:
-    """Those of the account's cells or of no cell, and its own latest. The oldest first.
+    """Returns the pending approval requests that may concern an account, oldest first.
 
-    Also those about joining an account of these cells, and for an administrator about any.
+    These are its own latest, those of its cells or of no cell, and requests to link an account of
+    its cells (for an administrator, any account) to a roster.
     """
     waiting = select(approval).filter_by(state="waiting")
     cells = select(member.c.cell_id).where(member.c.account_id == account_id)
     own = waiting.filter_by(asked_by=account_id).order_by(approval.c.asked_at.desc(), approval.c.id)
-    named = func.coalesce(member.c.account_id, member.c.waiting_account_id)
-    theirs = approval.c.account_id.in_(select(named).where(member.c.cell_id.in_(cells)))
+    linked = func.coalesce(member.c.account_id, member.c.waiting_account_id)
+    of_cells = approval.c.account_id.in_(select(linked).where(member.c.cell_id.in_(cells)))
     administers = exists().where(role.c.account_id == account_id, role.c.role.in_(ADMINISTRATORS))
-    concerns = or_(theirs, administers, approval.c.account_id == account_id)
+    concerns = or_(of_cells, administers, approval.c.account_id == account_id)
     joining = approval.c.kind.in_(("consent", "confirm")) & concerns
     near = waiting.where((approval.c.cell_id == "") | approval.c.cell_id.in_(cells) | joining)
     rows = [*fetch_all(conn, ApprovalRow, near), *fetch_all(conn, ApprovalRow, own.limit(most_own))]
-    return sorted({one.id: one for one in rows}.values(), key=lambda one: one.asked_at)
+    return sorted({row.id: row for row in rows}.values(), key=lambda row: row.asked_at)
 
 
 def settle(
     conn: Connection, approval_id: str, state: ApprovalState, by: str | None, now: datetime
 ) -> bool:
-    """False unless it was still waiting, also in a race."""
+    """Records the outcome of an approval request. Returns False if no longer pending."""
     query = update(approval).filter_by(id=approval_id, state="waiting")
     return conn.execute(query.values(state=state, decided_by=by, decided_at=now)).rowcount == 1
 
@@ -95,7 +96,7 @@ def _with_password(conn: Connection, account_ids: Select[Any]) -> set[str]:
 
 
 def active_holders(conn: Connection, roles: Collection[str], cell_id: str | None) -> set[str]:
-    """Those who hold one of the roles and have a password."""
+    """Returns the enabled accounts with a password that hold one of the roles in the cell."""
     held = role.c.role.in_(roles), role.c.ended_at.is_(None), role.c.cell_id == cell_id
     return _with_password(conn, select(role.c.account_id).where(*held))
 
@@ -108,21 +109,21 @@ def active_members(conn: Connection, cell_id: str) -> set[str]:
 
 
 def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -> dict[str, bool]:
-    """Who has held a link that sets such a password, and whether they were ever an administrator.
+    """Maps each issuer of these accounts' password links to whether they ever administered.
 
-    The cell's leaders, also former ones, are left out unless they were.
+    The cell's current and former leaders are omitted unless they did.
     """
     issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
-    held = conn.execute(select(role).where(role.c.account_id.in_(issuers))).all()
-    administrators = {one.account_id for one in held if one.role in ADMINISTRATORS}
-    leaders = {one.account_id for one in held if one.cell_id == cell_id} - administrators
-    return {one: one in administrators for one in {one.account_id for one in held} - leaders}
+    roles = conn.execute(select(role).where(role.c.account_id.in_(issuers))).all()
+    administrators = {row.account_id for row in roles if row.role in ADMINISTRATORS}
+    leaders = {row.account_id for row in roles if row.cell_id == cell_id} - administrators
+    return {id_: id_ in administrators for id_ in {row.account_id for row in roles} - leaders}
 
 
 def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
     closed = (member.c.waiting_account_id == account_id) & (member.c.control != "asked")
-    theirs = (member.c.account_id == account_id) | closed
-    entries = select(member.c.id).where(member.c.cell_id == cell_id, theirs)
+    of_account = (member.c.account_id == account_id) | closed
+    entries = select(member.c.id).where(member.c.cell_id == cell_id, of_account)
     return conn.execute(entries.limit(1)).first() is not None
 
 
@@ -133,20 +134,20 @@ def reset_was_requested(conn: Connection, account_id: str) -> bool:
 
 
 def count_sessions(conn: Connection, cell_id: str) -> int:
-    """The cell's convened sessions."""
+    """Counts a cell's convened sessions, excluding drafts and rehearsals."""
     convened = session.c.cell_id == cell_id, session.c.stage.not_in(("draft", REHEARSAL))
     return conn.execute(select(func.count()).where(*convened)).scalar_one()
 
 
 def cells_with_private_entries(conn: Connection, **members_having: str) -> set[str]:
-    """The cells in which such a member, also a former one, has dues, a record or an opinion."""
+    """Returns the cells where a matching member, even a former one, has private records."""
     entered = or_(*(exists().where(table.c.member_id == member.c.id) for table in _PRIVATE))
     query = select(member.c.cell_id).filter_by(**members_having).where(entered)
     return set(conn.execute(query.distinct()).scalars())
 
 
 def cells_with_content(conn: Connection) -> set[str]:
-    """Those with a convened session or a private entry."""
+    """Returns the ids of cells that have a convened session or members' private records."""
     convened = select(session.c.cell_id).where(session.c.stage.not_in(("draft", REHEARSAL)))
     return {*conn.scalars(convened.distinct()), *cells_with_private_entries(conn)}
 

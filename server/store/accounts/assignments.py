@@ -34,7 +34,7 @@ from server.store.tables.oversight import told_cell
 
 
 def officers(conn: Connection) -> dict[str, str]:
-    """Everybody who is an officer now, by name."""
+    """Maps the account ids of all current officers to their names, in name order."""
     query = (
         select(account.c.id, account.c.name)
         .join(role, role.c.account_id == account.c.id)
@@ -45,7 +45,7 @@ def officers(conn: Connection) -> dict[str, str]:
 
 
 def officers_of(conn: Connection, body_id: str, today: date) -> dict[str, str]:
-    """The officers of this body itself, by name; after a merger, of all its parts."""
+    """Returns the names, by account id, of a body's officers, including merged bodies'."""
     tree = tree_on(conn, today)
     return officers_by_body(conn, tree).get(tree.heir(body_id), {})
 
@@ -56,10 +56,10 @@ def officers_by_body(conn: Connection, tree: Tree) -> dict[str, dict[str, str]]:
         .join(role, role.c.account_id == account.c.id)
         .where(role.c.role == "officer", role.c.ended_at.is_(None), account.c.disabled.is_(False))
     )
-    found: dict[str, dict[str, str]] = {}
+    by_body: dict[str, dict[str, str]] = {}
     for row in sorted(conn.execute(query), key=lambda row: name_order(row.name)):
-        found.setdefault(tree.heir(row.body_id or tree.root), {})[row.id] = row.name
-    return found
+        by_body.setdefault(tree.heir(row.body_id or tree.root), {})[row.id] = row.name
+    return by_body
 
 
 def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
@@ -69,38 +69,41 @@ def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
 
 
 def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Cell, dict[str, str]]:
-    """The officers of each cell that has any in its present body, those included who are officers
-    no more: a cell is not open to all because its officer left."""
+    """Returns the officers assigned to each cell in its current body.
+
+    Former officers are included, so that a cell does not become open to all when its officer
+    leaves.
+    """
     tree = tree_on(conn, today)
     placements, _ = scopes.placement_history(conn, tree, today, only)
     return scopes.present_assignments(scopes.assignments_by_body(conn, tree, only), placements)
 
 
 def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
-    """In the cell's present body, these and nobody else follow it from now on."""
+    """Replaces the officers assigned to a cell in its current body."""
     today, chosen = now.astimezone(VIETNAM).date(), set(accounts)
-    of = {"peer_id": cell[0], "cell_id": cell[1]}
+    key = {"peer_id": cell[0], "cell_id": cell[1]}
     replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})
-    conn.execute(delete(cell_officer).filter_by(**of).where(replaced))
-    of["body_id"] = body_of_cell(conn, cell, today)
-    for one in sorted(chosen):
-        conn.execute(insert(cell_officer).values(**of, account_id=one, assigned_at=now))
+    conn.execute(delete(cell_officer).filter_by(**key).where(replaced))
+    key["body_id"] = body_of_cell(conn, cell, today)
+    for officer in sorted(chosen):
+        conn.execute(insert(cell_officer).values(**key, account_id=officer, assigned_at=now))
 
 
 def cells(conn: Connection) -> dict[Cell, str]:
-    """Every known cell, by the name it had last."""
+    """Maps every known cell to its most recent name."""
     return _names(conn, lambda _: true())
 
 
 def cells_where(
     conn: Connection, scope: AccessScope, wanted: Callable[[Cell], bool]
 ) -> dict[Cell, str]:
-    """The known cells for which a predicate of the scope holds."""
+    """Returns the names of the known cells that satisfy `wanted`, a predicate of the scope."""
     return _names(conn, lambda table: scopes.cell_filter(scope, table, wanted))
 
 
 def cell_names(conn: Connection, these: Collection[Cell]) -> dict[Cell, str]:
-    """Without those that are not known."""
+    """Returns the names of the given cells, omitting unknown cells."""
     return _names(conn, lambda table: scopes.among_cells(table, these))
 
 
@@ -109,25 +112,25 @@ def cell_name(conn: Connection, cell: Cell) -> str | None:
 
 
 def _names(conn: Connection, where: Callable[[Table], ColumnElement[bool]]) -> dict[Cell, str]:
-    named = followed.c["peer_id", "cell_id", "cell_name"]
-    met = select(*named).group_by(*named).order_by(func.max(followed.c.starts_at))
-    queries = met.where(where(followed)), select(told_cell).where(where(told_cell))
+    columns = followed.c["peer_id", "cell_id", "cell_name"]
+    seen = select(*columns).group_by(*columns).order_by(func.max(followed.c.starts_at))
+    queries = seen.where(where(followed)), select(told_cell).where(where(told_cell))
     return {(peer, cell): name for query in queries for peer, cell, name in conn.execute(query)}
 
 
 def listed_cells(conn: Connection, scope: AccessScope) -> dict[Cell, str]:
-    """The cells of the officer's own bodies that their installations say they serve."""
+    """Returns the names of the cells that peers have announced in the officer's own bodies."""
     query = select(told_cell).where(scopes.cell_filter(scope, told_cell, scope.in_own_body))
     return {(peer, cell): name for peer, cell, name in conn.execute(query)}
 
 
 def cell_of(conn: Connection, session_id: str) -> Cell | None:
-    found = locate(conn, session_id)
-    return found[0] if found else None
+    location = locate(conn, session_id)
+    return location[0] if location else None
 
 
 def locate(conn: Connection, session_id: str) -> tuple[Cell, datetime] | None:
-    """Whose session it is and when; of a dossier, the one that the officer's pages show."""
+    """Returns a session's cell and start time. If peers share the id, the first report wins."""
     on = and_(inbox.c.peer_id == followed.c.peer_id, inbox.c.session_id == followed.c.session_id)
     query = (
         select(*followed.c["peer_id", "cell_id", "starts_at"])
@@ -147,10 +150,10 @@ class SessionAccess(NamedTuple):
 def session_access(
     conn: Connection, account_id: str, session_id: str, today: date
 ) -> SessionAccess | None:
-    """None when there is no such session, or the officer may not know of it."""
-    if (found := locate(conn, session_id)) is None:
+    """Returns an officer's access to a session, or None if it is unknown or hidden from them."""
+    if (location := locate(conn, session_id)) is None:
         return None
-    cell, starts_at = found
+    cell, starts_at = location
     scope = access_scope(conn, account_id, today, cell)
     if not scope.knows_session(cell, starts_at):
         return None
@@ -160,15 +163,14 @@ def session_access(
 def administered(
     conn: Connection, account_id: str, today: date, only: Cell | None = None
 ) -> AccessScope:
-    """A scope that `oversees` the cells whose assignments and grants the account administers."""
+    """Returns the access scope of the cells whose assignments the account administers."""
     whole = bodies_of_role(conn, account_id, "administrator")
     name = "administrator" if whole else "body_administrator"
     return access_scope(conn, account_id, today, only, name)
 
 
 def grants(conn: Connection, officer: AccessScope, admin: AccessScope) -> Sequence[NamedGrant]:
-    """Those that the account asked for or may decide, the newest first, with the names of who
-    asked and who decided."""
+    """Lists the access grants that the account requested or may decide, newest first."""
     concerns = (
         (reading_grant.c.account_id == officer.account_id)
         | scopes.cell_filter(officer, reading_grant, officer.assigned_to)
@@ -203,7 +205,7 @@ def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
 
 
 def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
-    """Who asked for it, by name, and whose cell it is."""
+    """Returns the name of the officer who requested a grant, and the cell it is for."""
     query = select(reading_grant, account.c.name).join(
         account, account.c.id == reading_grant.c.account_id
     )
@@ -212,7 +214,7 @@ def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
 
 
 def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:
-    """Whether this officer has asked for the same and nobody has decided."""
+    """Returns whether the officer already has an undecided request for the same access."""
     query = select(reading_grant.c.id).where(
         reading_grant.c.account_id == account_id,
         reading_grant.c.decided_at.is_(None),
@@ -222,7 +224,7 @@ def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:
 
 
 def may_grant(conn: Connection, by: str, grant_id: str, today: date) -> bool | None:
-    """None when nobody asked for it, or it is about a cell that the account may not know of.
+    """Returns whether the account may decide an access request; None if unknown or hidden.
 
     Nobody grants what they asked for themselves.
     """
@@ -245,7 +247,7 @@ def request_grant(conn: Connection, values: Values) -> None:
 def decide_grant(
     conn: Connection, grant_id: str, by: str, until: date | None, now: datetime
 ) -> bool:
-    """False when somebody has decided it before."""
+    """Records the decision on an access request. Returns False if it was already decided."""
     done = conn.execute(
         update(reading_grant)
         .where(reading_grant.c.id == grant_id, reading_grant.c.decided_at.is_(None))
@@ -255,7 +257,7 @@ def decide_grant(
 
 
 def end_grant(conn: Connection, grant_id: str, today: date, now: datetime) -> bool:
-    """False unless it was running."""
+    """Revokes an access grant early. Returns False if it was not active."""
     running = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
     change = update(reading_grant).where(reading_grant.c.id == grant_id, running)
     if not conn.execute(change.values(ended_at=now)).rowcount:
@@ -274,7 +276,7 @@ def state_purpose(conn: Connection, values: Values) -> None:
 
 
 def purpose(conn: Connection, session_id: str, account_id: str, since: datetime) -> str:
-    """The purpose that this officer has stated since then; empty if none."""
+    """Returns the officer's stated purpose for opening a session since that time, or ""."""
     query = select(stated_purpose.c.purpose).where(
         stated_purpose.c.session_id == session_id,
         stated_purpose.c.account_id == account_id,

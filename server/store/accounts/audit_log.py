@@ -41,7 +41,7 @@ def list_entries(conn: Connection, session_id: str) -> Sequence[AccessLineRow]:
 
 
 def entries_since(conn: Connection, when: datetime) -> Sequence[AccessLineRow]:
-    """Of every session. Entries older than the time column are left out."""
+    """Returns all sessions' access log entries since `when`, except old ones without a time."""
     return fetch_all(conn, AccessLineRow, select(access_line).where(access_line.c.at >= when))
 
 

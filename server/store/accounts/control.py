@@ -22,13 +22,13 @@ MOST_NAMED = 3
 
 
 def lock(conn: Connection, account_id: str) -> None:
-    """Makes other changes of the account's control wait for this transaction."""
+    """Locks the account's row until the transaction ends."""
     query = select(account_table.c.id).filter_by(id=account_id)
     conn.execute(query.with_for_update(key_share=True))
 
 
 def entries_of(conn: Connection, account_id: str) -> list[MemberRow]:
-    """Also former ones, and those that wait."""
+    """Returns all roster entries of an account, including former and pending ones."""
     named = (member.c.account_id == account_id) | (member.c.waiting_account_id == account_id)
     return fetch_all(conn, MemberRow, select(member).where(named).order_by(member.c.id))
 
@@ -48,8 +48,8 @@ def load(conn: Connection, account_id: str) -> Account:
 
 
 def _offices(conn: Connection, account_id: str) -> Roles:
-    held = permissions.roles_held(conn, account_id)
-    return frozenset((role, cell_id) for role, cell_id in held if cell_id)
+    roles = permissions.roles_held(conn, account_id)
+    return frozenset((role, cell_id) for role, cell_id in roles if cell_id)
 
 
 def _home_leaders(conn: Connection, account: Account) -> set[str]:
@@ -80,7 +80,7 @@ def allows(
 
 
 def administers(conn: Connection, managed: Managed, account_id: str, day: date) -> bool:
-    """The power `administer`, for a caller that asks about many accounts."""
+    """Returns whether the administrator of the `managed` subtree may administer the account."""
     if managed.whole:
         return True
     account = load(conn, account_id)
@@ -90,14 +90,14 @@ def administers(conn: Connection, managed: Managed, account_id: str, day: date) 
 def require(
     conn: Connection, giver_id: str | None, power: Power, account_id: str, day: date
 ) -> None:
-    """Locks the account. Raises Refused unless the giver has the power."""
+    """Locks the account, and raises Refused unless the giver has that power over it."""
     lock(conn, account_id)
     if not allows(conn, giver_id, power, account_id, day):
         raise refusal(conn, power, account_id, day)
 
 
 def holders(conn: Connection, power: Power, account_id: str, day: date) -> list[str]:
-    """The other people who have the power and can sign in, the cell's leaders first."""
+    """Returns the other active people with this power over the account, cell leaders first."""
     account, tree = load(conn, account_id), tree_on(conn, day)
     places = {body_of_cell(conn, ("", entry.cell_id), day) for entry in account.entries}
     places |= {tree.root, *(body_id for _, body_id in account.staff_roles)}
@@ -113,7 +113,7 @@ def names(conn: Connection, account_ids: Iterable[str]) -> str:
 
 
 def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refused:
-    """Names the people who have the power, or else the step that leads to it."""
+    """Builds the error for a missing power over an account, naming who can help."""
     cell_id = load(conn, account_id).managing_cell
     if helpers := holders(conn, power, account_id, day):
         text = "account_elsewhere" if cell_id else "account_of_no_cell"
@@ -129,6 +129,6 @@ def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refus
 
 
 def link_givers(conn: Connection, account_id: str) -> set[str]:
-    """Everybody who has held a link that sets the account's password."""
+    """Returns everybody who has issued a link that sets the account's password."""
     query = select(one_time_link.c.given_by).filter_by(account_id=account_id)
     return set(filter(None, conn.scalars(query)))

@@ -13,7 +13,7 @@ from server.store.tables.main import factor, passkey, recovery_code
 
 
 def confirmed(conn: Connection, account_id: str) -> Sequence[FactorRow]:
-    """The factors that can be used now, oldest first."""
+    """Returns the account's confirmed, unrevoked second factors, oldest first."""
     query = (
         select(factor)
         .where(
@@ -27,7 +27,7 @@ def confirmed(conn: Connection, account_id: str) -> Sequence[FactorRow]:
 
 
 def pending(conn: Connection, account_id: str, kind: str) -> FactorRow | None:
-    """The newest one begun and not confirmed."""
+    """Returns the account's newest unconfirmed second factor of this kind."""
     query = (
         select(factor)
         .where(
@@ -57,7 +57,7 @@ def confirm(conn: Connection, factor_id: str, counter: int, now: datetime) -> bo
 
 
 def use_counter(conn: Connection, factor_id: str, counter: int) -> bool:
-    """Marks this and every earlier code used; False when it already was, also in a race."""
+    """Marks this one-time code and all earlier ones as used. Returns False if it already was."""
     done = conn.execute(
         update(factor)
         .where(factor.c.id == factor_id, factor.c.counter < counter, factor.c.revoked_at.is_(None))
@@ -89,7 +89,7 @@ def drop_pending(conn: Connection, account_id: str, kind: str, now: datetime) ->
 
 
 def add_recovery_codes(conn: Connection, factor_id: str, codes: list[tuple[str, str]]) -> None:
-    """`codes`: (id, hash)."""
+    """Stores recovery codes, given as (id, hash) pairs."""
     rows = [{"id": i, "factor_id": factor_id, "code_hash": h} for i, h in codes]
     conn.execute(insert(recovery_code), rows)
 
@@ -113,7 +113,7 @@ def recovery_codes_left(conn: Connection, factor_id: str) -> int:
 
 
 def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:
-    """Those that can be used, with what their answers are checked with."""
+    """Returns the account's unrevoked passkeys with their public keys."""
     query = (
         select(passkey, factor.c.id, factor.c.account_id, factor.c.label)
         .join(factor, factor.c.id == passkey.c.factor_id)
@@ -124,7 +124,7 @@ def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:
 
 
 def passkey_known(conn: Connection, credential_id: str) -> bool:
-    """Whether anybody has, or had, this one."""
+    """Returns whether this credential was ever registered, by any account."""
     query = select(passkey.c.factor_id).where(passkey.c.credential_id == credential_id)
     return conn.execute(query).first() is not None
 
@@ -134,8 +134,10 @@ def create_passkey(conn: Connection, values: dict[str, Any]) -> None:
 
 
 def advance_passkey_counter(conn: Connection, factor_id: str, counter: int) -> bool:
-    """False when its counter did not move on, also in a race: the key exists twice. Phones that
-    share their keys among a person's devices do not count, and always say 0."""
+    """Advances a passkey's counter. Returns False if it did not grow, which suggests a clone.
+
+    Passkeys synced between a person's devices always report 0.
+    """
     moved = passkey.c.counter < counter if counter else passkey.c.counter == 0
     done = conn.execute(
         update(passkey).where(passkey.c.factor_id == factor_id, moved).values(counter=counter)

@@ -1,4 +1,4 @@
-"""Queries for invitations to a whole list: who has come in, and the messages that carry links.
+"""Queries for bulk invitations: who has activated their account, and the queued links.
 
 An invitation's message has the id of its link. It is `held` until the sender has room for it.
 """
@@ -79,7 +79,7 @@ class Invitee:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """How many people of a cell are alike in these."""
+    """The number of a cell's invitees who share a stage, an error and contact channels."""
 
     body_id: str
     cell_id: str
@@ -93,15 +93,17 @@ class Tally:
 
 
 def _trusted_email() -> Any:
-    """Any cell may add anybody and enter an address. Only that of the cell which manages the
-    account counts, and none for a role in a body, which no cell answers for."""
+    """Returns an SQL expression for the e-mail address that an invitation may be sent to.
+
+    Any cell can enter any address, so only the managing cell's counts, and none for staff.
+    """
     in_body = role.c.cell_id.is_(None), role.c.ended_at.is_(None)
     is_staff = exists().where(role.c.account_id == member.c.account_id, *in_body)
     return case(((member.c.control != "manages") | is_staff, ""), else_=member.c.email)
 
 
 def _has_lost_issuer() -> Any:
-    """Such a link is refused when it is used: its issuer holds no role that may invite."""
+    """Returns an SQL condition for links that are void because their issuer may not invite now."""
     inviting = role.c.role.in_(ADMINISTRATORS) | role.c.cell_id.is_not(None)
     issuers = select(role.c.account_id).where(role.c.ended_at.is_(None), inviting)
     return one_time_link.c.given_by.is_not(None) & one_time_link.c.given_by.not_in(issuers)
@@ -122,7 +124,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         .outerjoin(cell_body, placed & on_day(cell_body, today))
         .where(*stays)
     )
-    held, blank = role.c.ended_at.is_(None), literal("")
+    active, blank = role.c.ended_at.is_(None), literal("")
     in_a_cell = exists().where(member.c.account_id == role.c.account_id, *stays)
     staff = (
         select(
@@ -132,7 +134,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
             blank,
             func.min(func.coalesce(role.c.body_id, OWN_BODY)),
         )
-        .where(held, role.c.cell_id.is_(None), ~in_a_cell)
+        .where(active, role.c.cell_id.is_(None), ~in_a_cell)
         .group_by(role.c.account_id)
     )
     placed_people, link = members.union_all(staff).subquery(), one_time_link
@@ -155,7 +157,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         select(
             placed_people,
             *account.c["name", "phone"],
-            exists().where(role.c.account_id == account.c.id, held).label("leads"),
+            exists().where(role.c.account_id == account.c.id, active).label("leads"),
             stage.label("stage"),
             func.coalesce(message.c.error, "").label("error"),
             link.c.id.label("link_id"),
@@ -171,7 +173,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
 
 
 def _reachable(people: Subquery, way: Way) -> Any:
-    """A number that was generated for somebody without a telephone has six digits."""
+    """Returns an SQL condition for people reachable on a channel. Six digits are no phone."""
     ways = {"email": people.c.email != "", "sms": func.length(people.c.phone) > 6}
     return ways.get(way, literal(True))
 
@@ -205,7 +207,7 @@ def to_invite(
     before: datetime,
     most: int,
 ) -> list[Invitee]:
-    """Those who were not invited since `before`. Messages go to leaders first, cards by cell."""
+    """Returns people not invited since `before`: leaders first, or by cell for printed cards."""
     people = _people(bodies, today, now)
     earlier = people.c.invited_at.is_(None) | (people.c.invited_at < before)
     query = select(people).where(people.c.stage.in_(stages), _reachable(people, way), earlier)
@@ -223,7 +225,7 @@ def latest_cards(
     giver: str,
     since: datetime,
 ) -> list[Invitee]:
-    """Those for whom the giver made cards in their latest request, if that was since then."""
+    """Returns the invitees of the giver's latest batch of invitation cards since `since`."""
     cards = (
         select(one_time_link.c.id)
         .join(message, message.c.id == one_time_link.c.id)
@@ -232,22 +234,22 @@ def latest_cards(
     )
     latest = conn.scalar(cards.with_only_columns(func.max(one_time_link.c.created_at)))
     people = _people(bodies, today, now)
-    theirs = people.c.link_id.in_(cards), people.c.invited_at == latest
-    return fetch_all(conn, Invitee, select(people).where(*theirs)) if latest else []
+    in_batch = people.c.link_id.in_(cards), people.c.invited_at == latest
+    return fetch_all(conn, Invitee, select(people).where(*in_batch)) if latest else []
 
 
 def replace_links(
     conn: Connection, links: Sequence[Values], messages: Sequence[Values], now: datetime
 ) -> None:
-    """Ends the earlier links of these accounts, and drops the messages that carried them."""
-    theirs = one_time_link.c.account_id.in_([one["account_id"] for one in links])
-    earlier: Select[Any] = select(one_time_link.c.id).where(theirs)
+    """Stores new invitation links and messages, cancelling these accounts' earlier ones."""
+    owned = one_time_link.c.account_id.in_([link["account_id"] for link in links])
+    earlier: Select[Any] = select(one_time_link.c.id).where(owned)
     conn.execute(delete(message).where(message.c.id.in_(earlier), _INVITES))
     conn.execute(
-        update(one_time_link).where(theirs, one_time_link.c.used_at.is_(None)).values(used_at=now)
+        update(one_time_link).where(owned, one_time_link.c.used_at.is_(None)).values(used_at=now)
     )
-    conn.execute(insert(one_time_link), [dict(one) for one in links])
-    conn.execute(insert(message), [dict(one) for one in messages])
+    conn.execute(insert(one_time_link), [dict(link) for link in links])
+    conn.execute(insert(message), [dict(row) for row in messages])
 
 
 def lock_without_password(conn: Connection, account_ids: Collection[str]) -> set[str]:
@@ -258,16 +260,16 @@ def lock_without_password(conn: Connection, account_ids: Collection[str]) -> set
 
 
 def cells_of(conn: Connection, account_ids: Collection[str]) -> dict[str, set[str]]:
-    """Each account's cells, also former ones."""
-    found: dict[str, set[str]] = {one: set() for one in account_ids}
+    """Returns each account's current and former cells."""
+    cells: dict[str, set[str]] = {account_id: set() for account_id in account_ids}
     query = select(*member.c["account_id", "cell_id"]).where(member.c.account_id.in_(account_ids))
     for account_id, cell_id in conn.execute(query):
-        found[account_id].add(cell_id)
-    return found
+        cells[account_id].add(cell_id)
+    return cells
 
 
 def shared_among(conn: Connection, account_ids: Collection[str]) -> set[str]:
-    """Those with a roster entry that does not manage them."""
+    """Returns the given accounts that are on the roster of a cell that does not manage them."""
     shared = member.c.account_id.in_(account_ids), member.c.control != "manages"
     return set(conn.scalars(select(member.c.account_id).where(*shared)))
 
@@ -287,7 +289,7 @@ class Invited:
 
 
 def invited_by_link(conn: Connection, link_id: str) -> Invited | None:
-    """None once the link is used or replaced, or the person or the issuer has left."""
+    """Returns a link's invitee, or None if it is used or replaced, or either party has left."""
     link = one_time_link
     in_a_cell = exists().where(member.c.account_id == account.c.id, member.c.left_at.is_(None))
     has_role = exists().where(role.c.account_id == account.c.id, role.c.ended_at.is_(None))
@@ -305,7 +307,7 @@ def end_link(conn: Connection, link_id: str, now: datetime) -> None:
 
 
 def end_links_sent_to(conn: Connection, account_id: str, email: str, now: datetime) -> None:
-    """Also those that are still queued for that address."""
+    """Invalidates the account's one-time links that were sent or queued to this address."""
     mailed = message.c.id == one_time_link.c.id, message.c.way == "email"
     query = update(one_time_link).filter_by(account_id=account_id, used_at=None)
     sent = exists().where(*mailed, message.c.recipient == email)

@@ -19,7 +19,7 @@ _MAY_HAVE_ARRIVED = message.c.state.in_(("sent", "unknown"))
 
 
 def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
-    """Ids of those summoned who have not left the cell."""
+    """Returns the ids of the members summoned to a session who have not left the cell."""
     query = (
         select(summons.c.member_id)
         .join(member, member.c.id == summons.c.member_id)
@@ -29,7 +29,7 @@ def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
 
 
 def put(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
-    """Also queues a push to each subscribed device of the members among the recipients."""
+    """Queues messages, plus a push for each subscribed device of the receiving members."""
     if rows:
         conn.execute(insert(message), [dict(row) for row in rows])
         push_copies(conn, rows)
@@ -48,9 +48,9 @@ def drop_unsent(conn: Connection, session_id: str) -> None:
 
 
 def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
-    """Ids, the longest due first; also of those that a worker claimed and never finished.
+    """Returns the ids of a channel's due messages, longest waiting first and invitations last.
 
-    Invitations come last.
+    This includes messages that a worker claimed and never finished.
     """
     query = select(message.c.id).where(*_due(way, now)).order_by(message.c.kind == "invite")
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
@@ -76,15 +76,15 @@ def _due(way: str, now: datetime) -> tuple[Any, ...]:
 
 
 def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
-    """A message that carries its own address. Locks it until the transaction ends."""
+    """Locks and returns a message that is addressed directly rather than to a member."""
     query = select(message).filter_by(id=message_id, member_id=None).with_for_update()
     return fetch_first(conn, MessageRow, query)
 
 
 def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
-    """A message to a member that is about no session. Locks it until the transaction ends."""
-    theirs = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
-    unread = theirs.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
+    """Locks and returns a message to a member that is not about a session."""
+    received = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
+    unread = received.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
     query = (
         select(message, *member.c["phone", "email", "left_at"], unread.label("has_unread"))
         .join(member, member.c.id == message.c.member_id)
@@ -95,13 +95,13 @@ def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
 
 
 def drop_news(conn: Connection, kind: str, member_ids: Collection[str]) -> None:
-    """These members' earlier messages of that kind, except one that is being sent."""
-    theirs = message.c.kind == kind, message.c.member_id.in_(member_ids)
-    conn.execute(delete(message).where(*theirs, message.c.state != "sending"))
+    """Deletes these members' messages of that kind, except any being sent."""
+    matching = message.c.kind == kind, message.c.member_id.in_(member_ids)
+    conn.execute(delete(message).where(*matching, message.c.state != "sending"))
 
 
 def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
-    """A message to a member. Locks it until the transaction ends."""
+    """Locks and returns a session message, with its recipient's contact details and reply."""
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id
     )
@@ -131,7 +131,7 @@ def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
 
 
 def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
-    """Whether the same was sent to that address already, for somebody else who shares it."""
+    """Returns whether the same message was already sent to this shared e-mail address."""
     query = (
         select(message.c.id)
         .join(member, member.c.id == message.c.member_id)
@@ -172,17 +172,17 @@ def coming_sessions_of(conn: Connection, member_id: str, now: datetime) -> dict[
 def drop_for_members(
     conn: Connection, session_id: str, member_ids: Collection[str], ways: Collection[str] = ()
 ) -> None:
-    """Sent and unsent news and reminders of these members, on these channels or else on all."""
-    theirs = [message.c.session_id == session_id, message.c.member_id.in_(member_ids)]
-    theirs += [message.c.way.in_(ways)] if ways else []
-    conn.execute(delete(message).where(*theirs, message.c.kind != "sign"))
+    """Deletes these members' notifications about a session, on these channels or on all."""
+    matching = [message.c.session_id == session_id, message.c.member_id.in_(member_ids)]
+    matching += [message.c.way.in_(ways)] if ways else []
+    conn.execute(delete(message).where(*matching, message.c.kind != "sign"))
 
 
 def requeue_unknown(
     conn: Connection, session_id: str, member_ids: Collection[str], now: datetime
 ) -> None:
     """Queues these members' latest notifications again, where their outcome is unknown."""
-    ids = [one.id for one in latest_notifications(conn, session_id) if one.member_id in member_ids]
+    ids = [row.id for row in latest_notifications(conn, session_id) if row.member_id in member_ids]
     conn.execute(
         update(message)
         .where(message.c.id.in_(ids), message.c.state == "unknown")
@@ -201,7 +201,7 @@ def latest_notifications(conn: Connection, session_id: str) -> Sequence[MemberMe
 
 
 def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:
-    """The newest e-mail and text message to whoever has that telephone."""
+    """Returns the last session e-mail and SMS sent to the member with this phone number."""
     query = (
         select(message)
         .join(member, member.c.id == message.c.member_id)

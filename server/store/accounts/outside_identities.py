@@ -1,4 +1,4 @@
-"""Queries for identities at an OpenID provider: at most one for an account, and the reverse."""
+"""Queries for the one-to-one links between accounts and OpenID identities."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -26,7 +26,7 @@ def link(conn: Connection, account_id: str, issuer: str, subject_hash: str, now:
 
 
 def unlink(conn: Connection, account_id: str, now: datetime) -> bool:
-    """False if the account had no link."""
+    """Removes the account's OpenID identity. Returns False if it had none."""
     if not conn.execute(delete(outside_identity).filter_by(account_id=account_id)).rowcount:
         return False
     revocations.record(conn, "outside_identity", account_id, now)

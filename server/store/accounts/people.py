@@ -62,12 +62,12 @@ def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[Count
 
 
 def cell_by_id(conn: Connection, cell_id: str) -> CountedCell | None:
-    found = cells(conn, [cell_id])
-    return found[0] if found else None
+    rows = cells(conn, [cell_id])
+    return rows[0] if rows else None
 
 
 def lock_cell(conn: Connection, cell_id: str) -> None:
-    """Makes other changes of this cell wait for this transaction (SQLite always does)."""
+    """Locks the cell's row until the transaction ends. SQLite serialises all writes anyway."""
     conn.execute(select(cell.c.id).where(cell.c.id == cell_id).with_for_update())
 
 
@@ -84,7 +84,7 @@ def change_cell(conn: Connection, cell_id: str, values: Values) -> None:
 
 
 def cell_has_history(conn: Connection, cell_id: str) -> bool:
-    """Whether it has members, former ones included, sessions, authorisations or dispatches."""
+    """Returns whether the cell has ever had members, sessions, authorisations or dispatches."""
     addressed = conn.scalar(select(exists().where(dispatch.c.cell_id == cell_id)))
     return addressed or is_referenced(conn, cell, cell_id)
 
@@ -132,7 +132,7 @@ def change_member(conn: Connection, member_id: str, values: Values) -> None:
 
 
 def record_departure(conn: Connection, member_id: str, now: datetime) -> None:
-    """Call it after the member has left or was deleted."""
+    """Records that a member's access is revoked. Call it after they left or were deleted."""
     row = member_by_id(conn, member_id)
     detail = {"day": str(row.left_at), "reason": row.left_reason} if row else {}
     revocations.record(conn, "member", member_id, now, **detail)
@@ -184,7 +184,7 @@ def account_by_phone(conn: Connection, phone: str) -> AccountRow | None:
 
 
 def create_account(conn: Connection, account_id: str, phone: str, name: str, now: datetime) -> None:
-    """An account without a password: it opens only by a one-time link."""
+    """Creates an account without a password, to be activated with a one-time link."""
     values = {"id": account_id, "phone": phone, "name": name, "created_at": now}
     conn.execute(insert(account).values(**values))
 
@@ -194,7 +194,7 @@ def change_account(conn: Connection, account_id: str, phone: str, name: str) -> 
 
 
 def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
-    """Roles held now."""
+    """Returns the current roles of these accounts, oldest first."""
     query = select(role).where(role.c.account_id.in_(list(account_ids)), role.c.ended_at.is_(None))
     return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 
@@ -206,7 +206,7 @@ def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:
 
 
 def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHolder]:
-    """Who holds a role now, of that cell or of the installation."""
+    """Returns the current holders of a role in a cell, or in the installation for None."""
     query = (
         select(account.c.id, account.c.name)
         .join(role, role.c.account_id == account.c.id)
@@ -222,7 +222,7 @@ def grant_role(conn: Connection, values: Values) -> None:
 
 
 def move_role(conn: Connection, role_id: str, body_id: str) -> None:
-    """The role keeps its id, so that after a restore only its real end is applied again."""
+    """Moves a role to another body, keeping its id so that a restore does not revoke it."""
     conn.execute(update(role).where(role.c.id == role_id).values(body_id=body_id))
 
 
@@ -232,7 +232,7 @@ def end_role(conn: Connection, role_id: str, now: datetime) -> None:
 
 
 def authorisations(conn: Connection, cell_id: str) -> Sequence[AuthorisationRow]:
-    """Newest first."""
+    """Returns a cell's authorisations to meet online, newest first."""
     query = select(authorisation).where(authorisation.c.cell_id == cell_id)
     order = (authorisation.c.date.desc(), authorisation.c.created_at.desc())
     return fetch_all(conn, AuthorisationRow, query.order_by(*order))
@@ -251,7 +251,7 @@ def write_audit(
 
 
 def audit_lines(conn: Connection, limit: int) -> Sequence[NamedAuditEntry]:
-    """The newest first, with the name of who acted."""
+    """Returns the newest audit log entries, each with the actor's name."""
     query = (
         select(audit, account.c.name)
         .select_from(audit.outerjoin(account, account.c.id == audit.c.account_id))

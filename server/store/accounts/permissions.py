@@ -23,7 +23,7 @@ _STAYS = member.c.left_at.is_(None)  # it is never set ahead
 MAY_SIGN = _STAYS | and_(
     member.c.left_reason == "transferred", ~member.c.suspended, ~member.c.detained
 )
-# Asked for every ballot, and dearer to build than to run.
+# Prebuilt: they run for every ballot, and building them costs more than running them.
 _SIGN_INS = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
     .add_columns(*sign_in_table.c["sso_issuer", "provider_factor", "token_hash"])
@@ -77,21 +77,21 @@ class SessionRelation:
 def sign_ins_by_token(
     conn: Connection, token_hashes: list[str], now: datetime
 ) -> dict[str, ActiveSignIn]:
-    """Leaves out those that are unknown, expired, revoked or disabled."""
+    """Returns the active sign-ins by token hash, omitting expired, revoked and disabled ones."""
     rows = fetch_all(conn, ActiveSignIn, _SIGN_INS, {"keys": token_hashes, "now": now})
     return {row.token_hash: row for row in rows}
 
 
 def roles_by_account(conn: Connection, account_ids: Collection[str]) -> dict[str, Roles]:
-    """A leader who left the cell leads it no more."""
-    found = dict.fromkeys(account_ids, Roles())
-    held = fetch_grouped(conn, _ROLES, account_ids)
-    for account_id, homes in memberships_by_account(conn, held).items():
-        here = {cell_id for _, cell_id in homes}
-        found[account_id] = frozenset(
-            (name, of) for name, of in held[account_id] if name not in LEADERS or of in here
+    """Returns each account's current roles, except offices in cells that it has left."""
+    roles = dict.fromkeys(account_ids, Roles())
+    rows = fetch_grouped(conn, _ROLES, account_ids)
+    for account_id, homes in memberships_by_account(conn, rows).items():
+        cells = {cell_id for _, cell_id in homes}
+        roles[account_id] = frozenset(
+            (name, of) for name, of in rows[account_id] if name not in LEADERS or of in cells
         )
-    return found
+    return roles
 
 
 def roles_held(conn: Connection, account_id: str) -> Roles:
@@ -101,11 +101,11 @@ def roles_held(conn: Connection, account_id: str) -> Roles:
 def memberships_by_account(
     conn: Connection, account_ids: Collection[str]
 ) -> dict[str, list[tuple[str, str]]]:
-    """(member, cell) pairs that each account has today, the home cell first."""
+    """Returns each account's current (member id, cell id) pairs, the home cell first."""
     rows = fetch_grouped(conn, _MEMBERSHIPS, account_ids)
     return {
-        one: [(m, c) for m, c, _ in sorted(rows[one], key=lambda row: row[2] == "here")]
-        for one in account_ids
+        id_: [(m, c) for m, c, _ in sorted(rows[id_], key=lambda row: row[2] == "here")]
+        for id_ in account_ids
     }
 
 
@@ -114,7 +114,7 @@ def memberships(conn: Connection, account_id: str) -> list[tuple[str, str]]:
 
 
 def member_in(conn: Connection, account_id: str, cell_id: str) -> str | None:
-    """The account's member in this cell, unless they have left it."""
+    """Returns the account's member id in this cell, or None if not a current member."""
     query = select(member.c.id).where(
         member.c.account_id == account_id, member.c.cell_id == cell_id, _STAYS
     )
@@ -130,11 +130,11 @@ def cell_of_member(conn: Connection, member_id: str) -> str | None:
 
 
 def session_relations(
-    conn: Connection, asked: Sequence[tuple[str, str]]
+    conn: Connection, pairs: Sequence[tuple[str, str]]
 ) -> list[SessionRelation | None]:
-    """For each (session, account); None when there is no such session."""
-    sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _ in asked))
-    accounts = {account_id for _, account_id in asked}
+    """Returns the relation for each (session, account) pair, or None for an unknown session."""
+    sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _ in pairs))
+    accounts = {account_id for _, account_id in pairs}
     summoned = fetch_grouped(conn, _SUMMONED, accounts, sessions=list(sessions))
     exclusions = fetch_grouped(conn, _EXCLUSION_EVENTS, sessions)
     roles = roles_by_account(conn, accounts)
@@ -146,12 +146,12 @@ def session_relations(
         leads = any((name, cell_id) in roles[account_id] for name in LEADERS)
         for summoned_to, member_id, person in summoned[account_id]:
             if summoned_to == session_id:
-                out = _exclusion(exclusions[session_id], person)
-                return SessionRelation(cell_id, stage, member_id, leads, out)
-        mine = member_in(conn, account_id, cell_id) if leads else None
-        return SessionRelation(cell_id, stage, mine, leads, "")
+                exclusion = _exclusion(exclusions[session_id], person)
+                return SessionRelation(cell_id, stage, member_id, leads, exclusion)
+        own_id = member_in(conn, account_id, cell_id) if leads else None
+        return SessionRelation(cell_id, stage, own_id, leads, "")
 
-    return [relation(*one) for one in asked]
+    return [relation(*pair) for pair in pairs]
 
 
 def session_relation(conn: Connection, session_id: str, account_id: str) -> SessionRelation | None:
@@ -163,7 +163,7 @@ def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) ->
     for _, _, body in sorted(fetch_grouped(conn, _BOX_REQUESTS, [session_id])[session_id]):
         if box in body and (request := json.loads(body)["data"])["box"] == box:
             summoned = conn.execute(_SUMMONED, {"sessions": [session_id], "keys": [account_id]})
-            return any(one.person in request["board"] for one in summoned.all())
+            return any(row.person in request["board"] for row in summoned.all())
     return None
 
 
@@ -186,9 +186,11 @@ def former_signers(conn: Connection, account_id: str) -> list[str]:
 
 
 def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) -> set[str]:
-    """Those of these sessions which this account was put out of."""
-    found = {one: session_relation(conn, one, account_id) for one in session_ids}
-    return {one for one, how in found.items() if how is not None and how.shut_out}
+    """Returns the given sessions from which the account was removed or barred."""
+    relations = {id_: session_relation(conn, id_, account_id) for id_ in session_ids}
+    return {
+        id_ for id_, relation in relations.items() if relation is not None and relation.shut_out
+    }
 
 
 def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
@@ -196,8 +198,8 @@ def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
     return _exclusion(fetch_grouped(conn, _EXCLUSION_EVENTS, [session_id])[session_id], person)
 
 
-def _exclusion(events: Iterable[tuple[int, str, str]], person: str) -> str:
-    about = {kind: body for _, kind, body in sorted(events) if f'"person":"{person}"' in body}
+def _exclusion(entries: Iterable[tuple[int, str, str]], person: str) -> str:
+    about = {kind: body for _, kind, body in sorted(entries) if f'"person":"{person}"' in body}
     if REMOVED in about:
         return "removed_from_session"
     barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]

@@ -21,7 +21,7 @@ class PlacedCell:
 
 
 def placed_cells(conn: Connection, day: date) -> dict[Cell, PlacedCell]:
-    own = {("", one.id): one.name for one in conn.execute(select(*cell.c["id", "name"]))}
+    own = {("", row.id): row.name for row in conn.execute(select(*cell.c["id", "name"]))}
     placements = placements_on(conn, day)
     names = assignments.cells(conn) | own
     return {key: PlacedCell(name, placements.body_of(key)) for key, name in names.items()}
@@ -43,12 +43,12 @@ def own_cell_named(conn: Connection, body_id: str, name: str, day: date) -> set[
 
 
 def set_committee(conn: Connection, cells: Collection[Cell], name: str) -> None:
-    """Writes the name that the documents of this installation's cells give their committee."""
+    """Sets the committee name that these local cells print on their documents."""
     own = [cell_id for peer_id, cell_id in cells if not peer_id]
     conn.execute(update(cell).where(cell.c.id.in_(own)).values(committee=name))
 
 
 def forget_cell(conn: Connection, cell_id: str) -> None:
-    """Deletes the places of a cell of this installation that is being deleted."""
+    """Deletes a local cell's placements and moves in the tree of bodies."""
     for table in (cell_body, tree_change):
         conn.execute(delete(table).filter_by(peer_id="", cell_id=cell_id))

@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for accounts, members, messages and access."""
 
 import datetime as dt
 from dataclasses import dataclass
@@ -34,7 +34,7 @@ class CellRow:
 
 @dataclass(frozen=True, slots=True)
 class CountedCell(CellRow):
-    """With the numbers of its own current members."""
+    """A cell with its numbers of current official and probationary members."""
 
     official: int
     probationary: int
@@ -126,7 +126,7 @@ class PasskeyRow:
 
 @dataclass(frozen=True, slots=True)
 class AccountPasskey(PasskeyRow):
-    """With the columns of its factor."""
+    """A passkey with the id, account and label of its second factor."""
 
     id: str
     account_id: str
@@ -198,7 +198,7 @@ class ResetRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedReset(ResetRow):
-    """With the names of the three accounts."""
+    """An account reset with the names of the owner, the requester and the approver."""
 
     name: str
     secretary_name: str | None
@@ -273,7 +273,7 @@ class MessageRow:
 
 @dataclass(frozen=True, slots=True)
 class NewsMessage(MessageRow):
-    """To a member, that a notice or an answer waits. It is about no session."""
+    """A message that tells a member of an unread notice or answer."""
 
     phone: str
     email: str
@@ -283,7 +283,7 @@ class NewsMessage(MessageRow):
 
 @dataclass(frozen=True, slots=True)
 class MemberMessage(MessageRow):
-    """To a member of a cell of this installation, about one of its sessions."""
+    """A message to a local cell's member about one of its sessions."""
 
     session_id: str
     member_id: str
@@ -291,7 +291,7 @@ class MemberMessage(MessageRow):
 
 @dataclass(frozen=True, slots=True)
 class AddressedMessage(MemberMessage):
-    """With its recipient and their reply, and the session's stage and planned minutes."""
+    """A session message with the recipient's contacts and reply, and the session's stage."""
 
     phone: str
     email: str
@@ -329,7 +329,7 @@ class ReadingGrantRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedGrant(ReadingGrantRow):
-    """With the names of who asked and who decided, and the session if it is for one."""
+    """An access grant with the names of its requester and decider, and any session's title."""
 
     name: str
     decider: str | None

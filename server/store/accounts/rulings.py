@@ -37,22 +37,22 @@ def rules_on(conn: Connection, day: date, body_id: str | None = None) -> RuleSet
 
 
 def rules_of_cell(conn: Connection, cell: Cell | str, day: date) -> RuleSet:
-    """The rules of the body that the cell is in on that day. A bare id is a cell of our own."""
+    """Returns the rules of the cell's body on that day. A plain id means a local cell."""
     return rules_on(
         conn, day, body_of_cell(conn, ("", cell) if isinstance(cell, str) else cell, day)
     )
 
 
 def rules_of_session(conn: Connection, session_id: str, day: date, peer_id: str = "") -> RuleSet:
-    """The rules of that day for what is done with a session's records; see `RuleBook.of_records`.
+    """Returns the rules that govern a session's records on a day; see `RuleBook.of_records`.
 
     Without `peer_id` the session is our own, or else the one that any peer reported.
     """
-    ours = select(*session.c["cell_id", "starts_at"]).where(session.c.id == session_id)
-    if not peer_id and (row := conn.execute(ours).first()):
+    local = select(*session.c["cell_id", "starts_at"]).where(session.c.id == session_id)
+    if not peer_id and (row := conn.execute(local).first()):
         return rules_of_cell(conn, row.cell_id, day)
-    theirs = select(*followed.c["peer_id", "cell_id", "starts_at"]).filter_by(session_id=session_id)
-    row = conn.execute(theirs.filter_by(peer_id=peer_id) if peer_id else theirs).first()
+    remote = select(*followed.c["peer_id", "cell_id", "starts_at"]).filter_by(session_id=session_id)
+    row = conn.execute(remote.filter_by(peer_id=peer_id) if peer_id else remote).first()
     if row is None:
         return rules_on(conn, day)
     body_id = body_of_cell(conn, (row.peer_id, row.cell_id), vietnam_day(row.starts_at))
@@ -61,7 +61,7 @@ def rules_of_session(conn: Connection, session_id: str, day: date, peer_id: str 
 
 @dataclass(frozen=True, slots=True)
 class Level:
-    """The rulings of one body in a chain, by id. Only a committee's body above has a `name`."""
+    """One body's rulings by id. `name` is set only for bodies of a committee above."""
 
     body_id: str
     name: str | None
@@ -69,7 +69,7 @@ class Level:
 
 
 class RuleBook:
-    """Answers for many bodies, cells and days in one transaction, and reads nothing twice."""
+    """Caching lookup of the rules in force for bodies and cells, valid for one transaction."""
 
     def __init__(self, conn: Connection) -> None:
         self._conn, self._tree = conn, TreeHistory(conn)
@@ -87,8 +87,10 @@ class RuleBook:
         return self.of_body(self._tree.body_of(cell, day), day)
 
     def of_records(self, cell: Cell, starts_at: datetime, day: date) -> RuleSet:
-        """A cell keeps its records by the rules of its present body. A committee keeps them by
-        those of the body that the cell was in on the session's day."""
+        """Returns the rules for a session's records.
+
+        A cell uses its current body's; a committee those of the cell's body on the session's day.
+        """
         held_on = vietnam_day(starts_at) if cell[0] else day
         return self.of_body(self._tree.body_of(cell, held_on), day)
 
@@ -98,15 +100,17 @@ class RuleBook:
         binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
         above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))
         above += self._above(of_root, day, lambda key: key in OF_INSTALLATION)
-        return above + [Level(one, None, self._own(one)) for one in reversed(chain)]
+        return above + [Level(upper, None, self._own(upper)) for upper in reversed(chain)]
 
     def binding_of(self, chain: Sequence[str]) -> Binding | None:
-        """That of the lowest body that has one. Cells are bound only by the committee that they
-        report to."""
-        for one in chain:
-            for found in self._bindings(one):
-                if not found.witness or self._tree.peer_of(chain) in ("", found.peer_id):
-                    return found
+        """Returns the link to a committee's binding rulings for the lowest body that has one.
+
+        Cells are bound only by the committee that they report to.
+        """
+        for body_id in chain:
+            for binding in self._bindings(body_id):
+                if not binding.witness or self._tree.peer_of(chain) in ("", binding.peer_id):
+                    return binding
         return None
 
     def _above(
@@ -114,13 +118,13 @@ class RuleBook:
     ) -> Iterator[Level]:
         if binding is None:
             return
-        made = defaultdict[str, list[ReceivedRulingRow]](list)
+        by_body = defaultdict[str, list[ReceivedRulingRow]](list)
         for row in self._received(binding.peer_id):
-            stands = row.withdrawn is None and (row.until is None or day < row.until)
-            if stands and wanted(row.key) and is_rule_value(row.value):
-                made[row.remote_id].append(row)
+            active = row.withdrawn is None and (row.until is None or day < row.until)
+            if active and wanted(row.key) and is_rule_value(row.value):
+                by_body[row.remote_id].append(row)
         for remote_id in binding.bound_by:
-            if rows := made[remote_id]:
+            if rows := by_body[remote_id]:
                 rulings = {
                     row.id: Ruling(row.key, value_of(row), row.effective_from, row.source, True)
                     for row in rows
@@ -133,7 +137,7 @@ def resolve_levels(levels: Sequence[Level], day: date) -> Resolution:
 
 
 def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[RulingRow]:
-    """All of that body, or else of the root, that were not withdrawn, in the order of entry."""
+    """Returns the unwithdrawn rulings of a body, by default the root, in order of entry."""
     return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
 
 
@@ -142,18 +146,18 @@ def standing_ids(conn: Connection) -> list[str]:
 
 
 def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRow]:
-    """Also the withdrawn ones, in the order of entry."""
+    """Returns these bodies' rulings in order of entry, including withdrawn ones."""
     return fetch_all(conn, RulingRow, _IN_ORDER.where(ruling.c.body_id.in_(body_ids)))
 
 
 def withdrawal_reasons(conn: Connection) -> dict[str, str]:
-    """By ruling."""
+    """Maps the id of each withdrawn ruling to the reason for its withdrawal."""
     rows = conn.execute(select(*ruling_withdrawal.c["ruling_id", "reason"]))
     return {row.ruling_id: row.reason for row in rows}
 
 
 def lock_ruling(conn: Connection, ruling_id: str) -> RulingRow | None:
-    """That one, unless it was withdrawn; who else would withdraw it waits (SQLite always does)."""
+    """Locks and returns a ruling, or returns None if it is unknown or withdrawn."""
     conn.execute(select(ruling.c.id).where(ruling.c.id == ruling_id).with_for_update())
     return fetch_first(conn, RulingRow, _STANDING.where(ruling.c.id == ruling_id))
 
@@ -167,14 +171,14 @@ def withdraw_ruling(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def cited(row: RulingRow) -> str:
-    """The document as people cite it: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
+    """Formats a ruling's source: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
     return f"{row.number} ngày {row.date:%d/%m/%Y}, {row.issuer}"
 
 
 def is_rule_value(value: object) -> bool:
-    """A later release may send a value of a kind that this one does not know."""
+    """Returns whether the value has a type that this release supports for rules."""
     if isinstance(value, list):
-        return all(isinstance(one, str) for one in value)
+        return all(isinstance(name, str) for name in value)
     return value is None or isinstance(value, int | str)
 
 

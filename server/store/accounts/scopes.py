@@ -24,7 +24,7 @@ INDEXED_CELLS = 500  # more cells than this are found faster by reading the whol
 def access_scope(
     conn: Connection, account_id: str, today: date, only: Cell | None = None, role: str = "officer"
 ) -> AccessScope:
-    """What this officer may see, running grants included.
+    """Returns the cells and sessions that an officer may see, including active grants.
 
     With `only` it is quick to build, and valid for that cell alone.
     """
@@ -32,27 +32,27 @@ def access_scope(
     own, below = bodies_overseen(conn, tree, account_id, role)
     near = None if tree.root in own else own | below
     placements, past = placement_history(conn, tree, today, only, near)
-    named = assignments_by_body(conn, tree, only, near)
+    by_body = assignments_by_body(conn, tree, only, near)
 
     def stay(cell: Cell, since: date, until: date, body: str) -> Stay:
-        readable = body in own and account_id in named.get((cell, body), (account_id,))
+        readable = body in own and account_id in by_body.get((cell, body), (account_id,))
         return Stay(_midnight(since), _midnight(until), readable or body in below, readable, body)
 
     former = {
         cell: stays
         for cell, periods in past.items()
-        if (stays := [stay(cell, *one) for one in periods if one[2] in own or one[2] in below])
+        if (stays := [stay(cell, *span) for span in periods if span[2] in own or span[2] in below])
     }
-    assigned = present_assignments(named, placements)
+    assigned = present_assignments(by_body, placements)
     scope = AccessScope(account_id, assigned, own=own, below=below, placements=placements)
     return _with_grants(conn, replace(scope, former=former), today)
 
 
 def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
-    """A scope whose `in_own_body` holds for the cells of this body."""
+    """Returns an access scope that treats exactly this body's cells as its own."""
     tree = tree_on(conn, today)
     own = frozenset(
-        one for one in {*tree.bodies, tree.root} if tree.heir(one) == tree.heir(body_id)
+        id_ for id_ in {*tree.bodies, tree.root} if tree.heir(id_) == tree.heir(body_id)
     )
     placements, _ = placement_history(conn, tree, today, None, None if tree.root in own else own)
     return AccessScope("", {}, own=own, placements=placements)
@@ -62,11 +62,11 @@ def bodies_overseen(
     conn: Connection, tree: Tree, account_id: str, role: str = "officer"
 ) -> tuple[frozenset[str], frozenset[str]]:
     """The account's own bodies and those below them, each with all that were merged into it."""
-    tops = {tree.heir(one) for one in bodies_of_role(conn, account_id, role)}
-    chains = {one: tree.chain(tree.heir(one)) for one in {*tree.bodies, tree.root}}
+    tops = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, role)}
+    chains = {body_id: tree.chain(tree.heir(body_id)) for body_id in {*tree.bodies, tree.root}}
     return (
-        frozenset(one for one, chain in chains.items() if chain[0] in tops),
-        frozenset(one for one, chain in chains.items() if tops.intersection(chain[1:])),
+        frozenset(body_id for body_id, chain in chains.items() if chain[0] in tops),
+        frozenset(body_id for body_id, chain in chains.items() if tops.intersection(chain[1:])),
     )
 
 
@@ -77,7 +77,7 @@ def placement_history(
     only: Cell | None = None,
     bodies: Collection[str] | None = None,
 ) -> tuple[Placements, dict[Cell, list[Period]]]:
-    """Where the cells are, and where they were before. A merged body appears as its heir.
+    """Returns the cells' current and past bodies. A merged body appears as its successor.
 
     With `bodies`, which must lack the root, only cells that were ever in one of them are read.
     """
@@ -86,7 +86,7 @@ def placement_history(
     if only:
         paired = paired.filter_by(id=only[0])
         rows = rows.filter_by(peer_id=only[0], cell_id=only[1])
-    of_peers = {one: tree.heir(body) for one, body in conn.execute(paired)}
+    of_peers = {peer_id: tree.heir(body) for peer_id, body in conn.execute(paired)}
     if bodies is not None and not only:
         ever = cell_body.alias()
         placed_there = select(ever.c.cell_id).where(one_of(ever.c.body_id, bodies))
@@ -116,20 +116,20 @@ def assignments_by_body(
         query = query.where(cell_officer.c.peer_id == only[0], cell_officer.c.cell_id == only[1])
     if bodies is not None:
         query = query.where(one_of(cell_officer.c.body_id, bodies))
-    found: Assignments = {}
+    assignments: Assignments = {}
     for row in conn.execute(query):
         key = (row.peer_id, row.cell_id), tree.heir(row.body_id or tree.root)
-        found.setdefault(key, {})[row.account_id] = row.name
-    return found
+        assignments.setdefault(key, {})[row.account_id] = row.name
+    return assignments
 
 
 def present_assignments(named: Assignments, placements: Placements) -> dict[Cell, dict[str, str]]:
-    """An assignment binds only the body in which it was made."""
+    """Returns the officer assignments that were made in each cell's current body."""
     return {cell: who for (cell, body), who in named.items() if body == placements.body_of(cell)}
 
 
 def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessScope:
-    """A grant lapses when the cell or the officer moves out of the other's part of the tree."""
+    """Adds the officer's active grants to the scope, except those that lapsed through a move."""
     same = (followed.c.peer_id == reading_grant.c.peer_id) & (
         followed.c.session_id == reading_grant.c.session_id
     )
@@ -154,7 +154,7 @@ def _midnight(day: date) -> datetime:
 
 
 def scope_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
-    """`AccessScope.covers_session` as an SQL condition.
+    """Returns an SQL condition for the sessions that the officer may read (`covers_session`).
 
     The table must have the columns `peer_id`, `cell_id`, `session_id` and `starts_at`.
     """
@@ -163,12 +163,12 @@ def scope_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
 
 
 def work_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
-    """The sessions that the officer may read and that their own bodies have to deal with."""
+    """Returns an SQL condition for the readable sessions in the officer's own bodies."""
     return scope_filter(scope, table) & cell_filter(scope, table, scope.in_own_body)
 
 
 def figures_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
-    """`AccessScope.sees_figures` as an SQL condition, for the same tables."""
+    """Returns an SQL condition for the sessions whose statistics the officer may see."""
     whole = cell_filter(scope, table, scope.sees_cell_figures)
     return or_(whole, *_single_sessions(scope, table, lambda stay: stay.figures))
 
@@ -176,14 +176,14 @@ def figures_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]
 def cell_filter(
     scope: AccessScope, table: FromClause, wanted: Callable[[Cell], bool]
 ) -> ColumnElement[bool]:
-    """One of the scope's predicates for cells as an SQL condition on `peer_id` and `cell_id`.
+    """Converts a predicate of the scope into an SQL condition on `peer_id` and `cell_id`.
 
     All cells of an installation get the same answer, except those that the scope names.
     """
     of_peers = scope.placements.of_peers
-    by_default = {one: wanted((one, "")) for one in of_peers}
+    by_default = {peer_id: wanted((peer_id, "")) for peer_id in of_peers}
     unpaired = wanted(("", ""))
-    differing = [one for one in of_peers if by_default[one] != unpaired]
+    differing = [peer_id for peer_id in of_peers if by_default[peer_id] != unpaired]
     of_peer = one_of(table.c.peer_id, differing)
     added: list[Cell] = []
     removed: list[Cell] = []
@@ -195,7 +195,7 @@ def cell_filter(
 
 
 def among_cells(table: FromClause, cells: Collection[Cell]) -> ColumnElement[bool]:
-    """For a few cells, in a form that an index on installation and cell can serve."""
+    """Returns an SQL condition for these cells, which can use an index if they are few."""
     exact = one_of(_key(table), ["/".join(cell) for cell in cells])
     if len(cells) > INDEXED_CELLS:
         return exact
@@ -215,12 +215,12 @@ def _single_sessions(
 def _by_period(
     scope: AccessScope, wanted: Callable[[Stay], bool]
 ) -> Mapping[tuple[datetime, datetime], Sequence[Cell]]:
-    found: dict[tuple[datetime, datetime], list[Cell]] = {}
+    cells: dict[tuple[datetime, datetime], list[Cell]] = {}
     for cell, stays in scope.former.items():
         if not scope.covers_cell(cell):
             for stay in filter(wanted, stays):
-                found.setdefault((stay.since, stay.until), []).append(cell)
-    return found
+                cells.setdefault((stay.since, stay.until), []).append(cell)
+    return cells
 
 
 def _key(table: FromClause) -> ColumnElement[str]:

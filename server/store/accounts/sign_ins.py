@@ -19,13 +19,13 @@ LONGEST = timedelta(days=7)
 def create(
     conn: Connection, values: dict[str, Any], now: datetime, lasts: timedelta = IDLE
 ) -> None:
-    """`values`: id, token_hash, account_id, device, and perhaps sso_issuer."""
+    """Inserts a sign-in from id, token_hash, account_id, device and optionally sso_issuer."""
     more = {"created_at": now, "last_seen_at": now, "expires_at": now + lasts}
     conn.execute(insert(sign_in).values(**values, **more))
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:
-    """The second factor was given: a new token, so that a fixed or stolen older one is void."""
+    """Records the second factor and replaces the token, to prevent session fixation."""
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id)
@@ -43,13 +43,13 @@ def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) 
 def complete_by_provider(
     conn: Connection, sign_in_id: str, factor_at: datetime, now: datetime
 ) -> None:
-    """The second factor was given to the OpenID provider. That is never a step-up."""
+    """Completes a sign-in with the OpenID provider's second factor, which is no step-up."""
     values = {"factor_at": factor_at, "provider_factor": True, "expires_at": now + IDLE}
     conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
 
 
 def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
-    """Seen again: the idle time begins anew, within the longest time since the beginning."""
+    """Restarts a sign-in's idle timeout, up to its maximum lifetime."""
     begun = select(sign_in.c.created_at).where(sign_in.c.id == sign_in_id)
     created = conn.execute(begun).scalar()
     if created is not None:
@@ -61,7 +61,7 @@ def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 
 def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
-    """The second factor was given again."""
+    """Records that the second factor was verified again for this sign-in."""
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id)
@@ -88,7 +88,7 @@ def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str |
 
 
 def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[SignInRow]:
-    """With the expired ones whose device still gets push messages or keeps papers."""
+    """Lists an account's sign-ins, including expired ones with push or offline documents."""
     with_app = select(app_device.c.sign_in_id).where(app_device.c.seen_at > now - UNUSED)
     query = (
         select(sign_in)
@@ -104,7 +104,7 @@ def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[Si
 
 
 def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) -> bool:
-    """Ends one sign-in of this account; False when there is none such."""
+    """Revokes one of the account's sign-ins. Returns False if there is no such sign-in."""
     done = conn.execute(
         update(sign_in)
         .where(
@@ -119,7 +119,7 @@ def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) ->
 
 
 def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
-    """Ends one sign-in, whosever it is: its own browser asks for it."""
+    """Revokes a sign-in at its own browser's request, without checking the account."""
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id, sign_in.c.revoked_at.is_(None))
@@ -129,7 +129,7 @@ def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 
 def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime) -> None:
-    """That account signs in on the same browser. Only its owner keeps push messages and papers."""
+    """Ends a browser's previous sign-in, keeping its app device only for the same account."""
     own = update(sign_in).filter_by(id=sign_in_id, account_id=account_id)
     # No token has the id as its hash, so a request that is under way cannot prolong it.
     if not conn.execute(own.values(expires_at=now, token_hash=sign_in_id)).rowcount:
@@ -137,7 +137,7 @@ def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime)
 
 
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:
-    """Ends every sign-in of an account except `but`; how many there were."""
+    """Revokes all of an account's sign-ins except `but`, and returns their number."""
     done = conn.execute(
         update(sign_in)
         .where(

@@ -20,13 +20,13 @@ def permission_snapshots(
     Two equal snapshots mean that nothing was granted or revoked between them. A revoked,
     expired or disabled sign-in has none.
     """
-    ids, found = sorted(sign_in_ids), dict[str, PermissionSnapshot]()
+    ids, snapshots = sorted(sign_in_ids), dict[str, PermissionSnapshot]()
     for start in range(0, len(ids), BATCH_SIZE):
-        found |= _marks(conn, ids[start : start + BATCH_SIZE], now)
-    return found
+        snapshots |= _snapshots(conn, ids[start : start + BATCH_SIZE], now)
+    return snapshots
 
 
-def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, PermissionSnapshot]:
+def _snapshots(conn: Connection, ids: list[str], now: datetime) -> dict[str, PermissionSnapshot]:
     own = (sign_in.c.token_hash, sign_in.c.factor_at, sign_in.c.stepped_up_at)
     active = conn.execute(
         select(sign_in.c.id, sign_in.c.account_id, *own)
@@ -39,17 +39,17 @@ def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, Permiss
         )
     ).all()
     accounts = sorted({row.account_id for row in active})
-    held = defaultdict[str, set[tuple[str, ...]]](set)
-    for account_id, *what in conn.execute(
+    rights = defaultdict[str, set[tuple[str, ...]]](set)
+    for account_id, *key in conn.execute(
         select(role.c.account_id, role.c.id).where(
             role.c.account_id.in_(accounts), role.c.ended_at.is_(None)
         )
     ):
-        held[account_id].add(("role", *what))
-    for account_id, *what in conn.execute(
+        rights[account_id].add(("role", *key))
+    for account_id, *key in conn.execute(
         select(member.c.account_id, member.c.id).where(
             member.c.account_id.in_(accounts), member.c.left_at.is_(None)
         )
     ):
-        held[account_id].add(("member", *what))
-    return {row.id: (*row[2:], frozenset(held[row.account_id])) for row in active}
+        rights[account_id].add(("member", *key))
+    return {row.id: (*row[2:], frozenset(rights[row.account_id])) for row in active}

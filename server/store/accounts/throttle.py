@@ -14,7 +14,7 @@ from server.store.tables.main import throttle
 
 
 def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:
-    """The key's row, made if there is none; parallel attempts wait for each other here."""
+    """Locks and returns a throttle key's row, creating it if needed."""
     query = select(throttle).where(throttle.c.key == key).with_for_update()
     while (row := fetch_first(conn, ThrottleRow, query)) is None:
         # If another attempt was first, it is waited for, and may forget the row again.
@@ -34,13 +34,13 @@ def forget(conn: Connection, keys: list[str]) -> None:
 
 
 def refund_attempt(conn: Connection, keys: list[str]) -> None:
-    """One attempt fewer against each key."""
+    """Subtracts one failed attempt from each throttle key."""
     counted = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
     conn.execute(update(throttle).where(counted).values(failures=throttle.c.failures - 1))
 
 
 def any_above(conn: Connection, prefix: str, failures: int, since: datetime) -> bool:
-    """Whether a key that begins so has had more failures than that."""
+    """Returns whether any recently used key with this prefix has more than `failures`."""
     query = select(throttle.c.key).where(
         throttle.c.key.startswith(prefix, autoescape=True),
         throttle.c.failures > failures,

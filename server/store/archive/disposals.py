@@ -16,7 +16,7 @@ from server.store.tables.replication import peer_destruction
 
 
 def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:
-    """A blank row while nothing was decided."""
+    """Returns a session's disposal row of this kind, or a blank row if there is none."""
     query = select(disposal).filter_by(session_id=session_id, kind=kind)
     blank = DisposalRow(session_id, kind, None, None, None, None, "", None)
     return fetch_first(conn, DisposalRow, query) or blank
@@ -25,9 +25,9 @@ def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> Dispo
 def change(
     conn: Connection, session_id: str, kind: DisposalKind, values: Mapping[str, Any]
 ) -> None:
-    of = {"session_id": session_id, "kind": kind}
-    insert_if_absent(conn, disposal, of)
-    conn.execute(update(disposal).filter_by(**of).values(**values))
+    key = {"session_id": session_id, "kind": kind}
+    insert_if_absent(conn, disposal, key)
+    conn.execute(update(disposal).filter_by(**key).values(**values))
     if "destroyed" in values:
         comparisons.mark_session(conn, session_id)
 
@@ -42,20 +42,20 @@ def pending(conn: Connection) -> Sequence[DisposalRow]:
 
 
 def on_hold(conn: Connection, peer_id: str) -> list[str]:
-    """Sessions of that installation of which anything is held here."""
-    theirs = select(inbox.c.session_id).filter_by(peer_id=peer_id)
-    one, other = (
-        select(table.c.session_id).where(table.c.hold.is_not(None), table.c.session_id.in_(theirs))
+    """Returns the ids of the peer's sessions that have a legal hold here."""
+    sent = select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    files, recordings = (
+        select(table.c.session_id).where(table.c.hold.is_not(None), table.c.session_id.in_(sent))
         for table in (disposal, kept_recording)
     )
-    return list(conn.execute(one.union(other)).scalars())
+    return list(conn.execute(files.union(recordings)).scalars())
 
 
 def without_documents(conn: Connection, peer_id: str) -> list[str]:
     """Sessions of that installation whose lesser documents were destroyed here."""
-    theirs = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
+    of_peer = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
     query = select(disposal.c.session_id).filter_by(kind="documents")
-    return list(conn.execute(query.where(theirs, disposal.c.destroyed.is_not(None))).scalars())
+    return list(conn.execute(query.where(of_peer, disposal.c.destroyed.is_not(None))).scalars())
 
 
 def is_held(conn: Connection, session_id: str) -> bool:

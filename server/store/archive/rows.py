@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for fixity checks, filings and disposals."""
 
 from dataclasses import dataclass
 from datetime import datetime

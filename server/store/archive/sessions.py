@@ -41,7 +41,7 @@ def sessions_of_cell(conn: Connection, cell_id: str) -> Sequence[ArchivedSession
 
 
 def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[ArchivedSession]:
-    """Those that the officer may read."""
+    """Returns the reported sessions that the officer may read."""
     return _sessions(conn, _archived.c.peer_id != "", scope_filter(scope, _archived))
 
 
@@ -51,17 +51,19 @@ def _sessions(conn: Connection, *which: ColumnElement[bool]) -> Sequence[Archive
 
 
 def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
-    """None until it has ended."""
+    """Returns an archived session, or None if it has not ended."""
     return fetch_first(conn, ArchivedSession, _ALL.where(_archived.c.session_id == session_id))
 
 
 def due_for_fixity_check(
-    conn: Connection, new: datetime, sound: datetime, bad: datetime
+    conn: Connection, new: datetime, intact: datetime, bad: datetime
 ) -> list[str]:
-    """A few of those that came before `new` and were never read, or were last found sound before
-    `sound`, or damaged before `bad`."""
+    """Returns the ids of a few sessions whose fixity check is due.
+
+    The cutoffs are `new` for unchecked sessions, `intact` for intact and `bad` for damaged ones.
+    """
     never = _c.checked_at.is_(None) & (_archived.c.since < new)
-    due = never | (_c.checked_at < sound) | (_c.damaged & (_c.checked_at < bad))
+    due = never | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
     return list(conn.execute(_ALL.where(due).limit(5)).scalars())
 
 
@@ -69,8 +71,8 @@ def record_fixity_check(
     conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
 ) -> None:
     conn.execute(delete(archive_check).where(_c.session_id == session_id))
-    found = {"files": files, "faults": faults, "damaged": bool(faults)}
-    conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **found))
+    values = {"files": files, "faults": faults, "damaged": bool(faults)}
+    conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **values))
 
 
 def last_full_fixity_check(conn: Connection) -> ArchiveCheckRow | None:
@@ -104,13 +106,13 @@ def archive_totals(conn: Connection, asked: datetime | None) -> ArchiveTotals:
 
 
 def report_files(conn: Connection, session_id: str) -> dict[str, str]:
-    """Their hashes, by their names in the blob store."""
+    """Maps the blob names of a session's report files to their hashes."""
     rows = conn.execute(select(report).where(report.c.session_id == session_id))
     return {row.blob: row.sha256 for row in rows}
 
 
-def add_filing(conn: Connection, session_id: str, told: Mapping[str, object]) -> None:
-    insert_if_absent(conn, filing, {"session_id": session_id, **told})
+def add_filing(conn: Connection, session_id: str, values: Mapping[str, object]) -> None:
+    insert_if_absent(conn, filing, {"session_id": session_id, **values})
 
 
 def filings(conn: Connection, session_id: str) -> Sequence[FilingRow]:
@@ -119,6 +121,6 @@ def filings(conn: Connection, session_id: str) -> Sequence[FilingRow]:
 
 
 def transferred(conn: Connection) -> dict[str, FilingRow]:
-    """The last entry of each session that went to the historical archive."""
+    """Returns, by session, the latest record of a transfer to the historical archive."""
     query = select(filing).where(filing.c.place == "archive").order_by(filing.c.at)
     return {row.session_id: row for row in fetch_all(conn, FilingRow, query)}

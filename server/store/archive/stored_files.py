@@ -22,7 +22,7 @@ def names(conn: Connection) -> set[str]:
 
 
 def add(conn: Connection, name: str, sha256: str) -> None:
-    """Unless it is listed."""
+    """Adds a file and its hash to the inventory, unless it is already listed."""
     insert_if_absent(conn, stored_file, {"name": name, "sha256": sha256})
 
 
@@ -43,19 +43,19 @@ def forget_folder(conn: Connection, folder: str) -> None:
 
 
 def due_for_fixity_check(
-    conn: Connection, before: datetime, after: str, most: int
+    conn: Connection, before: datetime, after: str, limit: int
 ) -> Sequence[StoredFileRow]:
-    """The next by name that have not been found sound since `before`."""
+    """Returns the next files, by name, that have not passed a fixity check since `before`."""
     unread = _f.checked_at.is_(None) | (_f.checked_at < before) | (_f.fault != "")
-    query = select(stored_file).where(_f.name > after, unread).order_by(_f.name).limit(most)
+    query = select(stored_file).where(_f.name > after, unread).order_by(_f.name).limit(limit)
     return fetch_all(conn, StoredFileRow, query)
 
 
 def record_fixity_checks(
-    conn: Connection, found: Sequence[tuple[StoredFileRow, str]], at: datetime
+    conn: Connection, results: Sequence[tuple[StoredFileRow, str]], at: datetime
 ) -> None:
-    """Each with its fault. One that was replaced or deleted while it was read has none."""
-    for row, fault in found:
+    """Stores each file's check result, skipping files replaced or deleted meanwhile."""
+    for row, fault in results:
         same = update(stored_file).filter_by(name=row.name, sha256=row.sha256)
         conn.execute(same.values(checked_at=at, fault=fault))
 

@@ -35,18 +35,18 @@ class Managed:
 
     @property
     def tops(self) -> list[str]:
-        return sorted(one for one in self.bodies if self.tree.parents.get(one) not in self.bodies)
+        return sorted(id_ for id_ in self.bodies if self.tree.parents.get(id_) not in self.bodies)
 
 
 def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
-    """Without an account, the caller is the operator at the command line, who manages all."""
+    """Returns the subtree that an account administers. None (the command line) manages all."""
     tree = tree_on(conn, day)
     existing = tree.subtree([tree.root])
     if account_id is None or bodies_of_role(conn, account_id, "administrator"):
         return Managed(tree, True, existing, frozenset(tree.bodies) - existing)
     bodies = tree.subtree(bodies_of_role(conn, account_id, BODY_ADMINISTRATOR) & existing)
     last = last_parents(conn) if bodies else {}
-    ended = {one for one, parent in last.items() if {tree.heir(one), tree.heir(parent)} & bodies}
+    ended = {id_ for id_, parent in last.items() if {tree.heir(id_), tree.heir(parent)} & bodies}
     return Managed(tree, False, bodies, frozenset(ended - existing))
 
 
@@ -57,7 +57,7 @@ def last_parents(conn: Connection) -> dict[str, str]:
         .join(body, body.c.id == body_parent.c.body_id)
         .where(body.c.until.is_not(None), body_parent.c.until.is_(None))
     )
-    return {one.body_id: one.parent_id for one in conn.execute(query)}
+    return {row.body_id: row.parent_id for row in conn.execute(query)}
 
 
 def manages_cell(conn: Connection, account_id: str | None, cell: Cell, day: date) -> bool:
@@ -146,7 +146,7 @@ def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
 
 
 def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
-    """The cells' installations that were paired for a body that ends get another."""
+    """Reassigns the cell installations paired for an ending body to its successor."""
     conn.execute(update(peer).filter_by(body_id=body_id, kind="cell").values(body_id=successor_id))
 
 
@@ -155,7 +155,7 @@ def is_committee_above(conn: Connection, peer_id: str) -> bool:
 
 
 def body_has_history(conn: Connection, body_id: str) -> bool:
-    """Whether it was ever used: any table but those of its creation and pairing codes names it."""
+    """Returns whether a body is referenced anywhere beyond its creation and pairing codes."""
     own = {body_parent.c.body_id, tree_change.c.body_id, enrolment_code.c.body_id}
     names = ("body_id", "parent_id", "successor_id", "other_id")
     columns = [

@@ -31,17 +31,17 @@ class Period:
 
 
 def period_on(periods: Iterable[Period], day: date) -> Period | None:
-    covering = (one for one in periods if one.since <= day and (not one.until or day < one.until))
+    covering = (p for p in periods if p.since <= day and (not p.until or day < p.until))
     return next(covering, None)
 
 
 def cell_periods(conn: Connection, peer_id: str | None = None) -> dict[Cell, list[Period]]:
-    """Of all placed cells, or of one installation's."""
+    """Returns each cell's periods in bodies, for all placed cells or those of one peer."""
     query = select(*cell_body.c["peer_id", "cell_id", "body_id", "since", "until"])
-    found = defaultdict[Cell, list[Period]](list)
+    periods = defaultdict[Cell, list[Period]](list)
     for row in conn.execute(query if peer_id is None else query.filter_by(peer_id=peer_id)):
-        found[row[0], row[1]].append(Period(*row[2:]))
-    return dict(found)
+        periods[row[0], row[1]].append(Period(*row[2:]))
+    return dict(periods)
 
 
 def cells_with_sessions(conn: Connection, peer_id: str) -> set[str]:
@@ -50,7 +50,7 @@ def cells_with_sessions(conn: Connection, peer_id: str) -> set[str]:
 
 
 class TreeHistory:
-    """Reads each body once, when it is first asked about. Valid within one transaction."""
+    """Lazy, cached view of the tree of bodies on any day. Valid within one transaction."""
 
     def __init__(self, conn: Connection) -> None:
         self._conn = conn
@@ -62,14 +62,14 @@ class TreeHistory:
         return str(self._conn.scalar(_ROOT))
 
     def chain(self, body_id: str | None, day: date) -> list[str]:
-        """`Tree.chain` of the body, or of its heir if it has ended. None is the root."""
+        """Returns the body (or its successor) and its ancestors on a day. None is the root."""
         parents: dict[str, str] = {}
-        one, passed = body_id or self.root, {self.root, ""}
-        while one not in passed and (found := self._body(one)):
-            passed.add(one)
-            if found.exists_on(day) and (period := period_on(self._parents[one], day)):
-                parents[one] = period.body_id
-            one = parents.get(one, found.successor_id)
+        current, seen = body_id or self.root, {self.root, ""}
+        while current not in seen and (row := self._body(current)):
+            seen.add(current)
+            if row.exists_on(day) and (period := period_on(self._parents[current], day)):
+                parents[current] = period.body_id
+            current = parents.get(current, row.successor_id)
         tree = Tree(self.root, self._bodies, parents)
         return tree.chain(tree.heir(body_id or self.root))
 
@@ -77,13 +77,11 @@ class TreeHistory:
         return period_on(self._parents[body_id], day) if self._body(body_id) else None
 
     def peer_of(self, chain: Sequence[str]) -> str:
-        """The nearest `Body.peer_id` in the chain, or an empty string."""
-        return next(
-            (found.peer_id for one in chain if (found := self._body(one)) and found.peer_id), ""
-        )
+        """Returns the peer id of the first body in the chain that has one, or ""."""
+        return next((row.peer_id for id_ in chain if (row := self._body(id_)) and row.peer_id), "")
 
     def body_of(self, cell: Cell, day: date) -> str:
-        """`Placements.body_of`. The first call reads the placements of all cells."""
+        """Returns the id of the cell's body on a day. The first call loads all placements."""
         period = period_on(self._cells.get(cell, ()), day)
         return period.body_id if period else self._of_peers.get(cell[0]) or self.root
 
@@ -101,4 +99,4 @@ class TreeHistory:
 
     @cached_property
     def _of_peers(self) -> Mapping[str, str]:
-        return {one.id: one.body_id for one in self._conn.execute(select(*peer.c["id", "body_id"]))}
+        return {row.id: row.body_id for row in self._conn.execute(select(*peer.c["id", "body_id"]))}

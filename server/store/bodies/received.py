@@ -24,18 +24,18 @@ _RULINGS = (
 
 
 def bindings(conn: Connection, body_id: str) -> Sequence[Binding]:
-    """A committee that was removed binds nobody."""
+    """Returns a body's links to the committees whose rulings bind it, except removed ones."""
     return fetch_all(conn, Binding, _BINDINGS, {"body": body_id})
 
 
 def links(conn: Connection, peer_id: str) -> dict[str, BodyLinkRow]:
-    """By our body."""
+    """Returns the links from local bodies to this committee's bodies, by local body id."""
     query = select(body_link).filter_by(peer_id=peer_id).order_by(body_link.c.body_id)
     return {row.body_id: row for row in fetch_all(conn, BodyLinkRow, query)}
 
 
 def rulings(conn: Connection, peer_id: str) -> Sequence[ReceivedRulingRow]:
-    """Also the withdrawn ones."""
+    """Returns the rulings received from a committee, including withdrawn ones."""
     return fetch_all(conn, ReceivedRulingRow, _RULINGS, {"peer": peer_id})
 
 
@@ -58,7 +58,7 @@ def replace_rulings(conn: Connection, peer_id: str, rows: Iterable[ReceivedRulin
 
 
 def replace_placements(conn: Connection, peer_id: str, placed: Mapping[str, str]) -> None:
-    rows = [{"peer_id": peer_id, "cell_id": one, "remote_id": at} for one, at in placed.items()]
+    rows = [{"peer_id": peer_id, "cell_id": cell, "remote_id": at} for cell, at in placed.items()]
     _replace(conn, received_placement, peer_id, rows)
 
 

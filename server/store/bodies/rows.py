@@ -1,4 +1,4 @@
-"""The rows of what a committee above has sent."""
+"""Row types for the body links and rulings received from a committee above."""
 
 from dataclasses import dataclass
 from datetime import date

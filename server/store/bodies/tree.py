@@ -40,9 +40,9 @@ def on_day(table: Table, day: date | ColumnElement[date]) -> ColumnElement[bool]
 
 
 def tree_on(conn: Connection, day: date) -> Tree:
-    bodies = {one.id: one for one in fetch_all(conn, Body, select(body))}
+    bodies = {row.id: row for row in fetch_all(conn, Body, select(body))}
     links = select(*body_parent.c["body_id", "parent_id"]).where(on_day(body_parent, day))
-    parents = {one: parent for one, parent in conn.execute(links) if bodies[one].exists_on(day)}
+    parents = {id_: parent for id_, parent in conn.execute(links) if bodies[id_].exists_on(day)}
     return Tree(own_body(conn), bodies, parents)
 
 
@@ -50,7 +50,7 @@ def placements_on(conn: Connection, day: date) -> Placements:
     query = select(*cell_body.c["peer_id", "cell_id", "body_id"]).where(on_day(cell_body, day))
     placed = {(peer_id, cell_id): body_id for peer_id, cell_id, body_id in conn.execute(query)}
     paired = conn.execute(select(*peer.c["id", "body_id"]).where(peer.c.body_id != ""))
-    return Placements(own_body(conn), placed, {one.id: one.body_id for one in paired})
+    return Placements(own_body(conn), placed, {row.id: row.body_id for row in paired})
 
 
 _PLACED = select(cell_body.c.body_id).where(
@@ -65,7 +65,7 @@ _BODY_OF_CELL = select(
 
 
 def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
-    """`Placements.body_of` for one cell. Building its query would cost more than running it."""
+    """Returns the id of the body that a cell is in on a day, using a prebuilt query."""
     return str(conn.scalar(_BODY_OF_CELL, {"peer": cell[0], "cell": cell[1], "day": day}))
 
 
@@ -78,7 +78,7 @@ def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[st
 
 
 def lock_tree(conn: Connection) -> None:
-    """Makes other changes of the tree wait for this transaction (SQLite always does)."""
+    """Locks the tree of bodies until the transaction ends."""
     conn.execute(select(body.c.id).where(body.c.id == OWN_BODY).with_for_update())
 
 
@@ -101,7 +101,7 @@ def set_parent(conn: Connection, body_id: str, parent_id: str, since: date) -> N
 
 
 def place_cell(conn: Connection, cell: Cell, body_id: str, since: date) -> None:
-    """With `ALWAYS`, the cell has never been anywhere else."""
+    """Places a cell in a body from that day on. `ALWAYS` replaces its whole history."""
     _begin_period(conn, cell_body, {"peer_id": cell[0], "cell_id": cell[1]}, since, body_id=body_id)
 
 

@@ -35,24 +35,24 @@ def record(conn: Connection, change: TreeChange) -> None:
 
 
 def changes_of_body(conn: Connection, body_id: str) -> list[TreeChange]:
-    """The newest first, with the cells that came and went."""
+    """Returns a body's history, including moves of cells in and out, newest first."""
     return _changes(conn, _about(body_id))
 
 
 def cell_moves(conn: Connection) -> dict[Cell, list[TreeChange]]:
     """The moves of each cell that has any, the newest first."""
-    found: dict[Cell, list[TreeChange]] = {}
-    for one in _changes(conn, tree_change.c.kind == "cell_moved"):
-        found.setdefault((one.peer_id, one.cell_id), []).append(one)
-    return found
+    moves: dict[Cell, list[TreeChange]] = {}
+    for move in _changes(conn, tree_change.c.kind == "cell_moved"):
+        moves.setdefault((move.peer_id, move.cell_id), []).append(move)
+    return moves
 
 
 def authors(conn: Connection) -> dict[str | None, str]:
-    """The names of those who have entered a change."""
+    """Returns the names, by account id, of everybody who has changed the tree."""
     query = select(*account.c["id", "name"]).where(
         account.c.id.in_(select(tree_change.c.entered_by))
     )
-    return {one.id: one.name for one in conn.execute(query)}
+    return {row.id: row.name for row in conn.execute(query)}
 
 
 def _about(body_id: str) -> ColumnElement[bool]:
@@ -67,17 +67,17 @@ def _changes(conn: Connection, which: ColumnElement[bool]) -> list[TreeChange]:
 
 def names_on(conn: Connection, day: date) -> dict[str, str]:
     """The name that each body had on that day."""
-    names = {one.id: one.name for one in conn.execute(select(*body.c["id", "name"]))}
-    return names | {one.body_id: one.former_name for one in renamings(conn) if one.day > day}
+    names = {row.id: row.name for row in conn.execute(select(*body.c["id", "name"]))}
+    return names | {row.body_id: row.former_name for row in renamings(conn) if row.day > day}
 
 
 def renamings(conn: Connection) -> list[TreeChange]:
-    """The newest first."""
+    """Returns all recorded renamings of bodies, newest first."""
     return _changes(conn, tree_change.c.former_name != "")
 
 
 def last_change_of_body(conn: Connection, body_id: str) -> date:
-    """The day of its latest change, or of the latest arrival or departure of a cell or a body."""
+    """Returns the last day on which a body changed, or a cell or body joined or left it."""
     links = (body_parent.c.body_id == body_id) | (body_parent.c.parent_id == body_id)
     queries = (
         select(func.max(tree_change.c.day)).where(_about(body_id)),

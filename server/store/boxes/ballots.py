@@ -1,4 +1,4 @@
-"""Queries for encrypted ballots, which lie beside the log by their hash."""
+"""Queries for encrypted ballots, which are stored outside the log and keyed by hash."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -23,12 +23,12 @@ def _texts(conn: Connection, *where: ColumnElement[bool]) -> dict[str, str]:
 
 
 def of_box(conn: Connection, box: str, only: Collection[str] | None = None) -> dict[str, str]:
-    """The ballots of a box by hash; with `only`, those of them that it has."""
+    """Returns a box's ballots by hash, optionally limited to the hashes in `only`."""
     return _texts(conn, c.box == box, *([] if only is None else [c.hash.in_(only)]))
 
 
 def of_session(conn: Connection, session_id: str) -> dict[str, str]:
-    """The ballots that are part of a result, by hash; none once their term has ended."""
+    """Returns a session's counted ballots by hash; empty after their retention period."""
     return _texts(conn, c.session_id == session_id, c.counted)
 
 
@@ -43,13 +43,13 @@ def hashes(conn: Connection, box: str) -> set[str]:
 
 
 def keep_counted(conn: Connection, box: str, counted: Collection[str]) -> None:
-    """Marks the ballots of a result, and deletes those that they replaced."""
+    """Marks these ballots as counted, and deletes the box's uncounted ones."""
     conn.execute(update(box_ballot).where(c.box == box, c.hash.in_(counted)).values(counted=True))
     drop_box(conn, box)
 
 
 def drop_box(conn: Connection, box: str) -> None:
-    """Deletes the ballots of a box that are part of no result."""
+    """Deletes a box's uncounted ballots."""
     conn.execute(delete(box_ballot).where(c.box == box, ~c.counted))
 
 

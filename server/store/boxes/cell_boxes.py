@@ -1,4 +1,4 @@
-"""The cell's boxes on which its worker has something left to do."""
+"""Queries for the ballot boxes for which the cell's worker has pending work."""
 
 from dataclasses import dataclass
 
@@ -42,12 +42,12 @@ def note_part(conn: Connection, box: str, person: str, held: bool) -> None:
 
 
 def without_part(conn: Connection, session_ids: list[str]) -> dict[str, frozenset[tuple[str, str]]]:
-    """Pairs of box and board member, by session."""
+    """Returns, by session, the (box, board member) pairs whose device lacks its key part."""
     query = select(*cell_box.c["session_id", "id", "without_part"])
-    found = fetch_grouped(conn, query.where(cell_box.c.session_id.in_(KEYS)), session_ids)
+    rows = fetch_grouped(conn, query.where(cell_box.c.session_id.in_(KEYS)), session_ids)
     return {
-        one: frozenset((box, person) for box, people in found[one] for person in people.split())
-        for one in session_ids
+        id_: frozenset((box, person) for box, people in rows[id_] for person in people.split())
+        for id_ in session_ids
     }
 
 

@@ -61,7 +61,7 @@ def of_session(conn: Connection, peer_id: str, session_id: str) -> list[Committe
 
 
 def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
-    """By peer and session: whether its signed and uncounted box holds a ballot."""
+    """Maps each (peer, session) with a signed, uncounted box to whether it has any ballot."""
     has_ballot = exists().where(box_ballot.c.box == c.id).label("has_ballot")
     query = select(c.peer_id, c.session_id, has_ballot).where(c.stage == "signed")
     rows = conn.execute(query.order_by(c.created_at))
@@ -69,7 +69,7 @@ def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
 
 
 def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> list[str]:
-    """Boxes that have a key part, though they are that old or their session has ended."""
+    """Returns the boxes with a key part that predate `before` or whose session has ended."""
     session = (followed.c.peer_id == c.peer_id) & (followed.c.session_id == c.session_id)
     query = select(c.id).select_from(committee_box.join(followed, session))
     over = followed.c.stage.in_(ended) | (c.created_at < before)
@@ -89,6 +89,6 @@ def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
 
 
 def witnessed_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:
-    """Each as JSON, in order from entry 1."""
+    """Returns a session's countersigned log headers as JSON texts, in order."""
     query = select(followed_header.c.header).filter_by(peer_id=peer_id, session_id=session_id)
     return list(conn.scalars(query.order_by(followed_header.c.seq)))

@@ -19,7 +19,7 @@ def _context(box: str, name: str) -> str:
 def put(
     conn: Connection, keys: Keyring, session_id: str, box: str, name: str, text: str, now: datetime
 ) -> str:
-    """Stores the text unless that name has one, and returns the one that is stored."""
+    """Encrypts and stores a box's secret unless that name exists. Returns the stored value."""
     encrypted = keys.encrypt(text.encode(), _context(box, name))
     row = {"session_id": session_id, "box": box, "name": name, "encrypted": encrypted}
     insert_if_absent(conn, box_secret, {**row, "stored_at": now})
@@ -27,8 +27,8 @@ def put(
 
 
 def get(conn: Connection, keys: Keyring, box: str, name: str) -> str | None:
-    found = conn.scalar(select(c.encrypted).where(c.box == box, c.name == name))
-    return None if found is None else keys.decrypt(found, _context(box, name)).decode()
+    encrypted = conn.scalar(select(c.encrypted).where(c.box == box, c.name == name))
+    return None if encrypted is None else keys.decrypt(encrypted, _context(box, name)).decode()
 
 
 def has(conn: Connection, box: str, name: str) -> bool:
@@ -36,13 +36,13 @@ def has(conn: Connection, box: str, name: str) -> bool:
 
 
 def of_box(conn: Connection, keys: Keyring, box: str) -> dict[str, str]:
-    """Everything that is stored for a box, by name."""
+    """Returns all decrypted secrets of a ballot box, by name."""
     rows = conn.execute(select(c.name, c.encrypted).where(c.box == box))
-    return {name: keys.decrypt(found, _context(box, name)).decode() for name, found in rows}
+    return {name: keys.decrypt(data, _context(box, name)).decode() for name, data in rows}
 
 
 def drop(conn: Connection, box: str) -> None:
-    """Erases within a larger transaction. Call `Database.clear_journal` after its commit."""
+    """Deletes a box's secrets. Call `Database.clear_journal` after the commit."""
     conn.execute(delete(box_secret).where(c.box == box))
 
 

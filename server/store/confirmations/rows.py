@@ -67,7 +67,7 @@ class ConfirmationAnswerRow:
 
 @dataclass(frozen=True, slots=True)
 class SentLink(ConfirmationLinkRow):
-    """With the state of its message."""
+    """A confirmation link with the delivery state of its message."""
 
     state: str
     error: str
