@@ -33,7 +33,7 @@ SEND_TIMEOUT = 10.0  # seconds a client may take to read before its socket is gi
 
 
 def create_app(config: MediaConfig) -> Starlette:
-    """The ASGI application. Its lifespan opens and closes the media ports."""
+    """Builds the engine's ASGI application, whose lifespan opens and closes the media ports."""
     engine = Engine(config)
 
     @contextlib.asynccontextmanager
@@ -74,7 +74,7 @@ def _token(connection: Request | WebSocket) -> str:
 
 
 async def validate(request: Request) -> Response:
-    """Tells a client why its socket was refused."""
+    """Checks a join token over HTTP, so that a client can learn why its socket was refused."""
     engine = cast(Engine, request.app.state.engine)
     try:
         engine.authorise_join(_token(request))
@@ -141,7 +141,7 @@ async def _read(
 
 
 async def _write(websocket: WebSocket, send_queue: SendQueue) -> None:
-    """Sends until the outbox ends, then closes the socket."""
+    """Sends queued messages until the queue is closed, then closes the socket."""
     try:
         while (data := await send_queue.queue.get()) is not None:
             async with asyncio.timeout(SEND_TIMEOUT):

@@ -27,7 +27,7 @@ WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away
 
 
 class LargeOnlyDeflate(PerMessageDeflate):
-    """RFC 7692 for large messages only; each says of itself whether it is compressed."""
+    """WebSocket compression (RFC 7692) that leaves small messages uncompressed."""
 
     def encode(self, frame: Frame) -> Frame:
         return frame if len(frame.data) < MIN_COMPRESSED else super().encode(frame)
@@ -56,7 +56,7 @@ class Compression(ServerPerMessageDeflateFactory):
 
 
 class CompressingProtocol(SocketProtocol):
-    """uvicorn's, with this extension in place of its own."""
+    """The WebSocket protocol for uvicorn that compresses only large messages."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -25,13 +25,13 @@ _NOT_A_PORT = "{name} is not a port number: {value!r}".format
 
 @dataclass(frozen=True, slots=True)
 class MediaConfig:
-    """One engine process. Ports may be 0 (any free one), durations are seconds.
+    """The engine's settings. Ports may be 0 (any free one), durations are seconds.
 
     `node_ips` are the addresses put into ICE candidates; empty means `host` (`sfu.addresses`).
     `auto_create` makes rooms at the first join, as LiveKit does by default.
     `workers` processes share the rooms; each has the media ports `udp_port` and `tcp_port` plus
     its index. `metrics_token` opens `/metrics`; without one it is for this machine alone.
-    `listen_fds` are signalling sockets that whoever started us has opened.
+    `listen_fds` are signalling sockets that the parent process has opened.
     """
 
     api_key: str
@@ -118,5 +118,5 @@ class MediaConfig:
 
 
 def default_workers() -> int:
-    """One for each processor that this process may use."""
+    """Returns the default number of workers: one for each usable CPU, or one outside Linux."""
     return min(len(os.sched_getaffinity(0)), MAX_WORKERS) if SUPPORTS_WORKERS else 1

@@ -1,6 +1,6 @@
 """`make audit`: looks up the pinned libraries in the databases of published advisories.
 
-Both tools end with status 1 for an advisory and for a database that is away, so their reports
+Both tools end with status 1 for an advisory and for an unreachable database, so their reports
 decide. The exit status is 0 if nothing is known, 1 for advisories, and 2 if a check was not made.
 """
 
@@ -15,7 +15,7 @@ TIMEOUT = 600  # seconds for each tool
 
 
 class NotChecked(Exception):
-    """The message is the tool's reason."""
+    """An audit tool could not check the libraries; the message is its reason."""
 
 
 def python_advisories(osv_url: str | None) -> list[str]:

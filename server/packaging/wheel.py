@@ -44,20 +44,20 @@ class Wheel(BuildHookInterface[Any]):
 
 
 def locked_versions(lock: str) -> list[tuple[Requirement, Version]]:
-    """The pins of a lock file. A library has several if they differ between Python versions."""
+    """Parses a lock file's pins. A library has several if Python versions differ."""
     pins = [Requirement(line.rstrip(" \\")) for line in lock.splitlines() if line[:1].isalnum()]
     return [(pin, Version(str(pin.specifier).removeprefix("=="))) for pin in pins]
 
 
 def tested_range(*versions: Version) -> str:
-    """From the lowest tested version up to the last patch release of the highest."""
+    """Returns a version range from the lowest tested to the highest one's last patch release."""
     highest = max(versions)
     return f">={min(versions)},<{highest.major}.{highest.minor + 1}"
 
 
 def indirect_requirements(lock: str, direct: Iterable[str]) -> list[str]:
-    """Ranges for the libraries of libraries, of which pip would otherwise take the newest."""
-    skipped = {canonicalize_name(Requirement(one).name) for one in direct} | UNBOUNDED
+    """Returns version ranges for transitive dependencies, so that pip keeps to tested ones."""
+    skipped = {canonicalize_name(Requirement(text).name) for text in direct} | UNBOUNDED
     return [
         pin.name + tested_range(version) + (f"; {pin.marker}" if pin.marker else "")
         for pin, version in locked_versions(lock)
@@ -66,7 +66,7 @@ def indirect_requirements(lock: str, direct: Iterable[str]) -> list[str]:
 
 
 def make_pages(web: Path) -> Path:
-    """The folder of the built pages. Ends with a sentence when they cannot be built."""
+    """Builds the web bundle if it is stale and returns its folder; exits if that fails."""
     built = web / "dist/index.html"
     sources = [path for part in ("src", "public", "scripts") for path in (web / part).rglob("*")]
     types = web / "src/lib/api/schema.ts"  # written by every type check, and not in the bundle
@@ -92,13 +92,13 @@ def node_is_supported() -> bool:
         output = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout
     except OSError:
         return False
-    found = re.match(r"v(\d+)\.(\d+)", output)
-    major, minor = map(int, found.groups()) if found else (0, 0)
+    match = re.match(r"v(\d+)\.(\d+)", output)
+    major, minor = map(int, match.groups()) if match else (0, 0)
     return major > 22 or (major in OLDEST_NODE_MINOR and minor >= OLDEST_NODE_MINOR[major])
 
 
 def make_native(root: Path) -> Path | None:
-    """The compiled library; None where there is no compiler, and then Python does its work."""
+    """Compiles the native library and returns its path; None leaves the Python fallback."""
     sys.path.insert(0, str(root))
     from signaling.native import build, library
 

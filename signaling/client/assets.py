@@ -28,7 +28,7 @@ class Frame:
 
 @dataclass(frozen=True, slots=True)
 class Asset:
-    """A loop of `duration` clock units."""
+    """Encoded audio or video that is played in a loop of `duration` clock units."""
 
     kind: Kind
     clock_rate: int
@@ -39,7 +39,7 @@ class Asset:
 
 
 def read(path: Path) -> Asset:
-    """Raises ValueError if the file is not such an asset or is torn."""
+    """Reads a media asset file. Raises ValueError if it is invalid or truncated."""
     data = path.read_bytes()
     if not data.startswith(MAGIC):
         raise ValueError(f"{path} is no media asset")

@@ -25,12 +25,12 @@ Token = str | Callable[[], str | Awaitable[str]]
 
 
 class HeadlessClient:
-    """`token` is a JWT, or a function (a coroutine function too) asked for a fresh one at each
-    join, since tokens are short-lived; if it raises, the client tries again. All methods belong
-    to the loop that called `start`.
+    """A room client that rejoins by itself. Use it only on the loop that called `start`.
 
-    With `on_batch`, a recorder asks an engine on this machine for the direct feed. If the engine
-    has one, packets go to `on_batch`; otherwise to the handler's `on_rtp`."""
+    `token` is a JWT, or a (coroutine) function that returns a fresh one at each join; if it raises,
+    the client retries. With `on_batch`, the client asks an engine on this machine for the direct
+    feed, and packets go there if it has one; otherwise they go to the handler's `on_rtp`.
+    """
 
     def __init__(
         self,
@@ -49,7 +49,7 @@ class HeadlessClient:
         self._task: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
-        """Begins joining in the background; the handler hears of success."""
+        """Starts joining in the background; success calls the handler's `on_connected`."""
         if self._task is None:
             self._task = spawn(self._reconnect_loop())
 
@@ -141,5 +141,5 @@ class HeadlessClient:
     async def _fresh_token(self) -> str:
         if isinstance(self._token, str):
             return self._token
-        given = self._token()
-        return given if isinstance(given, str) else await given
+        token = self._token()
+        return token if isinstance(token, str) else await token

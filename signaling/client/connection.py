@@ -1,5 +1,4 @@
-"""One signalling connection of the client: joins, handles the server's messages, detects its
-end."""
+"""One signalling connection of the client: joins, handles messages and detects its end."""
 
 import asyncio
 import json
@@ -41,7 +40,7 @@ FINAL_REASONS = {DisconnectReason.DUPLICATE_IDENTITY, DisconnectReason.PARTICIPA
 
 
 class Connection:
-    """`run` joins and serves until the end, which it raises as ConnectionLost or Expelled."""
+    """One connection to the server, which `run` serves until ConnectionLost or Expelled."""
 
     def __init__(
         self,

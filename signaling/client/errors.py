@@ -1,8 +1,8 @@
 """Failures of the headless client.
 
 ClientError
-├── ConnectionLost   the connection broke or never stood; trying again may help
-└── Expelled         the server told this client to go and not to come back
+├── ConnectionLost   the connection broke or was never established; trying again may help
+└── Expelled         the server removed this client, which must not rejoin
 """
 
 

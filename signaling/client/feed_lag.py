@@ -8,12 +8,14 @@ FORGET_NS = 1_000_000_000  # without a batch for so long, none is waiting
 
 
 class FeedLag:
+    """Measures how long direct-feed batches wait unread. The engine's clock may be offset."""
+
     def __init__(self) -> None:
         self._offset_ns: int | None = None  # our clock minus the engine's, by the quickest batch
         self._lag_ns = self._read_ns = 0
 
     def note(self, sent_ns: int, now_ns: int) -> int:
-        """Returns for how long this batch has waited."""
+        """Records that a batch was read, and returns how many nanoseconds it waited."""
         seen, drift = now_ns - sent_ns, (now_ns - self._read_ns) // MAX_DRIFT
         self._offset_ns = seen if self._offset_ns is None else min(seen, self._offset_ns + drift)
         self._lag_ns, self._read_ns = seen - self._offset_ns, now_ns

@@ -25,7 +25,7 @@ def random_text(length: int) -> str:
 
 
 class IceAgent:
-    """`selected` is the server's address once a check to it has been answered."""
+    """A client's ICE agent; `selected` is the server's address once a check has succeeded."""
 
     def __init__(self, *, controlling: bool, now: float) -> None:
         self.ufrag = random_text(8)
@@ -48,7 +48,7 @@ class IceAgent:
         self._candidates.setdefault(address, 0.0)
 
     def heard(self, now: float) -> None:
-        """Media has arrived: no need to hurry the consent check."""
+        """Notes that media has arrived, so that consent checks stay at their slow rate."""
         self._heard = now
 
     def alive(self, now: float) -> bool:
@@ -57,7 +57,7 @@ class IceAgent:
         return now - max(self._consent, self._heard) < LOST_AFTER and now - self._consent < CONSENT
 
     def poll(self, now: float) -> list[tuple[bytes, Address]]:
-        """Checks due now; call at least every 50 ms until selected, then twice a second."""
+        """Returns the STUN checks due now. Call every 50 ms until selected, then every 500 ms."""
         late = max(0.0, now - self._polled - POLL_EVERY)
         self._polled = now
         if self._remote is None:

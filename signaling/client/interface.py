@@ -44,7 +44,7 @@ BatchSink = Callable[[RemoteTrack, Sequence[tuple[bytes, int]]], None]
 
 @dataclass(frozen=True, slots=True)
 class Participant:
-    """Somebody else in the room; `tracks` maps each published track's sid to (source, muted)."""
+    """Another participant in the room; `tracks` holds (sid, source, muted) of each track."""
 
     sid: str
     identity: str
@@ -53,8 +53,10 @@ class Participant:
 
 
 class ClientHandler(Protocol):
-    """Called on the client's event loop; times are nanoseconds of one wall-based clock that
-    never steps back. A method that raises closes the connection, which then comes back."""
+    """The callbacks of a headless client, called on its event loop.
+
+    Times are Unix nanoseconds that never step back. An exception makes the client reconnect.
+    """
 
     def on_connected(self, room_sid: str) -> None: ...
     def on_track(self, track: RemoteTrack) -> None: ...
@@ -64,14 +66,14 @@ class ClientHandler(Protocol):
     def on_track_ended(self, track: RemoteTrack) -> None: ...
     def on_participants(self, participants: Sequence[Participant]) -> None: ...
     def on_speakers(self, levels: Sequence[tuple[str, float]]) -> None:
-        """(participant sid, level 0..1), 0 for somebody who stopped speaking."""
+        """Reports active speakers as (participant sid, level 0..1); 0 means stopped."""
 
     def on_closed(self, reason: str, final: bool) -> None:
-        """The connection is gone; unless `final`, the client is already trying again."""
+        """Reports that the connection has ended; unless `final`, the client is reconnecting."""
 
 
 class QuietHandler:
-    """A ClientHandler that does nothing, for those who care about one or two of its calls."""
+    """A ClientHandler whose callbacks do nothing, for subclasses that need only a few."""
 
     def on_connected(self, room_sid: str) -> None:
         pass

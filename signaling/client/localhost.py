@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 
 def reachable(host: str) -> str:
-    """The host to put into a URL to reach, from this machine, a server listening on `host`."""
+    """Converts a listen address to a URL host, mapping wildcard addresses to loopback."""
     if host in ("0.0.0.0", ""):
         return "127.0.0.1"
     if host == "::":
@@ -21,7 +21,7 @@ def reachable(host: str) -> str:
 
 
 def tls_context(url: str) -> ssl.SSLContext:
-    """The TLS context for an https or wss connection to `url`."""
+    """Returns a TLS context for `url`, without certificate checks if its host is local."""
     context = ssl.create_default_context()
     if is_local(urlsplit(url).hostname or ""):
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -41,7 +41,7 @@ def is_local(host: str) -> bool:
 
 
 def local_address() -> str:
-    """The address that this machine would send from. Nothing is sent."""
+    """Returns this machine's outbound IP address, without sending anything."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.connect(("192.0.2.1", 9))  # RFC 5737: documentation, never assigned

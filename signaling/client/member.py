@@ -8,7 +8,7 @@ from signaling.client.interface import QuietHandler
 
 
 class _SendOnlyHandler(QuietHandler):
-    """A synthetic member subscribes to nothing, which keeps eight of them cheap."""
+    """A handler that only records an expulsion; synthetic members subscribe to nothing."""
 
     def __init__(self) -> None:
         self.expelled = ""
@@ -19,8 +19,7 @@ class _SendOnlyHandler(QuietHandler):
 
 
 class SyntheticMember:
-    """Joins with camera on and microphone muted. `token` as for HeadlessClient; `video` and
-    `audio` are asset files (`assets.read`); without one, that track is not published."""
+    """A participant that publishes the asset files `video` and `audio`, if given, in a loop."""
 
     def __init__(
         self,
@@ -45,7 +44,7 @@ class SyntheticMember:
 
     @property
     def expelled(self) -> str:
-        """Why the server sent this member away for good; empty while it did not."""
+        """The reason why the server removed this member permanently, or ""."""
         return self._handler.expelled
 
     async def start(self) -> None:

@@ -26,12 +26,12 @@ class Outgoing:
 
 
 def parse(text: str) -> sdp.Description:
-    """The server's offer or answer, however many tracks it names. Raises MalformedMessage."""
+    """Parses the server's SDP, with no limit on its tracks. Raises MalformedMessage."""
     return sdp.parse(text, bounded=False)
 
 
 def received_codec(section: sdp.Section) -> sdp.Codec | None:
-    """The codec whose packets the client hands over; None if it is offered no such."""
+    """Returns the section's VP8 or Opus codec, or None if it offers neither."""
     wanted = RECEIVED.get(section.kind)
     return next((codec for codec in section.codecs.values() if codec.name == wanted), None)
 
@@ -41,12 +41,12 @@ def media_ssrc(section: sdp.Section) -> int | None:
 
 
 def level_id(section: sdp.Section) -> int:
-    """The id of the audio-level header extension; 0 if there is none."""
+    """Returns the id of the audio-level header extension, or 0 if there is none."""
     return next((n for n, uri in section.extensions.items() if uri == rtp.AUDIO_LEVEL), 0)
 
 
 def udp_address(candidate: str) -> Address | None:
-    """Where a candidate can be reached; None if by a name, over TCP or not at all."""
+    """Returns an ICE candidate's UDP address; None for TCP, mDNS or malformed ones."""
     parts = candidate.removeprefix("candidate:").split()
     if len(parts) < 6 or parts[2].lower() != "udp" or not parts[5].isdigit():
         return None
@@ -59,7 +59,7 @@ def udp_addresses(description: sdp.Description) -> list[Address]:
 
 
 def answer(offer: sdp.Description, local: sdp.Transport, version: int) -> str:
-    """Accepts every section that carries what the client can hand over, in the offer's order.
+    """Builds an SDP answer that accepts every VP8 and Opus section, in the offer's order.
 
     Refused media stay in BUNDLE as inactive with one codec, because LiveKit reuses them."""
     sections = []
@@ -79,7 +79,7 @@ def answer(offer: sdp.Description, local: sdp.Transport, version: int) -> str:
 
 
 def offer(tracks: Iterable[Outgoing], local: sdp.Transport, version: int) -> str:
-    """One sendonly section for each outgoing track; its msid carries the cid of add_track."""
+    """Builds an SDP offer with a sendonly section for each track, whose msid is its cid."""
     sections = []
     for track in tracks:
         section = local.section(track.kind, track.mid, "actpass")

@@ -42,7 +42,7 @@ class Publication:
         self.restart()
 
     def restart(self) -> None:
-        """A new stream for a new connection."""
+        """Starts a new RTP stream, with a new SSRC, for a new connection."""
         self.ssrc = secrets.randbits(31) | 1
         self.sid = ""
         self.packets = self.octets = 0
@@ -55,7 +55,7 @@ class Publication:
         self._index = None
 
     def due(self, now: float) -> tuple[list[bytes], float | None]:
-        """Packets to send at `now`, and when to call again (None: not before an unmute)."""
+        """Returns the packets due at `now`, and when to call again (None while muted)."""
         if self._silence_left:
             self._silence_left -= 1
             stamp = self._base + int(now * self.asset.clock_rate)
@@ -126,7 +126,7 @@ class Publication:
 
 
 def split_vp8(frame: bytes, picture_id: int) -> Iterator[tuple[bytes, bool]]:
-    """Payloads of one frame with their descriptors (RFC 7741 §4.2), and which is the last."""
+    """Splits a VP8 frame into RTP payloads (RFC 7741 §4.2), flagging the last one."""
     pieces = -(-len(frame) // MAX_PAYLOAD)
     size = -(-len(frame) // pieces)
     for at in range(0, len(frame), size):

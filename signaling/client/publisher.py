@@ -22,7 +22,7 @@ from signaling.wire import rtcp, sdp
 
 
 class Publisher:
-    """Owns one media transport, created when the first publication has been accepted.
+    """Sends the client's tracks over one transport, created when the first is accepted.
 
     `epoch_ns` is the client's media epoch on the clock of `transport.now_ns`."""
 
@@ -64,7 +64,7 @@ class Publisher:
         self._send(SignalRequest(add_track=request))
 
     def published(self, cid: str, track: TrackInfo) -> None:
-        """The server has accepted a track: offer it."""
+        """Sends an SDP offer for a track that the server has accepted."""
         publication = self._asked.pop(cid, None)
         if publication is None:
             return
@@ -104,13 +104,13 @@ class Publisher:
         self._start_pumps()
 
     def muted_by_server(self, sid: str, muted: bool) -> None:
-        """The chair may mute; nobody but the member unmutes."""
+        """Applies the server's request to mute a track; requests to unmute are ignored."""
         for publication in self._offered:
             if publication.sid == sid and muted:
                 publication.set_muted(True)
 
     def report(self) -> None:
-        """Sender reports on all tracks; call every few seconds."""
+        """Sends sender reports for all tracks; call every few seconds."""
         if self._transport is None:
             return
         now = now_ns()

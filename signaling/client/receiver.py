@@ -19,7 +19,7 @@ class _Missing:
 
 
 class StreamReceiver:
-    """Counts one SSRC's packets. `given_up` grows by each packet that will not come."""
+    """Reception statistics of one SSRC. `given_up` counts the packets that are finally lost."""
 
     def __init__(self, ssrc: int, clock_rate: int) -> None:
         self.ssrc = ssrc
@@ -66,7 +66,7 @@ class StreamReceiver:
         return bool(self._missing)
 
     def due_nacks(self, now_ns: int) -> list[int]:
-        """Sequence numbers to ask for now; those too old are given up."""
+        """Returns the missing sequence numbers to NACK now, and gives up on old ones."""
         due: list[int] = []
         for number, missing in list(self._missing.items()):
             if now_ns - missing.since_ns >= NACK_GIVE_UP_NS:
@@ -78,7 +78,7 @@ class StreamReceiver:
         return due
 
     def report_block(self, now_ns: int) -> bytes:
-        """RFC 3550 §6.4.1, A.3."""
+        """Builds the stream's RTCP receiver report block (RFC 3550 §6.4.1, A.3)."""
         expected = self._highest - self._first + 1 if self.received else 0
         recent = expected - self._reported[0]
         lost_recently = recent - (self.received - self._reported[1])

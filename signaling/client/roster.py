@@ -33,7 +33,7 @@ class Published:
 
 
 class Roster:
-    """Leaves out the participant whose sid is `own`."""
+    """The room's participants and their tracks, except the client itself (`own`)."""
 
     def __init__(self, own: str) -> None:
         self._own = own
@@ -41,7 +41,7 @@ class Roster:
         self._tracks: dict[str, Published] = {}
 
     def update(self, infos: Iterable[ParticipantInfo]) -> list[tuple[str, bool]]:
-        """Takes in full states of participants; returns the tracks whose mute changed."""
+        """Applies participants' full states; returns the tracks whose mute state changed."""
         changed: list[tuple[str, bool]] = []
         for info in infos:
             if info.sid == self._own:

@@ -1,5 +1,4 @@
-"""The client's subscribing peer connection: answers offers, delivers packets, sends NACK and
-PLI."""
+"""The client's subscribing peer connection: answers offers, delivers packets, reports loss."""
 
 import asyncio
 import time
@@ -37,7 +36,7 @@ class _Stream:
 
 
 class Subscriber:
-    """Owns one media transport, created with the first offer."""
+    """Receives subscribed tracks over one media transport, created with the first offer."""
 
     def __init__(
         self,
@@ -62,7 +61,7 @@ class Subscriber:
         self._connecting: asyncio.Task[None] | None = None
 
     def offer(self, message: SessionDescription) -> None:
-        """Answers; raises ConnectionLost if the server restarts ICE, for which we rejoin."""
+        """Answers the server's SDP offer. Raises ConnectionLost, to rejoin, on an ICE restart."""
         description = negotiation.parse(message.sdp)
         server = description.transport()
         if self._transport is not None and server.ufrag != self._ufrag:
@@ -87,7 +86,7 @@ class Subscriber:
             self._transport.add_candidates([address])
 
     def refresh(self) -> None:
-        """Brings the streams in line with what is offered and who is known to publish it."""
+        """Starts and ends streams to match the server's latest offer and the roster."""
         for ssrc, stream in list(self._streams.items()):
             offered = self._offered.get(stream.track.sid)
             if offered is None or offered[0] != ssrc:
@@ -116,7 +115,7 @@ class Subscriber:
             self.request_keyframe(sid)
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
-        """A message of the direct feed. No network is involved: no NACKs and no reports."""
+        """Delivers a batch of the direct feed, which needs no NACKs or receiver reports."""
         self._feed, sent = self._feed or FeedLag(), feed.sent_ns(message)
         waited, now = self._feed.note(sent, time.monotonic_ns()), now_ns()
         batch = feed.parse(message, now - waited - sent)
@@ -153,7 +152,7 @@ class Subscriber:
                 self._picture_loss(stream, now)
 
     def report(self) -> None:
-        """Receiver reports on all streams; call once a second."""
+        """Sends receiver reports for all streams; call once a second."""
         if self._transport is None or self._feed is not None or not self._streams:
             return
         now = now_ns()
@@ -246,12 +245,12 @@ class Subscriber:
 def _offered_tracks(
     description: sdp.Description, mid_to_track_id: Mapping[str, str]
 ) -> list[tuple[str, tuple[int, int]]]:
-    found = []
+    tracks = []
     for section in description.sections:
         ssrc = negotiation.media_ssrc(section)
         sends = section.direction in ("sendrecv", "sendonly") and section.port != 0
         # LiveKit drops a section's mid from the map when its track has gone.
         sid = mid_to_track_id.get(section.mid, "" if mid_to_track_id else section.track)
         if sends and ssrc is not None and sid and negotiation.received_codec(section) is not None:
-            found.append((sid, (ssrc, negotiation.level_id(section))))
-    return found
+            tracks.append((sid, (ssrc, negotiation.level_id(section))))
+    return tracks

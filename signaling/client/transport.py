@@ -36,13 +36,15 @@ _WALL_START = time.time_ns() - time.clock_gettime_ns(_STEADY)
 
 
 def now_ns() -> int:
-    """Wall-clock nanoseconds as of process start, carried on by a clock that never steps."""
+    """Returns Unix nanoseconds from a clock that is set at process start and never steps."""
     return _WALL_START + time.clock_gettime_ns(_STEADY)
 
 
 class MediaTransport:
-    """`on_rtp` and `on_rtcp` get decrypted packets with their arrival in nanoseconds;
-    `on_lost` is called once, with the reason, when an established connection breaks."""
+    """An encrypted media connection that passes packets to `on_rtp` and `on_rtcp`.
+
+    `on_lost` is called once, with the reason, when an established connection breaks.
+    """
 
     def __init__(
         self,
@@ -96,14 +98,14 @@ class MediaTransport:
         self._tick()
 
     async def connect(self, fingerprints: Sequence[tuple[str, str]], *, dtls_client: bool) -> None:
-        """Waits for ICE, then shakes hands. Raises ConnectionLost if either does not succeed."""
+        """Waits for ICE, then does the DTLS handshake. Raises ConnectionLost if either fails."""
         try:
             async with asyncio.timeout(CONNECT_WITHIN):
                 await self._selected.wait()
                 self._srtp = await self._handshake.connect(fingerprints, dtls_client)
         except TimeoutError:
-            found = self._selected.is_set()
-            reason = "no DTLS answer from the server" if found else "no media path to the server"
+            ice_ok = self._selected.is_set()
+            reason = "no DTLS answer from the server" if ice_ok else "no media path to the server"
             raise ConnectionLost(reason) from None
         except ConnectionError as error:
             raise ConnectionLost(str(error)) from None
@@ -115,11 +117,11 @@ class MediaTransport:
 
     @property
     def unread(self) -> float:
-        """For how many seconds packets should have been read, and not all were."""
+        """The seconds by which reading the socket lags behind its schedule."""
         return max(self._late, self._loop.time() - self._due)
 
     def note_media(self) -> None:
-        """Media has come from the server by another way, which shows that the server is alive."""
+        """Notes that media came through the direct feed, which shows that the server is alive."""
         self._heard = True
 
     def send_rtp(self, packet: bytes) -> None:
@@ -172,7 +174,7 @@ class MediaTransport:
             self._socket.sendto(data, address)
 
     def _readable(self) -> None:
-        """A packet has arrived on an idle socket: switches to polling once connected."""
+        """Reads from a socket that was idle, and switches to polling it once connected."""
         if self._connected:
             self._loop.remove_reader(self._socket)
             self._due = self._loop.time()
@@ -203,7 +205,7 @@ class MediaTransport:
         self._loop.call_at(self._due, self._poll)
 
     def _read(self) -> int:
-        """Takes what has come, a number of datagrams at most. Returns how many there were."""
+        """Handles up to DATAGRAMS_PER_WAKE waiting datagrams, and returns their number."""
         for count in range(DATAGRAMS_PER_WAKE):
             if self._closed:  # a sink may have ended the connection
                 return count
@@ -215,7 +217,7 @@ class MediaTransport:
                 continue
             first = self._buffer[0]
             if 127 < first < 192:
-                self._secured(size, now_ns())  # of each: we may have been held up since the first
+                self._secured(size, now_ns())  # timed singly: the process may have stalled
             elif 19 < first < 64:
                 self._records.push(bytes(self._view[:size]))
             elif first < 4:
