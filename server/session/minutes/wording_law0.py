@@ -25,7 +25,7 @@ _KIND_VI = {"opinion": "Ý kiến", "reserved": "Bảo lưu ý kiến", "task": 
 
 
 def first_version_minutes(state: State) -> str:
-    """As far as the session has come."""
+    """Returns the minutes so far, as plain text in the first release's wording."""
     parts = [
         _heading(state),
         _attendance(state),
@@ -57,9 +57,9 @@ def _heading(state: State) -> list[str]:
     ]
 
 
-def _before(state: State, what: str, held: Iterable[str], now: str | None) -> list[str]:
-    others = [f"đồng chí {state.name(person)}" for person in _unique(held) if person != now]
-    return [f"{what}: {'; '.join(others)}."] if others else []
+def _before(state: State, label: str, holders: Iterable[str], now: str | None) -> list[str]:
+    others = [f"đồng chí {state.name(person)}" for person in _unique(holders) if person != now]
+    return [f"{label}: {'; '.join(others)}."] if others else []
 
 
 def _titled(member: Member) -> str:
@@ -102,7 +102,7 @@ def _absent(member: Member) -> str:
 
 
 def _peculiar(state: State, member: Member) -> list[str]:
-    """What of a member's attendance the minutes must state beside the count."""
+    """Returns the lines on a member's late arrival, leaving, moves, vouching or removal."""
     name = member.line.name
     lines = []
     if member.vouched:
@@ -171,7 +171,7 @@ def _item(state: State, item: Item) -> list[str]:
 
 
 def _ended(words: str) -> str:
-    """What somebody typed, ended by one stop."""
+    """Appends a full stop to typed text that lacks final punctuation."""
     return words if words.rstrip()[-1:] in (".", "!", "?", "…", "") else words.rstrip() + "."
 
 

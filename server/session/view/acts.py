@@ -1,4 +1,4 @@
-"""Builds the acts that a next step consists of."""
+"""Builds the actions (buttons) that are offered as a session's next step."""
 
 from collections.abc import Callable
 from typing import Any
@@ -29,13 +29,13 @@ def checked_step(
     try:
         obstacle()
     except Unlawful as refused:
-        round_it = _switching_off(refused)
-        return NextStep(act=shown, blocked=as_refusal(refused), others=[*round_it, *others])
+        remedies = _switching_off(refused)
+        return NextStep(act=shown, blocked=as_refusal(refused), others=[*remedies, *others])
     return NextStep(act=shown, blocked=None, others=others)
 
 
 def _switching_off(refused: Unlawful) -> list[Act]:
-    """No device that sends nothing holds everybody up: the chair may switch it off and go on."""
+    """Offers to mute the camera or microphone whose missing recording blocks the next step."""
     if refused.code not in ("camera_not_recorded", "voice_not_recorded"):
         return []
     params = refused.params
@@ -44,5 +44,5 @@ def _switching_off(refused: Unlawful) -> list[Act]:
 
 
 def matter_act(state: State, purpose: Purpose, **body: str) -> Act:
-    asked = {"item": state.current, "purpose": purpose.value, **body}
-    return make_act(f"propose_{purpose}", "propose-matter", asked)
+    fields = {"item": state.current, "purpose": purpose.value, **body}
+    return make_act(f"propose_{purpose}", "propose-matter", fields)

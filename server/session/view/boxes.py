@@ -12,7 +12,7 @@ from server.session.view.box_models import BoxVote
 
 
 def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVote | None:
-    """Without what only one viewer sees."""
+    """Builds the ballot box's view that all viewers share; None if there is no box."""
     if (box := motion.box) is None:
         return None
     to_vote = motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN)
@@ -48,7 +48,7 @@ def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVot
 
 
 def exposure_warning(state: State, motion: Motion) -> str:
-    """Until the vote that repeats a counted one is closed."""
+    """Returns a warning if repeating a counted secret vote could reveal somebody's choice."""
     over = motion.repeated_by or motion.stage in (MotionStage.CLOSED, MotionStage.ANNOUNCED)
     exposed = None if over else boxes.exposed_by_repeat(state, motion)
     if exposed is None:

@@ -15,7 +15,7 @@ from voting.kinds import MONTHLY
 
 
 def _after_the_votes(state: State) -> list[AgendaLine]:
-    """The last item first."""
+    """Returns the agenda items after the last voting item, in reverse order."""
     lines = (item.line for item in reversed(list(state.items.values())))
     return list(takewhile(lambda line: line.kind != "vote", lines))
 
@@ -29,7 +29,7 @@ def minutes_item(state: State) -> AgendaLine | None:
 
 
 def is_only_minutes(line: AgendaLine) -> bool:
-    """Nothing else is done under this item, so the reading begins when it does."""
+    """Whether the agenda item's title says that it is only for reading the minutes."""
     return _names(line, "only_minutes")
 
 
@@ -39,7 +39,7 @@ def score_item(state: State) -> AgendaLine | None:
 
 
 def time_to_score(state: State) -> bool:
-    """From the score's own item on, or from the conclusion where the agenda has none."""
+    """Whether a monthly session has reached its scoring item or its conclusion."""
     if state.convened.kind not in MONTHLY:
         return False
     if state.stage is not Stage.ITEMS:

@@ -80,7 +80,7 @@ class ViewContext:
 
 @dataclass(frozen=True, slots=True)
 class Viewer:
-    """Whose screen it is. `person` is None for an officer."""
+    """The person and sign-in that a view is built for. `person` is None for an officer."""
 
     person: str | None
     sign_in_id: str | None = None

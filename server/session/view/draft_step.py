@@ -16,14 +16,14 @@ from voting.paper import Slip
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """An act, and the motion whose vote it would open."""
+    """An action offered to the chair, and the motion whose vote it would open."""
 
     act: Act
     motion: Motion | None = None
 
 
 def draft_offers(state: State) -> list[Offer]:
-    """The step and its alternatives; none where the item goes on as one without a draft."""
+    """Returns the chair's next action on the current draft, then alternatives; may be empty."""
     draft = state.draft_of(state.current)
     if draft is None or draft.adopted_by is not None:
         return []
@@ -44,7 +44,7 @@ def draft_offers(state: State) -> list[Offer]:
 
 
 def _secret_acts(state: State, motion: Motion, put: Act) -> list[Act]:
-    """Putting a draft opens its vote, which leaves no moment to ask for a secret one."""
+    """Offers a secret vote on the draft, as the usual action opens a public vote at once."""
     if motion.slip or not _secret_possible(state, motion):
         return []
     act = make_act("secret_draft", "put-draft", {**put.body, "open": False}, **put.params)
@@ -53,7 +53,7 @@ def _secret_acts(state: State, motion: Motion, put: Act) -> list[Act]:
 
 
 def _secret_possible(state: State, motion: Motion) -> bool:
-    """On devices or on paper; either takes a counting board."""
+    """Whether this motion could be voted in secret, on devices or on paper."""
     try:
         matters.require_in_order(state, Matter(Purpose.BOARD))
     except Unlawful:
@@ -63,7 +63,10 @@ def _secret_possible(state: State, motion: Motion) -> bool:
 
 
 def _goes_first(waiting: Motion, draft: Draft) -> bool:
-    """A void vote on an amendment or a part is not pressed on the chair a second time."""
+    """Whether a waiting motion takes precedence over the draft's own next action.
+
+    A void vote on an amendment or a part is not suggested again.
+    """
     if waiting.draft is None:
         return True
     if waiting.draft.whole:

@@ -14,7 +14,7 @@ Names = Mapping[str | None, str]
 
 
 def drafts_view(state: State) -> list[m.DraftShown]:
-    """In the order of the agenda."""
+    """Returns the views of all draft resolutions, in agenda order."""
     drafts = [draft for item in state.items if (draft := state.draft_of(item))]
     pending = state.pending
     voted = pending.item if pending and pending.draft else None
@@ -22,7 +22,7 @@ def drafts_view(state: State) -> list[m.DraftShown]:
 
 
 def version_view(state: State, draft: Draft, version: int) -> m.DraftTextShown:
-    """With its difference from the version before it."""
+    """Returns the view of one draft version, with its diff from the previous one."""
     names: Names = dict(_names(state))
     return m.DraftTextShown(**_text(draft, version, max(1, version - 1), names))
 
@@ -43,32 +43,32 @@ def _draft(draft: Draft, people: tuple[tuple[str, str], ...], voting: bool) -> m
         state="voting" if voting else "adopted" if draft.adopted_by else undecided,
         motion=draft.adopted_by,
         versions=[_version(version, names) for version in draft.versions],
-        amendments=[_amendment(draft, one, names) for one in draft.amendments],
+        amendments=[_amendment(draft, change, names) for change in draft.amendments],
     )
 
 
 def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any]:
     old, new = draft.text_of(since), draft.text_of(version)
-    found, numbers = difference(old, new), labels(new.parts)
+    diff, numbers = difference(old, new), labels(new.parts)
     return {
         "version": version,
         "hash": draft.versions[version - 1].hash,
         "since": since,
         "title": new.title,
-        "title_runs": [] if new.title == old.title else list(found.title),
-        "parts": [_part(one, numbers.get(one.row.id, "")) for one in found.parts],
-        "tasks": [_task(one, names) for one in found.tasks],
+        "title_runs": [] if new.title == old.title else list(diff.title),
+        "parts": [_part(change, numbers.get(change.row.id, "")) for change in diff.parts],
+        "tasks": [_task(change, names) for change in diff.tasks],
     }
 
 
-def _change(one: RowChange[Any]) -> dict[str, Any]:
-    runs = [] if one.change == "kept" else list(one.runs)
-    return {"change": one.change, "moved": one.moved, "runs": runs}
+def _change(diff: RowChange[Any]) -> dict[str, Any]:
+    runs = [] if diff.change == "kept" else list(diff.runs)
+    return {"change": diff.change, "moved": diff.moved, "runs": runs}
 
 
-def _part(one: RowChange[Part], label: str) -> m.PartShown:
-    part = one.row
-    return m.PartShown(id=part.id, kind=part.kind, label=label, text=part.text, **_change(one))
+def _part(diff: RowChange[Part], label: str) -> m.PartShown:
+    part = diff.row
+    return m.PartShown(id=part.id, kind=part.kind, label=label, text=part.text, **_change(diff))
 
 
 def _with_origin(draft: Draft, part: m.PartShown) -> m.PartShown:
@@ -77,8 +77,8 @@ def _with_origin(draft: Draft, part: m.PartShown) -> m.PartShown:
     return part.model_copy(update=known)
 
 
-def _task(one: RowChange[DraftTask], names: Names) -> m.DraftTaskShown:
-    task, old = one.row, one.old or one.row
+def _task(diff: RowChange[DraftTask], names: Names) -> m.DraftTaskShown:
+    task, old = diff.row, diff.old or diff.row
     return m.DraftTaskShown(
         id=task.id,
         person=task.person,
@@ -87,7 +87,7 @@ def _task(one: RowChange[DraftTask], names: Names) -> m.DraftTaskShown:
         due=task.due,
         old_name=names.get(old.person, ""),
         old_due=old.due,
-        **_change(one),
+        **_change(diff),
     )
 
 
@@ -96,14 +96,14 @@ def _version(version: DraftVersion, names: Names) -> m.DraftVersionShown:
     return m.DraftVersionShown.from_row(version, by=by, asked_by=asked_by)
 
 
-def _amendment(draft: Draft, one: DraftAmendment, names: Names) -> m.AmendmentShown:
-    old, new = (part.text if part else "" for part in (one.old, one.new))
-    before = ids_up_to(draft.text_of(one.version), one.after)
+def _amendment(draft: Draft, change: DraftAmendment, names: Names) -> m.AmendmentShown:
+    old, new = (part.text if part else "" for part in (change.old, change.new))
+    before = ids_up_to(draft.text_of(change.version), change.after)
     return m.AmendmentShown.from_row(
-        one,
-        name=names.get(one.person, ""),
+        change,
+        name=names.get(change.person, ""),
         after=next((name for name in before if draft.current.text.part(name)), None),
         text=new,
         runs=list(word_runs(old, new)),
-        outdated=not (draft.applies(one) or draft.contains(one)),
+        outdated=not (draft.applies(change) or draft.contains(change)),
     )

@@ -25,7 +25,7 @@ _CLOCK = "now"  # it comes with every message, and is no news by itself
 
 
 class ViewVersion:
-    """Version `number` of all views. `cost` is the time spent on it so far, in seconds."""
+    """One version of a session's views for all viewers; `cost` is its CPU time in seconds."""
 
     def __init__(
         self, number: int, parts: SharedViewParts, lines: EntryReader, cost: float = 0.0
@@ -52,7 +52,7 @@ class ViewVersion:
             self.cost += time.perf_counter() - begun
 
     def view(self, viewer: Viewer) -> dict[str, Any]:
-        """The viewer's whole view, as JSON; never changed by anybody."""
+        """Returns the viewer's whole view as JSON values; cached, so callers must not modify it."""
         if viewer not in self._views:
             shown = view_of(self._parts, viewer)
             fields = self._fields
@@ -65,7 +65,7 @@ class ViewVersion:
     def snapshot(self, viewer: Viewer, after: int, now: datetime) -> str:
         """The message with the whole view, and the headers of the entries after `after`."""
         view = self.view(viewer) | {_CLOCK: now}
-        return _text({"kind": "snapshot", "view": view, "headers": self._told_after(after)})
+        return _text({"kind": "snapshot", "view": view, "headers": self._headers_after(after)})
 
     def update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
         """The patch message from the older version `since`, which was sent for viewer `then`.
@@ -82,7 +82,7 @@ class ViewVersion:
         if not patch and self.state.seq == since.state.seq:
             return None
         patch[_CLOCK] = self.view(viewer)[_CLOCK]
-        headers = self._told_after(since.state.seq)
+        headers = self._headers_after(since.state.seq)
         return _text({"kind": "update", "patch": patch, "headers": headers})
 
     def _patch(
@@ -93,7 +93,7 @@ class ViewVersion:
         own = _changes(old, new, new.keys() - self._fields)
         return self._alike_changed[since.number] | own
 
-    def _told_after(self, seq: int) -> list[dict[str, Any]]:
+    def _headers_after(self, seq: int) -> list[dict[str, Any]]:
         if seq not in self._headers:
             lines = self._lines(seq, self.state.seq)
             self._headers[seq] = [header_of(line).model_dump() for line in lines]
@@ -101,8 +101,8 @@ class ViewVersion:
 
 
 def _changes(old: dict[str, Any], new: dict[str, Any], fields: Set[str]) -> dict[str, Any]:
-    found = {name: diff(old[name], new[name]) for name in new if name in fields}
-    return {name: part for name, part in found.items() if part is not UNCHANGED}
+    patches = {name: diff(old[name], new[name]) for name in new if name in fields}
+    return {name: part for name, part in patches.items() if part is not UNCHANGED}
 
 
 def _text(message: dict[str, Any]) -> str:

@@ -22,8 +22,10 @@ class MotionVisibility(Enum):
 
 
 def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisibility:
-    """Names to all once the vote is closed; before that to chair and secretary. Whoever has voted
-    sees the counts."""
+    """Returns how much of a vote the viewer may see: text, counts or names.
+
+    All see names once it is closed, chair and secretary before. Whoever has voted sees the counts.
+    """
     if motion.box is not None:  # it has no figures before the count
         closed = motion.closed_at is not None
         return MotionVisibility.NAMES if presides or closed else MotionVisibility.TEXT
@@ -36,12 +38,14 @@ def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisi
 
 
 def current_motion_id(state: State) -> str | None:
-    """The motion that is put, or the last one on the current item."""
+    """Returns the id of the motion under vote, or else of the current item's latest one."""
     if state.pending is not None:
         return state.pending.id
     if state.current is None:
         return None
-    motions = [one for one in state.motions_on(state.current) if not overtaken_by_draft(state, one)]
+    motions = [
+        vote for vote in state.motions_on(state.current) if not overtaken_by_draft(state, vote)
+    ]
     if not motions:
         return None
     # A vote on paper is proposed before its board is elected, and held after.
@@ -50,7 +54,7 @@ def current_motion_id(state: State) -> str | None:
 
 
 def motion_view(state: State, motion: Motion, sight: MotionVisibility, now: datetime) -> m.Motion:
-    """Without the viewer's own ballot."""
+    """Builds a motion's view at this visibility, without the viewer's own ballot."""
     counted = tally_of(motion) if motion.base and motion.slip is None else None
     knows = counted is not None and sight is not MotionVisibility.TEXT
     base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
@@ -92,7 +96,7 @@ def motion_view(state: State, motion: Motion, sight: MotionVisibility, now: date
 
 
 def still_to_vote(motion: Motion) -> list[str]:
-    """Whose ballots an open vote waits for."""
+    """Returns the voters who have not yet voted in a running vote; empty for paper."""
     if motion.stage is not MotionStage.OPEN or motion.base is None or motion.on_paper:
         return []
     return [person for person in motion.base.members if not motion.has_voted(person)]

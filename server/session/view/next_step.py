@@ -47,7 +47,7 @@ MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has th
 
 
 def next_step(case: CommandContext) -> NextStep:
-    """For the chair the step, for others what they may do now or what they wait for."""
+    """Returns the chair's next action, or what another member may do or must wait for."""
     state = case.state
     if state.stage in ENDED:
         return NextStep(act=None, blocked=None, others=[])
@@ -59,7 +59,7 @@ def next_step(case: CommandContext) -> NextStep:
 
 
 def _nobody_writes(state: State) -> bool:
-    """The session secretary took the chair or is gone; offline counts once minutes are due."""
+    """Whether a new session secretary is needed; being offline counts once minutes are due."""
     settled = state.minutes_agreed and not state.minutes_stale
     if state.stage not in CALLED or settled:
         return False
@@ -69,7 +69,7 @@ def _nobody_writes(state: State) -> bool:
 
 
 def waiting_for(code: str, **params: str | int) -> Refusal:
-    """What somebody other than the chair waits for."""
+    """Builds the message that tells a member what they are waiting for."""
     return Refusal(
         code=f"waiting_{code}",
         reason=say(f"session.waiting.{code}", **params),
@@ -135,7 +135,7 @@ def _item_step(case: CommandContext) -> NextStep:
 
 
 def _last_step(case: CommandContext, recess: Act) -> NextStep:
-    """The conclusion, which names what was put off and would go undiscussed."""
+    """Offers to conclude the session, naming any postponed items that remain."""
     later = [i for i in case.state.items.values() if i.stage is ItemStage.POSTPONED]
     step = _plain(case, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
     if step.act is not None and later:
@@ -185,7 +185,7 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
 
 
 def _secretary_next(state: State) -> bool:
-    """A congress has its committee and no secretary, and this is its last item for elections."""
+    """Whether a congress, at its last election item, has a committee but no secretary yet."""
     left = [
         item.line.id
         for item in state.items.values()
@@ -211,7 +211,7 @@ def _draft_step(case: CommandContext, offers: list[Offer], others: list[Act]) ->
 def _floor_acts(state: State) -> list[Act]:
     if state.floor is not None:
         return [make_act("end_floor", "end-floor")]
-    if first := next((one for one in state.queue if state.members[one].present), None):
+    if first := next((person for person in state.queue if state.members[person].present), None):
         return [make_act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
     return []
 

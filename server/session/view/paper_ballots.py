@@ -1,4 +1,4 @@
-"""Builds the view of paper ballots, and the matters that the chair can propose."""
+"""Builds the view of secret votes, on paper or encrypted, and of proposable matters."""
 
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -38,7 +38,7 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
     if motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN):
         voters = voters.union((boxes.present_voters if on_devices else voters_now)(state, motion))
     able = boxes.trustees_of_board if on_devices else counters
-    found = paper_result(state, motion) if figures else None
+    result = paper_result(state, motion) if figures else None
     return PaperVote(
         method=method,
         form=slip.form,
@@ -53,11 +53,11 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
         photographed=bool(counting.photo),
         confirmed_by=list(counting.confirmed),
         confirmations=CONFIRMATIONS,
-        sheet=CountSheet(**asdict(found.sheet)) if found else None,
+        sheet=CountSheet(**asdict(result.sheet)) if result else None,
         photo=counting.photo if figures else "",
         rows=[
             PaperRow(verdict=verdict.value, words=say(f"ballots.verdict.{verdict}"))
-            for verdict in (found.verdicts if found else ())
+            for verdict in (result.verdicts if result else ())
         ],
         effect=effect_of(motion),
         replaced=motion.repeated_by is not None,
@@ -65,7 +65,7 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
 
 
 def matter_offers(state: State) -> Iterator[MatterOffer]:
-    """A step of procedure only where there is a motion for it, the newest."""
+    """Yields the matters that the chair can propose; procedural ones only if a motion fits."""
     for purpose in Purpose:
         if purpose not in PROCEDURE:
             yield _offer(state, Matter(purpose))
@@ -93,8 +93,8 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
     except Unlawful as why:
         refused = f"{why.reason} {why.remedy}"
     else:
-        found = decision_rule(KINDS[purpose], state.rules)
-        rule = say(f"ballots.method.{_method(state, found)}", rule=rule_text(found))
+        decision = decision_rule(KINDS[purpose], state.rules)
+        rule = say(f"ballots.method.{_method(state, decision)}", rule=rule_text(decision))
     fewest, most = matters.name_count_limits(purpose)
     who = matters.who_may_be_named(state, matter)
     if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):

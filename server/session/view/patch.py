@@ -16,9 +16,9 @@ _LINES = "\n"
 
 
 def diff(old: Any, new: Any) -> Patch:
-    """The patch that makes `new` of `old`, or UNCHANGED.
+    """Returns the patch from `old` to `new`, or UNCHANGED.
 
-    Python takes true for 1, so a place that holds a truth value must never hold a number.
+    In Python True == 1, so a field that holds a boolean must never hold a number.
     """
     if old is new or old == new:
         return UNCHANGED
@@ -32,7 +32,7 @@ def diff(old: Any, new: Any) -> Patch:
 
 
 def apply_patch(old: Any, patch: Patch) -> Any:
-    """The new value. What did not change is shared with `old`, which is left as it was."""
+    """Returns `old` with the patch applied, sharing unchanged parts and not modifying it."""
     if not isinstance(patch, dict):
         return patch
     if WHOLE in patch:
@@ -51,17 +51,17 @@ def apply_patch(old: Any, patch: Patch) -> Any:
 
 
 def _object(old: dict[str, Any], new: dict[str, Any]) -> Patch:
-    if any(name in each for name in (WHOLE, GONE) for each in (old, new)):
+    if any(name in side for name in (WHOLE, GONE) for side in (old, new)):
         return {WHOLE: new}
-    found: dict[str, Any] = {}
+    patch: dict[str, Any] = {}
     for name, value in new.items():
         if name not in old:
-            found[name] = {WHOLE: value} if isinstance(value, dict) else value
+            patch[name] = {WHOLE: value} if isinstance(value, dict) else value
         elif (part := diff(old[name], value)) is not UNCHANGED:
-            found[name] = part
+            patch[name] = part
     if gone := [name for name in old if name not in new]:
-        found[GONE] = gone
-    return found
+        patch[GONE] = gone
+    return patch
 
 
 def _list(old: list[Any], new: list[Any]) -> Patch:
@@ -71,22 +71,20 @@ def _list(old: list[Any], new: list[Any]) -> Patch:
     if key is None:
         return _by_place(old, new)
     by, name = key
-    before, after = {name(each): each for each in old}, {name(each): each for each in new}
-    remaining = [each for each in before if each in after]
-    if remaining != [each for each in after if each in before]:
+    before, after = {name(row): row for row in old}, {name(row): row for row in new}
+    remaining = [id_ for id_ in before if id_ in after]
+    if remaining != [id_ for id_ in after if id_ in before]:
         return new  # another order: rare, and simplest expressed by the list itself
-    drop = [each for each in before if each not in after]
+    drop = [id_ for id_ in before if id_ not in after]
     change = {
-        each: part
-        for each in remaining
-        if (part := diff(before[each], after[each])) is not UNCHANGED
+        id_: part for id_ in remaining if (part := diff(before[id_], after[id_])) is not UNCHANGED
     }
-    add = [[place, each] for place, each in enumerate(new) if name(each) not in before]
+    add = [[place, row] for place, row in enumerate(new) if name(row) not in before]
     return _smaller(new, by, drop, change, add)
 
 
 def _key_of(old: list[Any], new: list[Any]) -> tuple[str, Callable[[Any], str]] | None:
-    """How the elements of both lists are told apart, or None."""
+    """Returns the field and getter that uniquely identify both lists' elements, or None."""
     first = old[0]
     if isinstance(first, str):
         texts = _distinct_texts(old) and _distinct_texts(new)
@@ -109,7 +107,7 @@ def _distinct_texts(names: list[Any]) -> bool:
 
 
 def _by_place(old: list[Any], new: list[Any]) -> Patch:
-    """Lists that grow at the end, change where they stand, or lose the oldest."""
+    """Diffs lists by index, for those that are appended to, edited or trimmed at the front."""
     first = 0
     if old[0] != new[0] and len(old) <= len(new) + 1:
         first = next((n for n in range(1, len(old)) if old[n:] == new[: len(old) - n]), 0)
@@ -118,8 +116,8 @@ def _by_place(old: list[Any], new: list[Any]) -> Patch:
         return new
     change = {
         str(first + place): part
-        for place, each in enumerate(remaining)
-        if (part := diff(each, new[place])) is not UNCHANGED
+        for place, element in enumerate(remaining)
+        if (part := diff(element, new[place])) is not UNCHANGED
     }
     add = [[place, new[place]] for place in range(len(remaining), len(new))]
     return _smaller(new, BY_PLACE, [str(n) for n in range(first)], change, add)
@@ -128,7 +126,7 @@ def _by_place(old: list[Any], new: list[Any]) -> Patch:
 def _smaller(
     new: list[Any], by: str, drop: list[str], change: dict[str, Any], add: list[Any]
 ) -> Patch:
-    """The list patch, or the list itself where that says no more."""
+    """Returns the list patch, or the whole new list if that is smaller."""
     if len(drop) + len(change) + len(add) > len(new) and len(drop) + len(add) > len(change):
         return new
     parts = {"drop": drop, "set": change, "add": add}
@@ -138,14 +136,14 @@ def _smaller(
 def _patched_list(old: list[Any], patch: dict[str, Any]) -> list[Any]:
     by = patch["by"]
     drop, change = set(patch.get("drop", ())), patch.get("set", {})
-    found = []
-    for place, each in enumerate(old):
-        name = str(place) if by == BY_PLACE else each if by == BY_ITSELF else each[by]
+    new = []
+    for place, element in enumerate(old):
+        name = str(place) if by == BY_PLACE else element if by == BY_ITSELF else element[by]
         if name not in drop:
-            found.append(apply_patch(each, change[name]) if name in change else each)
-    for place, each in patch.get("add", ()):
-        found.insert(place, each)
-    return found
+            new.append(apply_patch(element, change[name]) if name in change else element)
+    for place, element in patch.get("add", ()):
+        new.insert(place, element)
+    return new
 
 
 def _text(old: str, new: str) -> Patch:

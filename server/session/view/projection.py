@@ -12,7 +12,7 @@ class Projection(Model):
 
 
 def for_audience(view: SessionView) -> SessionView:
-    """A view of nobody in particular, without anything that the stage does not draw.
+    """Strips an anonymous view down to what the meeting room's projector may show.
 
     Such a view already lacks notes, the room's code and the counts of an open vote.
     """
@@ -23,8 +23,8 @@ def for_audience(view: SessionView) -> SessionView:
         update={
             "people": [p.model_copy(update={"reason": "", "key_id": None}) for p in view.people],
             "motions": current,
-            "documents": [one for one in view.documents if one.id == shown],
-            "drafts": [one for one in view.drafts if one.id == view.current_item],
+            "documents": [doc for doc in view.documents if doc.id == shown],
+            "drafts": [draft for draft in view.drafts if draft.id == view.current_item],
             "work": view.work.model_copy(update={name: [] for name in _PRIVATE_WORK}),
             "chat": [],
             "minutes_draft": "",

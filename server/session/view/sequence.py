@@ -46,7 +46,7 @@ def _joined(state: State, act: Act) -> Act:
 
 
 def _onwards(state: State) -> list[Act]:
-    """Into the next item, or to the conclusion; never past an item that was put off."""
+    """Returns the actions that start the next item or conclude, never skipping a postponed one."""
     put_off = any(item.stage is ItemStage.POSTPONED for item in state.items.values())
     ending = [make_act("conclude", "conclude"), *_reading(state)]
     item = next_item(state)
@@ -63,7 +63,7 @@ def _onwards(state: State) -> list[Act]:
 
 
 def _reading(state: State) -> list[Act]:
-    """The minutes contain the score, so they wait for it."""
+    """Returns the action to read the minutes, unless the score that they contain is missing."""
     return [] if _unscored(state) else [make_act("read_minutes", "read-minutes")]
 
 
@@ -97,7 +97,7 @@ def _own_check_in(case: CommandContext) -> Act:
 
 def _next_speaker(case: CommandContext) -> Act | None:
     state = case.state
-    person = next((one for one in state.queue if state.members[one].present), None)
+    person = next((member for member in state.queue if state.members[member].present), None)
     if person is None or not allowed_commands(case, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))

@@ -33,16 +33,16 @@ _DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint woul
 
 
 class SharedViewParts:
-    """The parts of the views of one state and its surroundings, each made when first asked for."""
+    """The view parts that all viewers of one state share, each built on first use."""
 
-    def __init__(self, state: State, around: ViewContext, now: datetime, head: m.Head) -> None:
-        self.state, self.around, self.now, self.head = state, around, now, head
+    def __init__(self, state: State, context: ViewContext, now: datetime, head: m.Head) -> None:
+        self.state, self.context, self.now, self.head = state, context, now, head
         self._motions: dict[tuple[str, MotionVisibility], m.Motion] = {}
 
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
-        state, around, convened = self.state, self.around, self.state.convened
+        state, context, convened = self.state, self.context, self.state.convened
         return {
             "id": state.session,
             "cell_name": convened.cell_name,
@@ -61,8 +61,8 @@ class SharedViewParts:
             "secretary": state.secretary,
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
-            "leaderless": leaderless_notice(state, around.serving_since, self.now),
-            "people": [_person(state, member, around) for member in state.members.values()],
+            "leaderless": leaderless_notice(state, context.serving_since, self.now),
+            "people": [_person(state, member, context) for member in state.members.values()],
             "quorum": _quorum(state),
             "items": _items(state),
             "current_item": state.current,
@@ -73,29 +73,29 @@ class SharedViewParts:
             "queue": list(state.queue),
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
-            "recorder": _recorder(state, around, self.now),
+            "recorder": _recorder(state, context, self.now),
             "drafts": drafts_view(state),
             "work": work_view(state),
             "guests": _guests(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
             "minutes_agreed": state.minutes_agreed,
-            "delivery": _delivery(state, around),
+            "delivery": _delivery(state, context),
             "head": self.head,
             "witnessed_seq": state.witnessed_seq,
             "witnessed": _witnessed(state),
-            "upper_committee_connected": around.upper_connected,
-            "media_down": around.media_down,
-            "trouble": say(f"refused.{around.trouble}") if around.trouble else "",
+            "upper_committee_connected": context.upper_connected,
+            "media_down": context.media_down,
+            "trouble": say(f"refused.{context.trouble}") if context.trouble else "",
         }
 
     @cached_property
     def minutes(self) -> str:
-        """As they grow, for the two who see them."""
+        """The text of the minutes so far, shown to chair and secretary."""
         return minutes_to_read_out(self.state)
 
     def motion(self, motion: Motion, sight: MotionVisibility) -> m.Motion:
-        """The motion as all see it who may see as much."""
+        """Returns the motion's view at this visibility level, cached."""
         key = (motion.id, sight)
         if key not in self._motions:
             self._motions[key] = motion_view(self.state, motion, sight, self.now)
@@ -112,9 +112,9 @@ def _title(state: State, member: Member) -> str:
     return say("session.title.secretary") if takes_minutes else member.line.title
 
 
-def _person(state: State, member: Member, around: ViewContext) -> m.Person:
+def _person(state: State, member: Member, context: ViewContext) -> m.Person:
     line = member.line
-    live = around.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
+    live = context.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
     barred = member.barred if member.noted else None
     return m.Person(
         id=line.id,
@@ -131,7 +131,7 @@ def _person(state: State, member: Member, around: ViewContext) -> m.Person:
         checked_in=member.checked_in,
         entered=member.present and member.unmarked is not None,
         vouched_by=list(member.vouched_by),
-        reason=barred.text_vi if barred else member.reason or _excuse(member, around),
+        reason=barred.text_vi if barred else member.reason or _excuse(member, context),
         barred=barred is not None,
         line=live.line,
         key_id=member.certificates[-1].key_id if member.certificates else None,
@@ -141,10 +141,10 @@ def _person(state: State, member: Member, around: ViewContext) -> m.Person:
     )
 
 
-def _excuse(member: Member, around: ViewContext) -> str:
-    """Until the roll is finished: then it stands in the log."""
+def _excuse(member: Member, context: ViewContext) -> str:
+    """Returns the excuse from a member's reply to the summons, until the roll call logs it."""
     waited_for = member.attendance is Attendance.EXPECTED
-    return around.excuses.get(member.line.id, "") if waited_for else ""
+    return context.excuses.get(member.line.id, "") if waited_for else ""
 
 
 def _quorum(state: State) -> m.Quorum:
@@ -163,8 +163,7 @@ def _quorum(state: State) -> m.Quorum:
 
 
 def _items(state: State) -> list[m.ItemState]:
-    """Nothing here moves with the clock: `expected_at` follows from what has begun and the planned
-    minutes, and the reader counts the seconds of an item that is not ended from `started_at`."""
+    """Builds the agenda items' views. They do not depend on the clock: clients count seconds."""
     shown = []
     expected = state.opened_at or state.starts_at
     for item in state.items.values():
@@ -172,7 +171,9 @@ def _items(state: State) -> list[m.ItemState]:
         begun = item.started_at
         at = begun or expected
         until = item.ended_at or state.ended_at
-        spent = sum(((one.end or until) - one.start).total_seconds() for one in item.spans if until)
+        spent = sum(
+            ((span.end or until) - span.start).total_seconds() for span in item.spans if until
+        )
         if item.stage is not ItemStage.POSTPONED:
             expected = item.ended_at or at + timedelta(minutes=line.minutes)
         agenda = AgendaItem(
@@ -216,8 +217,8 @@ def _floor(state: State) -> m.Speaking | None:
     )
 
 
-def _recorder(state: State, around: ViewContext, now: datetime) -> m.RecorderState:
-    recorder_status = around.recorder
+def _recorder(state: State, context: ViewContext, now: datetime) -> m.RecorderState:
+    recorder_status = context.recorder
     recorder_state = state.recorder
     stage = enum_value(recorder_state.stage)
     if (
@@ -242,8 +243,8 @@ def _recorder(state: State, around: ViewContext, now: datetime) -> m.RecorderSta
     )
 
 
-def _delivery(state: State, around: ViewContext) -> m.Delivery:
-    facts = around.delivery
+def _delivery(state: State, context: ViewContext) -> m.Delivery:
+    facts = context.delivery
     receipt = None
     if state.report_received is not None:
         event = state.report_received
@@ -285,13 +286,13 @@ def _delivery(state: State, around: ViewContext) -> m.Delivery:
 
 
 def _review(state: State) -> Review | None:
-    found = state.review
-    if found is None:
+    review = state.review
+    if review is None:
         return None
     return Review(
-        state=found.state,
-        note=found.note,
-        at=from_text(found.reviewed_at),
+        state=review.state,
+        note=review.note,
+        at=from_text(review.reviewed_at),
         asks=open_return(state) is not None,
     )
 
@@ -305,9 +306,9 @@ def _contributions(state: State) -> list[m.Contribution]:
 
 def _guests(state: State) -> tuple[m.GuestShown, ...]:
     return tuple(
-        m.GuestShown(id=key, name=one.name, committee=one.committee, admitted=one.stage == "in")
-        for key, one in state.guests.items()
-        if one.stage != "out" and state.stage not in ENDED
+        m.GuestShown(id=key, name=who.name, committee=who.committee, admitted=who.stage == "in")
+        for key, who in state.guests.items()
+        if who.stage != "out" and state.stage not in ENDED
     )
 
 
@@ -316,5 +317,5 @@ def _chat(state: State) -> list[m.Message]:
 
 
 def _witnessed(state: State) -> Witnessed | None:
-    found = state.witnessed
-    return Witnessed.model_validate(to_data(found)) if found else None
+    event = state.witnessed
+    return Witnessed.model_validate(to_data(event)) if event else None

@@ -11,7 +11,7 @@ from voting.signing import to_base64url
 
 
 def sign_head(keys: Keyring, state: State) -> Head:
-    """The signed head; clients keep it and so witness the log up to here."""
+    """Signs the log's current head, which clients keep as evidence against later changes."""
     time = to_text(state.time)
     statement = {"session": state.session, "seq": state.seq, "hash": state.head, "time": time}
     return Head(
@@ -36,7 +36,7 @@ def header_of(line: Entry) -> EventHeader:
 
 
 def sign_ack(keys: Keyring, line: Entry, subject: str) -> Ack:
-    """To be given only once the entry is durable."""
+    """Signs the acknowledgement of a log entry. Call it only once the entry is durable."""
     statement: dict[str, Any] = {
         "purpose": "ack",
         "session": line.session,
@@ -58,7 +58,7 @@ def sign_ack(keys: Keyring, line: Entry, subject: str) -> Ack:
 def sign_device_certificate(
     keys: Keyring, state: State, person: str, certificate: Certificate
 ) -> DeviceCertificate:
-    """Over {purpose, installation, session, member, key_id, spki, certified_at, seq}."""
+    """Signs the certificate that binds a device key to a member for this session."""
     statement = {
         "purpose": "device-certificate",
         "installation": state.convened.installation,

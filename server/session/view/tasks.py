@@ -36,7 +36,7 @@ def work_view(state: State) -> WorkShown:
     return WorkShown(
         step=state.work.step_of(state.current),
         reviewed=list(facts.reviewed),
-        review_revisions={one.id: review_revision(state, one.id) for one in facts.reviewed},
+        review_revisions={task.id: review_revision(state, task.id) for task in facts.reviewed},
         orphaned=_orphaned(state),
         answers=list(facts.answers),
         tasks=list(facts.tasks),

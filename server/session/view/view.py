@@ -31,7 +31,7 @@ def view(
 
 def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
     """The same, for one of many viewers."""
-    state, around = parts.state, parts.around
+    state, around = parts.state, parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
