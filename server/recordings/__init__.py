@@ -1,2 +1,1 @@
-"""Everything about recordings in the application: keys, storage, playback, retention,
-transcripts."""
+"""Recordings in the application: keys, storage, playback, retention and transcripts."""

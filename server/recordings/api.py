@@ -33,39 +33,37 @@ from server.store.rows import Values
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
-    """Sessions from the first arrival to the end, each with a fresh token for a hidden subscriber.
+    """Lists the sessions that a recorder must record, each with a hidden subscriber's token.
 
-    A recorder that gives its name (`?recorder=`) shares the sessions with the others; one that
-    gives none, as before there were several, records all.
-    It says as it asks (`?problem=`) why it could not write, if so, also between sessions,
-    and how many seconds ago it last was too slow for large pictures (`?overloaded=`).
-    With `?wait=1` the answer is held for some seconds while the installation is idle.
-    The nonce changes when a vote opens and closes: the recorder then states at once where it is.
+    Recorders that give a name (`?recorder=`) share the sessions; an unnamed one records all.
+    `?problem=` reports why it cannot write, and `?overloaded=` how many seconds ago it was too slow
+    for large video. `?wait=1` long-polls while the installation is idle. The nonce changes when a
+    vote opens or closes, which makes the recorder send a checkpoint at once.
     """
     services, jobs = call.services, []
-    asked = call.request.query_params
-    recorder = asked.get("recorder", "")
+    query = call.request.query_params
+    recorder = query.get("recorder", "")
     if recorder and not assignment.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
 
     def record_status() -> None:
         services.probes.record_recorder_status(
-            recorder, asked.get("problem", "")[:200], services.clock()
+            recorder, query.get("problem", "")[:200], services.clock()
         )
 
     record_status()  # before the database query, which a full disk would also fail
-    services.probes.record_overload(asked.get("overloaded", ""), call.now)
+    services.probes.record_overload(query.get("overloaded", ""), call.now)
     await hold_while_idle(call, record_status)
     running = frozenset(await services.database.read(sessions.to_record))
-    mine = (
+    assigned = (
         await assignment.assign_sessions(services.database, running, recorder)
         if recorder
         else running
     )
-    may_caption = mine and services.config.words.captions
+    may_caption = assigned and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     services.recipients.evict_except(running)
-    for state in await session_service(services).log.states(sorted(mine)):
+    for state in await session_service(services).log.states(sorted(assigned)):
         session_id = state.session
         jobs.append(
             m.RecorderJob(
@@ -81,14 +79,13 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 recipient=await services.recipients.recipient_of(services, session_id, recorder),
             )
         )
-    return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - mine))
+    return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - assigned))
 
 
 async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
-    """Stores the signed statement as posted and lets the session law draw its conclusions.
+    """Verifies and stores a recorder's signed checkpoint, and applies it to the session.
 
-    A statement no newer than the last one is not taken: replayed, it would vouch for a recorder
-    that has stopped since.
+    Refuses one no newer than the last: a replay could hide that the recorder has stopped.
     """
     posted = await _verified_body(call)
     services, statement, now = call.services, call.body, call.now
@@ -130,22 +127,22 @@ async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
 
 
 def _finish_remnant(conn: Connection, session_id: str, values: Values, now: datetime) -> None:
-    """Another end than the stored one means that the folder needs the committee's copy."""
+    """Finishes a restored recording, and marks it lost if its end differs from the stored one."""
     if store.finish(conn, session_id, values, now):
         restores.mark_recording_lost(conn, session_id)
 
 
 async def show_recording(call: Call) -> m.Recording:
-    found = await build_recording(call.services, call.path["session_id"])
+    recording = await build_recording(call.services, call.path["session_id"])
     await audit_log.log_access(call, "opened")
-    return found
+    return recording
 
 
 async def read_file(call: Call) -> Response:
-    found = await open_recording_file(call.services, call.path["session_id"], call.path["file"])
+    response = await open_recording_file(call.services, call.path["session_id"], call.path["file"])
     if call.path["file"] != THUMBNAIL:
         await audit_log.log_access_once(call, "played")
-    return found
+    return response
 
 
 async def show_verdict(call: Call) -> m.Verdict:
@@ -153,7 +150,7 @@ async def show_verdict(call: Call) -> m.Verdict:
 
 
 async def _verified_body(call: Call[Checkpoint | m.RecordingFinished]) -> SignedBody:
-    """The body as posted, once its signature is verified and its session is known."""
+    """Returns the recorder's raw request body after checking its signature and session."""
     assert isinstance(call.request, Request)
     posted = SignedBody(
         await call.request.body(),

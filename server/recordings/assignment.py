@@ -1,9 +1,4 @@
-"""Assigns sessions to recorders evenly, through leases taken as they poll.
-
-A recording never moves while its recorder is alive. When a recorder stops polling, the
-others take over its sessions and continue in the same folder, which all of them must be
-able to reach.
-"""
+"""Assigns sessions to recorders evenly, through leases taken as they poll."""
 
 import re
 from collections.abc import Collection, Mapping
@@ -13,29 +8,33 @@ from server.store.database import Connection, Database
 
 LEASE_SECONDS = 10  # seconds; a dead recorder's sessions wait so long
 RENEW_MARGIN = 5  # seconds before the end
-NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # a supervisor's seat, and who sits there now
+NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the process id
 
 
 async def assign_sessions(
     database: Database, running: Collection[str], recorder: str
 ) -> frozenset[str]:
-    """The sessions of these that the asking recorder is to record. Writes only where it must."""
+    """Returns the sessions that this recorder must record, taking leases only when needed.
+
+    A recording never moves while its recorder is alive. When one stops polling, the others take
+    over its sessions and continue in the same folder, which all of them must be able to reach.
+    """
     settled = await database.read(_current_assignment, running, recorder)
     return await database.write(_acquire_leases, running, recorder) if settled is None else settled
 
 
 def fair_share(
-    running: Collection[str], held: Mapping[str, str], living: Collection[str], recorder: str
+    running: Collection[str], holders: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
     """Return the sessions that a recorder should record.
 
     They are its own, its dead predecessor's, and its share of the unassigned ones.
     """
-    mine = [s for s in running if _same_seat(held.get(s, ""), recorder)]
-    free = [s for s in running if s not in held]
+    own = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
+    free = [s for s in running if s not in holders]
     recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}
     fair = -(-len(running) // len(recorders))
-    return mine + free[: max(0, fair - len(mine))]
+    return own + free[: max(0, fair - len(own))]
 
 
 def _current_assignment(

@@ -5,9 +5,9 @@ from server.session.log.state import State
 
 
 def large_cameras(state: State) -> list[str] | None:
-    """None means everybody's. The recorder adds whomever it hears speaking.
+    """Returns whose cameras are recorded at full size, or None for everybody's.
 
-    The meeting room's camera shows many people at once, who could not be told apart if small.
+    The recorder adds active speakers. The room's camera is included, as it shows many people.
     """
     if not state.rules.flag("recording.listeners_small") or state.pending:
         return None

@@ -19,7 +19,7 @@ from server.store.oversight import verdicts as store
 NO_FILES = FetchBudget(seconds=0, bytes=0)  # the handover brings them, when the cell has time
 RETRY_DELAY = timedelta(minutes=10)  # after a check that did not end
 LEAST_INTERVAL = timedelta(minutes=1)
-AGE_FACTOR = 3  # deadlines pass and copies decay unannounced: check again, ever more rarely
+AGE_FACTOR = 3  # recheck at growing intervals, as deadlines pass and copies can be damaged
 PAUSE_FACTOR = 2  # times the processor time of a check: a backlog takes a third of a core at most
 
 
@@ -42,7 +42,7 @@ async def check_and_store(
 
 
 class VerdictChecker:
-    """The background job: one report per run."""
+    """The background job that recomputes the verdict of one received report per run."""
 
     def __init__(self, services: CoreServices) -> None:
         self.services = services

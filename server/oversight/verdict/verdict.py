@@ -1,4 +1,4 @@
-"""Verifies a received report: its signature, and its agreement with what we witnessed."""
+"""Verifies a received report: its signature, and its agreement with what we countersigned."""
 
 import io
 import zipfile
@@ -82,17 +82,17 @@ from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
 SAME_DAY = timedelta(hours=12)
-MAX_EARLIER_REPORTS = 8  # reports that one is held against
+MAX_EARLIER_REPORTS = 8  # earlier reports that a report is compared with
 INITIAL_BUDGET = FetchBudget(
     seconds=8, bytes=8 * 1024 * 1024
 )  # of a recording, before the officer reads
-# Each time they ask to go on.
+# The budget for each further request to continue the check.
 CONTINUE_BUDGET = FetchBudget(seconds=20, bytes=512 * 1024 * 1024, again=timedelta(0))
 
 
 @dataclass(frozen=True, slots=True)
 class CommitteeEvidence:
-    """What this committee has of the session beside its report."""
+    """The committee's own evidence about a session, against which its report is verified."""
 
     hashes: Mapping[int, str]  # of its entries
     times: Mapping[int, datetime | None] = field(default_factory=dict)  # when each of them came
@@ -119,7 +119,7 @@ def _key_event(row: KeyDirectoryRow) -> DeviceKeyEvent:
 async def verify_received_report(
     services: CoreServices, row: ReceivedReport, now: datetime, budget: FetchBudget, pages: str = ""
 ) -> Verdict:
-    """Every check as one sentence; computed anew from the file as it lies in our store.
+    """Runs every check on a stored report and returns the verdict.
 
     `budget` is for files of the recording that have not come yet. `pages` is the hash of the
     web bundle that we serve.
@@ -138,7 +138,7 @@ async def verify_received_report(
         times[seq] = at or times.get(seq)
     senders = await read(peer_keys.keys_of, row.peer_id)
     sent = await read(lambda conn: dispatches.find(conn, peer_id=row.peer_id, kind="permit"))
-    notes = {one.sha256: one.review_note for one in await read(store.returned_reports, *session)}
+    notes = {old.sha256: old.review_note for old in await read(store.returned_reports, *session)}
     known = CommitteeEvidence(
         await witnessed_hashes(services, row),
         times,
@@ -149,12 +149,12 @@ async def verify_received_report(
         notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
         [
-            SameDaySession(one.title, one.starts_at, one.stage)
-            for one in await read(store.opened_around, *session, SAME_DAY)
+            SameDaySession(other.title, other.starts_at, other.stage)
+            for other in await read(store.opened_around, *session, SAME_DAY)
         ],
         await _earlier_logs(services, *session),
         pages,
-        [dispatch_envelopes.parse_dispatch(one) for one in sent],
+        [dispatch_envelopes.parse_dispatch(envelope) for envelope in sent],
         downtimes=await read(all_downtimes),
         boxes=BoxEvidence(
             await read(ballots.of_session, row.session_id),
@@ -164,8 +164,8 @@ async def verify_received_report(
             proved_on_arrival=True,
         ),
     )
-    ours = services.keys.public_keys
-    checks = await in_long_task_pool(package_checks, data, row, known, ours)
+    own_keys = services.keys.public_keys
+    checks = await in_long_task_pool(package_checks, data, row, known, own_keys)
     issued = await read(issuing.versions, *session)
     late = overdue_findings(await in_long_task_pool(_required_documents, data), issued, now)
     signed = (*document_faults(issued), *correction_notes(issued), *late)
@@ -176,14 +176,14 @@ async def verify_received_report(
         if log
         else Outside()
     )
-    found = [*checks, *passed_signatures(issued)]
-    answers = await in_long_task_pool(_answers, log, found, outside, known.recording)
+    findings = [*checks, *passed_signatures(issued)]
+    answers = await in_long_task_pool(_answers, log, findings, outside, known.recording)
     return build_verdict(checks, answers, now).model_copy(update={"unsigned": bool(late)})
 
 
 def _answers(
     log: Sequence[VerifiedEntry],
-    found: Sequence[Finding],
+    findings: Sequence[Finding],
     outside: Outside,
     recording: RecordingEvidence,
 ) -> Answers:
@@ -192,11 +192,11 @@ def _answers(
         copy = trusted_manifest(log, recording)
         if copy and isinstance(manifest := read_manifest(copy.lines), Manifest):
             records = manifest.records
-    return answer(log, found, outside, records)
+    return answer(log, findings, outside, records)
 
 
 def _required_documents(data: bytes) -> RequiredDocuments | None:
-    """None of a log that cannot be read, which the other checks say."""
+    """Returns the signed documents that a report requires, or None if its log is unreadable."""
     try:
         return required_documents(fold_history(entries_of(unpack_report(data))))
     except (
@@ -212,14 +212,17 @@ def _required_documents(data: bytes) -> RequiredDocuments | None:
 async def _earlier_logs(
     services: CoreServices, peer_id: str, session_id: str
 ) -> list[list[VerifiedEntry]]:
-    """Back to the second monthly session: the last may have been convened before that one ended."""
+    """Loads the cell's earlier logs, back to the second-last regular session.
+
+    Two are needed, because the last may have been convened before its predecessor ended.
+    """
     logs: list[list[VerifiedEntry]] = []
     read = services.database.read
     for blob in await read(store.reported_before, peer_id, session_id, MAX_EARLIER_REPORTS):
         with suppress(BlobMissing):
             log = await in_long_task_pool(_log, await services.blobs.get(blob))
             logs += [log] if log and log[0].data else []
-        if sum(carried_tasks.session_kind(one) in REGULAR for one in logs) == 2:
+        if sum(carried_tasks.session_kind(earlier) in REGULAR for earlier in logs) == 2:
             break
     return logs
 
@@ -227,24 +230,24 @@ async def _earlier_logs(
 async def _recording(
     services: CoreServices, row: ReceivedReport, data: bytes, budget: FetchBudget
 ) -> RecordingEvidence:
-    """What the cell gives of its recording now, and what it gave before."""
+    """Refreshes the recording's manifest and hashes from the cell, and returns all evidence."""
     async with PeerClient(services.keys, services.clock) as client:
         fetched = await refresh_manifest(services, client, row)
-        found = await load_recording_evidence(services, row, fetched)
+        evidence = await load_recording_evidence(services, row, fetched)
         log = await in_thread_pool(_log, data)
-        if log and await hash_segments(services, client, row, log, found, budget):
-            found = await load_recording_evidence(services, row, fetched)
-    tried = await decryption_check.check_decryption(services, row, log, found) if log else ()
-    late = await check_supplement(services, row, log, found) if log else []
-    if log and found.copies:
+        if log and await hash_segments(services, client, row, log, evidence, budget):
+            evidence = await load_recording_evidence(services, row, fetched)
+    sample = await decryption_check.check_decryption(services, row, log, evidence) if log else ()
+    late = await check_supplement(services, row, log, evidence) if log else []
+    if log and evidence.copies:
         late += await check_lost_speech(services, row)
-    if found.held:  # decrypting reads files, and may have found one damaged
-        found = await load_recording_evidence(services, row, fetched)
-    return replace(found, unsealing=tried, late=late)
+    if evidence.held:  # decrypting reads files, and may have found one damaged
+        evidence = await load_recording_evidence(services, row, fetched)
+    return replace(evidence, unsealing=sample, late=late)
 
 
 def _log(data: bytes) -> list[VerifiedEntry]:
-    """The package's log as far as it holds; what is wrong with it is found with everything else."""
+    """Returns the log entries of a report package that verify. Other checks report the faults."""
     try:
         return read_log(lines_of(unpack_report(data).files.get(LOG, b"")), Findings())
     except PackageUnusable:
@@ -262,8 +265,8 @@ def build_verdict(checks: list[Finding], answers: Answers, now: datetime) -> Ver
         unchecked=sum(check.level == "unchecked" for check in checks),
         notes=sum(check.level == "note" for check in checks),
         checks=[
-            {"ok": one.level == "ok", "level": one.level, "sentence": one.sentence}
-            for one in checks
+            {"ok": check.level == "ok", "level": check.level, "sentence": check.sentence}
+            for check in checks
         ],
         checked_at=now,
         answers=answers,
@@ -279,18 +282,18 @@ def passed_check(key: str, /, **params: Any) -> Finding:
 
 
 def package_checks(
-    data: bytes, row: ReceivedReport, known: CommitteeEvidence, ours: Sequence[PublicKey]
+    data: bytes, row: ReceivedReport, known: CommitteeEvidence, own_keys: Sequence[PublicKey]
 ) -> list[Finding]:
     """Checks the package of a received report.
 
-    `ours` are the keys with which we may have countersigned the session while it ran.
+    `own_keys` are the keys with which we may have countersigned the session while it ran.
     """
     try:
         package = unpack_report(data)
         key = verify_report_package(package, known.senders)
     except PackageUnusable as error:
         return [_unusable(error.reason)]
-    found = [
+    checks = [
         passed_check(
             "sealed",
             files=len(package.files),
@@ -299,63 +302,63 @@ def package_checks(
         )
     ]
     if package.sha256 != row.sha256:
-        found.append(failed_check("other_report"))
+        checks.append(failed_check("other_report"))
     findings = Findings()
     with zipfile.ZipFile(io.BytesIO(data)) as file:
         later = {key.key_id for key in known.senders}
-        log = verify_source(ZipSource(file), findings, ours, later)
-    found += findings.found
+        log = verify_source(ZipSource(file), findings, own_keys, later)
+    checks += findings.found
     if log:
         more = Findings()
         more.found += check_documents_against_log(package, log)
         more.found += replay_findings(package.files[LOG])
         check_boxes(log, known.boxes, more)
         try:
-            _compare(log, known, ours, row.received_at, more)
+            _compare(log, known, own_keys, row.received_at, more)
             more.found += check_against_other_sessions(
                 log, RelatedSessions(known.others, known.earlier)
             )
             more.found += carried_tasks.check_carried_tasks(log, known.earlier)
             permit = permits.check_permit(log, known.permits)
-            more.found += (replace(one, topic="lawful", code="permit") for one in permit)
+            more.found += (replace(check, topic="lawful", code="permit") for check in permit)
         except MALFORMED_DATA_ERRORS as error:
             more.broken(say("portal.verdict.odd", error=type(error).__name__))
-        found += more.found
-    return found
+        checks += more.found
+    return checks
 
 
 def _compare(
     log: Sequence[VerifiedEntry],
     known: CommitteeEvidence,
-    ours: Sequence[PublicKey],
+    own_keys: Sequence[PublicKey],
     received_at: datetime,
     findings: Findings,
 ) -> None:
-    """The delivered log with what arrived separately: entries, keys, recording."""
+    """Compares the reported log with the entries, keys and recording that arrived separately."""
     arrival_times = {seq: known.times.get(seq) for seq in known.hashes}
-    found = classify_arrivals(log, arrival_times, ours, received_at, known.downtimes)
+    arrivals = classify_arrivals(log, arrival_times, own_keys, received_at, known.downtimes)
     differs = next(_differences(log, known.hashes), None)
     if differs is not None:
         findings.broken(say("portal.verdict.history_differs", line=differs))
     else:
-        findings.found += check_arrival_times(found)
+        findings.found += check_arrival_times(arrivals)
     if known.results:
         findings.broken(say("portal.verdict.told_otherwise", told="; ".join(known.results)))
     served = (log[0].data or {}).get("web_bundle", known.pages)
     if known.pages and served != known.pages:
         findings.note(say("portal.verdict.other_pages"))
     findings.found += check_device_keys(
-        log, known.keys, known.keys_elsewhere, found.behind, found.afterwards
+        log, known.keys, known.keys_elsewhere, arrivals.behind, arrivals.afterwards
     )
-    findings.found += check_returned_reports(log, known.notes, ours)
-    recording = replace(known.recording, excused=found.excused)
-    findings.found += check_recording_evidence(log, recording, found.times)
+    findings.found += check_returned_reports(log, known.notes, own_keys)
+    recording = replace(known.recording, excused=arrivals.excused)
+    findings.found += check_recording_evidence(log, recording, arrivals.times)
 
 
 def verify_source(
-    source: Source, findings: Findings, ours: Sequence[PublicKey], later: Collection[str]
+    source: Source, findings: Findings, own_keys: Sequence[PublicKey], later: Collection[str]
 ) -> list[VerifiedEntry]:
-    """The independent verifier's checks; the log's entries as far as they verify."""
+    """Runs the independent verifier on a report and returns the log entries that verify."""
     lines = source.read(LOG).split(b"\n")
     try:
         log = read_log(lines[:-1] if not lines[-1] else lines, findings)
@@ -363,7 +366,7 @@ def verify_source(
             return []
         account = read_session(log, findings)
         check_report(source, log, account, findings, _successor_key_ids(source, log, later))
-        check_witness(log, ours, findings)
+        check_witness(log, own_keys, findings)
     except (ValueError, KeyError, TypeError, VotingError) as error:
         # It was signed by the sender; what it says is still only what the sender says.
         findings.broken(say("portal.verdict.odd", error=type(error).__name__))
@@ -374,8 +377,10 @@ def verify_source(
 def _successor_key_ids(
     source: Source, log: Sequence[VerifiedEntry], known: Collection[str]
 ) -> Collection[str]:
-    """The keys that may seal in the place of the one that entry 1 names: all that we know of the
-    sender if that is one of them, else only those that it signed for."""
+    """Returns the ids of the keys that may sign a report instead of the log's first key.
+
+    That is all the sender's known keys if it is among them, else only its signed successors.
+    """
     first = log[0].data
     if first is None or first["seal_key"] in known:
         return known
@@ -391,7 +396,7 @@ def _unusable(reason: str) -> Finding:
     return failed_check("seal_broken" if reason == "seal" else "package_unreadable")
 
 
-def _differences(lines: Sequence[VerifiedEntry], witnessed: Mapping[int, str]) -> Iterator[int]:
+def _differences(lines: Sequence[VerifiedEntry], hashes: Mapping[int, str]) -> Iterator[int]:
     for line in lines:
-        if witnessed.get(line.seq, line.hash) != line.hash:
+        if hashes.get(line.seq, line.hash) != line.hash:
             yield line.seq

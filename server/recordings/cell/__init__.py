@@ -1,1 +1,1 @@
-"""The cell's half: key escrow, handover to the committee, and the integrity check."""
+"""The cell's side of recordings: key escrow, transfer to the committee and integrity checks."""

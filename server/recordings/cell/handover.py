@@ -75,7 +75,7 @@ class RecordingSender:
             await self.services.database.write(store.mark_requested, to.id, wanted.sessions, now)
 
     async def _send_batch(self, to: Peer, session_id: str) -> None:
-        """Ask which files are wanted next, and send them."""
+        """Asks the committee which recording files it wants next, and uploads them."""
         database, path = self.services.database, f"{PATH}/{session_id}"
         late = await read_supplement_list(self.services, session_id)
         late_refusal = await self._offer_supplement(to, session_id, late)
@@ -109,13 +109,13 @@ class RecordingSender:
                 await self.client.push(address(to), f"{SUPPLEMENT_PATH}/{session_id}", lines)
         except PeerRefused as refusal:
             log.warning("supplement_refused", session=session_id, reason=refusal.code)
-            why = "late_old" if refusal.status in (404, 405) else "late_refused"
-            return RetryLater(say(f"submission.handover.{why}"), SUPPLEMENT_RETRY_DELAY)
+            code = "late_old" if refusal.status in (404, 405) else "late_refused"
+            return RetryLater(say(f"submission.handover.{code}"), SUPPLEMENT_RETRY_DELAY)
         return None
 
 
 def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(one, one, one) for one in store.to_send(conn, to.id)]
+    return [Message(id_, id_, id_) for id_ in store.to_send(conn, to.id)]
 
 
 @contextmanager
@@ -138,7 +138,7 @@ async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
 
 
 def _explain(error: PeerError) -> str:
-    """Why a recording waits, as leaders and administrator read it."""
+    """Describes a failed recording transfer for the leaders and the administrator."""
     match error:
         case PeerUnavailable(code="committee_full" | "disk_full"):
             return say("submission.handover.full")

@@ -46,7 +46,7 @@ from voting.signing import PublicKey, canonical_bytes
 
 
 async def verify_stored_session(services: Services, session_id: str, now: datetime) -> Verdict:
-    """The independent verifier over the log, statements and files where they lie.
+    """Runs the independent verifier on a session's stored log, statements and recording.
 
     Raises NotFound for a session without a log.
     """
@@ -65,10 +65,10 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         await _hash_stored_files(services, session_id, evidence)
     if not certificates:
         evidence.lost = await database.read(restores.missing_files, session_id)
-    witnesses = [PublicKey.from_text(row.spki) for row in committees]
+    signers = [PublicKey.from_text(row.spki) for row in committees]
     texts = await database.read(ballots.of_session, session_id)
-    boxes = BoxEvidence(texts, services.keys.public_keys, witnesses, now, proved_on_arrival=True)
-    findings = await in_long_task_pool(verify_evidence, evidence, head, key, witnesses, boxes)
+    boxes = BoxEvidence(texts, services.keys.public_keys, signers, now, proved_on_arrival=True)
+    findings = await in_long_task_pool(verify_evidence, evidence, head, key, signers, boxes)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
@@ -84,31 +84,31 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
     )
 
 
-def _answers(kept: "StoredEvidence", findings: Findings) -> Answers:
-    """With the session law replayed, as the committee will."""
-    log = read_log(read_lines(kept, LOG), Findings())
-    law = () if findings.first_break else replay_findings(kept.read(LOG))
-    manifest = read_manifest(read_lines(kept, MANIFEST))
+def _answers(evidence: "StoredEvidence", findings: Findings) -> Answers:
+    """Computes a session's verdict, replaying its log against the rules as the committee does."""
+    log = read_log(read_lines(evidence, LOG), Findings())
+    law = () if findings.first_break else replay_findings(evidence.read(LOG))
+    manifest = read_manifest(read_lines(evidence, MANIFEST))
     records = manifest.records if isinstance(manifest, Manifest) else ()
     return answer(log, [*findings.found, *law], manifest=records)
 
 
-async def _hash_stored_files(services: Services, session_id: str, kept: "StoredEvidence") -> None:
-    """Hash each file where it is at that moment: files may move during the check."""
+async def _hash_stored_files(services: Services, session_id: str, stored: "StoredEvidence") -> None:
+    """Hashes each recording segment, on disk or in the store, as files may move meanwhile."""
     try:
-        listed = await asyncio.to_thread(load_manifest_index, kept.recording)
+        listed = await asyncio.to_thread(load_manifest_index, stored.recording)
     except NotFound:
         return
     records = list(listed.files.values())
     try:
-        kept.digests = await segments.hash_stored_segments(services, session_id, records)
+        stored.digests = await segments.hash_stored_segments(services, session_id, records)
     except Unavailable:
-        here = set(await asyncio.to_thread(kept.names))
-        kept.unasked = {one["file"] for one in records if FOLDER + one["file"] not in here}
+        here = set(await asyncio.to_thread(stored.names))
+        stored.unasked = {row["file"] for row in records if FOLDER + row["file"] not in here}
 
 
 class StoredEvidence:
-    """The evidence in database and recording folder, under the names of an export."""
+    """Presents a session's stored log and recording to the verifier as if they were an export."""
 
     def __init__(
         self, entries: Iterable[Entry], statements: Iterable[CheckpointRow], folder: Path
@@ -150,50 +150,54 @@ class StoredEvidence:
 
 
 def verify_evidence(
-    kept: StoredEvidence,
+    evidence: StoredEvidence,
     head: tuple[int, str] | None,
     recorder: PublicKey | None,
-    witnesses: list[PublicKey],
+    committees: list[PublicKey],
     boxes: BoxEvidence | None = None,
 ) -> Findings:
-    """Recomputes all; `head` is the one stored beside the log. Blocks: it reads all files."""
+    """Verifies a session's log, stored `head`, ballots and recording. Blocks on file reads."""
     findings = Findings()
-    log = read_log(kept.read(LOG).split(b"\n")[:-1], findings)
+    log = read_log(evidence.read(LOG).split(b"\n")[:-1], findings)
     if log:
         if head != (log[-1].seq, log[-1].hash):
             findings.broken(say("verdict.head_differs"))
         read_session(log, findings)
-        check_witness(log, witnesses, findings)
+        check_witness(log, committees, findings)
         check_boxes(log, boxes or BoxEvidence(), findings)
     if any(entry.type in ("checkpointed", "recording-finished") for entry in log):
-        if MANIFEST not in kept.names():
+        if MANIFEST not in evidence.names():
             findings.broken(say("verdict.recording_missing"))
             return findings
         _verify_recording(
-            kept, log, recorder, LocalKnowledge(witnesses, kept.unasked | kept.lost), findings
+            evidence,
+            log,
+            recorder,
+            LocalKnowledge(committees, evidence.unasked | evidence.lost),
+            findings,
         )
     return findings
 
 
 def _verify_recording(
-    kept: StoredEvidence,
+    evidence: StoredEvidence,
     log: list[VerifiedEntry],
     recorder: PublicKey | None,
     home: LocalKnowledge,
     findings: Findings,
 ) -> None:
-    check_recording(kept, log, recorder, findings, home=home)
-    if away := kept.unasked - kept.lost:
+    check_recording(evidence, log, recorder, findings, home=home)
+    if away := evidence.unasked - evidence.lost:
         findings.unchecked(say("vault.store_away", count=len(away)))
-    if kept.lost:
-        findings.unchecked(say("vault.lost_in_restore", count=len(kept.lost)))
+    if evidence.lost:
+        findings.unchecked(say("vault.lost_in_restore", count=len(evidence.lost)))
     if all(entry.type != "recording-finished" for entry in log):
         findings.note(say("verdict.recording_running"))
     try:
-        found = playback.timeline(kept.recording).gaps
+        all_gaps = playback.timeline(evidence.recording).gaps
     except RecordingError:
         return  # the manifest's fault has been named
-    gaps = [gap for gap in found if not gap.track]
+    gaps = [gap for gap in all_gaps if not gap.track]
     seconds = round(sum(gap.to_ms - gap.from_ms for gap in gaps) / 1000)
     if gaps:
         findings.note(say("verdict.gaps", count=len(gaps), seconds=seconds))

@@ -64,9 +64,9 @@ async def deposit(
     Raises PeerUnavailable, PeerRefused or Unavailable.
     """
     audit = await fetch_audit_key(services, client, committee)
-    ours = await session_keys.segment_key(services, session_id)
+    own = await session_keys.segment_key(services, session_id)
     # A key file that we can no longer decrypt may still be encrypted to the committee.
-    file = ours.wrap_for(audit) if ours else await session_keys.read_key_file(services, session_id)
+    file = own.wrap_for(audit) if own else await session_keys.read_key_file(services, session_id)
     recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
     deposit_body = Deposit(
         key=to_base64url(file),
@@ -75,17 +75,17 @@ async def deposit(
         statements=await services.database.read(_statements, session_id),
     )
     to = address(committee)
-    back = await client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
-    _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
-    theirs = session_keys.unwrap_key(
-        services, session_id, from_base64url(back.key) if back.key else b""
+    reply = await client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
+    _require_signed(committee, deposit_statement(session_id, reply.key), reply.signature)
+    returned = session_keys.unwrap_key(
+        services, session_id, from_base64url(reply.key) if reply.key else b""
     )
-    if key := merge_session_keys(ours, theirs):
+    if key := merge_session_keys(own, returned):
         await session_keys.store_key(services, key)
 
 
 def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: datetime) -> None:
-    """A new key on either side makes every deposit out of date."""
+    """Stores both sides' escrow keys. A change marks every key deposit for repeating."""
     before = key_values.get(conn, session_keys.AUDIT + peer_id)
     if before is None or before[0] != keys:
         key_values.put(conn, session_keys.AUDIT + peer_id, keys, now)
@@ -93,14 +93,14 @@ def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: da
 
 
 def _keys_below(conn: Connection, scope: Scope) -> Held:
-    """The item is our public key, to which the committee encrypts the key that it returns."""
-    ours = age_key.recipient(scope.services)
+    """Lists the cell's finished recordings, each with the public key that its deposit names."""
+    recipient = age_key.recipient(scope.services)
     finished = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
-    return [(session_id, ours) for session_id, _ in finished]
+    return [(session_id, recipient) for session_id, _ in finished]
 
 
 def _keys_above(conn: Connection, scope: Scope) -> Held:
-    """A deposit matches the cell's item only if it was made for today's audit key."""
+    """Lists the committee's key deposits. Only those for the current audit key match a cell's."""
     audit = age_key.recipient(scope.services)
     deposits = holdings.deposited_keys(conn, scope.peer_id, scope.subjects)
     return [(session_id, pair.removesuffix(f" {audit}")) for session_id, pair in deposits]
@@ -124,17 +124,17 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
 
     The final ones vouch for the end of the manifest.
     """
-    named = {one["hash"] for one in retention.logged_payloads(conn, session_id, "checkpointed")}
+    logged = {data["hash"] for data in retention.logged_payloads(conn, session_id, "checkpointed")}
     rows = sessions.checkpoints(conn, session_id)
-    found = [
+    statements = [
         RecorderStatement(body=row.body, key_id=row.key_id, signature=row.signature)
         for row in rows
-        if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in named
+        if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in logged
     ]
     retention_row = retention.get_row(conn, session_id)
     if retention_row and retention_row.end_statement:
-        found.append(RecorderStatement(**json.loads(retention_row.end_statement)))
-    return found
+        statements.append(RecorderStatement(**json.loads(retention_row.end_statement)))
+    return statements
 
 
 SESSION_KEYS = Replica(

@@ -1,1 +1,1 @@
-"""The committee's half: receives keys and files, and checks them against the log."""
+"""The committee's side of recordings: receives keys and files, and checks them against logs."""

@@ -1,4 +1,4 @@
-"""Verifies a cell's recording against the log that this committee witnessed. Pure.
+"""Verifies a cell's recording against the log that this committee countersigned. Pure.
 
 The cell's server is not trusted. What it serves is compared with the manifest hashes in
 the log and with what it served before.
@@ -39,7 +39,7 @@ Record = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class ManifestCopy:
-    """The manifest as the cell gave it out at a time."""
+    """A copy of a recording's manifest, and when it was received from the cell."""
 
     at: datetime
     lines: Sequence[bytes]
@@ -84,19 +84,19 @@ def trusted_manifest(
     heads = {head for _, head in logged_heads(log)}
     if received.last_head:
         heads.add(received.last_head)
-    found: ManifestCopy | None = None
+    best: ManifestCopy | None = None
     for copy in received.copies:
-        if found is not None and _continues(copy, found):
-            found = copy
-        elif found is None:
+        if best is not None and _continues(copy, best):
+            best = copy
+        elif best is None:
             manifest = read_manifest(copy.lines)
             if isinstance(manifest, Manifest) and heads <= manifest.heads.keys():
-                found = copy
-    found = found or next(iter(received.copies), None)
-    manifest = read_manifest(found.lines) if found else 0
-    if found and isinstance(manifest, Manifest) and received.last_head in manifest.heads:
-        return replace(found, lines=found.lines[: manifest.heads[received.last_head]])
-    return found
+                best = copy
+    best = best or next(iter(received.copies), None)
+    manifest = read_manifest(best.lines) if best else 0
+    if best and isinstance(manifest, Manifest) and received.last_head in manifest.heads:
+        return replace(best, lines=best.lines[: manifest.heads[received.last_head]])
+    return best
 
 
 def segments_to_verify(
@@ -108,14 +108,16 @@ def segments_to_verify(
     the cell lacked, as its disk may be back; then those last verified by `before`.
     """
 
-    def turn(record: Record) -> tuple[int, float]:
+    def priority(record: Record) -> tuple[int, float]:
         arrivals = _arrivals_by_digest(received, record)
         if arrivals.keys() - {""}:
             return 3, max(arrivals.values()).timestamp()
         return 2 if arrivals else int(record["kind"] != "audio"), record["start_utc_ms"]
 
-    turns = sorted(((turn(one), one) for one in manifest.segments), key=lambda one: one[0])
-    return [one for (rank, at), one in turns if rank < 3 or at <= before.timestamp()]
+    turns = sorted(
+        ((priority(record), record) for record in manifest.segments), key=lambda record: record[0]
+    )
+    return [pair for (rank, at), pair in turns if rank < 3 or at <= before.timestamp()]
 
 
 def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
@@ -142,14 +144,14 @@ def _damaged_here(received: RecordingEvidence, record: Record) -> bool:
 
 
 def was_received(received: RecordingEvidence, record: Record) -> bool:
-    """Whether the segment has come intact, whatever became of it here."""
+    """Checks if the segment once arrived intact, even if our copy was damaged later."""
     return has_replica(received, record) or _damaged_here(received, record)
 
 
 def _was_handed_over(received: RecordingEvidence, copy: ManifestCopy) -> bool:
     manifest = read_manifest(copy.lines)
     return isinstance(manifest, Manifest) and all(
-        was_received(received, one) for one in manifest.segments
+        was_received(received, record) for record in manifest.segments
     )
 
 
@@ -161,14 +163,14 @@ def _has_all_replicas(received: RecordingEvidence, copy: ManifestCopy) -> bool:
 
 
 def segment_basename(record: Record) -> str:
-    """As a file is called between installations."""
+    """Returns a segment's file name without its folder, as used between installations."""
     return str(record["file"]).rpartition("/")[2]
 
 
 def check_recording_evidence(
     log: Sequence[VerifiedEntry], received: RecordingEvidence, times: Mapping[int, datetime]
 ) -> Iterator[Finding]:
-    """Every check of the recording as a sentence; none for a session that was not recorded.
+    """Yields the findings of all checks on a recording; none for an unrecorded session.
 
     `times` holds the arrival time of each entry.
     """
@@ -179,7 +181,7 @@ def check_recording_evidence(
             yield Finding("unchecked", _finding_text("unbound"))
         if copy is None:
             return
-    gone = any(one["statement"]["side"] == "cell" for one in received.destroyed)
+    gone = any(cert["statement"]["side"] == "cell" for cert in received.destroyed)
     restore, lost = _lost_in_restore(points, copy, received)
     if restore:
         tracks = TrackNames(log)
@@ -204,20 +206,22 @@ def check_recording_evidence(
     yield from _heads(points, manifest, received, copy, people, log)
     yield from _coverage(log, manifest, received, times)
     yield from _changes(received, copy, manifest, people)
-    yield from _files(manifest, received, people, {one["file"] for one in lost})
+    yield from _files(manifest, received, people, {record["file"] for record in lost})
     yield from received.late
     certified = Findings()
     for certificate in received.destroyed:
         check_certificate(certificate, log, manifest.heads, received.seals, certified)
-    for one in certified.found:  # with all of it here, nothing is left that cannot be recomputed
-        whole = one.level == "erased" and _has_all_replicas(received, copy)
-        yield replace(one, level="note") if whole else one
+    for (
+        finding
+    ) in certified.found:  # with all of it here, nothing is left that cannot be recomputed
+        whole = finding.level == "erased" and _has_all_replicas(received, copy)
+        yield replace(finding, level="note") if whole else finding
 
 
 def _is_cut_by_restore(received: RecordingEvidence, other: Manifest, kept: Manifest) -> bool:
     """Whether the other manifest lacks only segments that were recorded after a backup."""
-    there = {one["file"] for one in other.segments}
-    ends = (restore_losses.written_at(one) for one in kept.segments if one["file"] not in there)
+    there = {row["file"] for row in other.segments}
+    ends = (restore_losses.written_at(row) for row in kept.segments if row["file"] not in there)
     explained = all(restore_losses.explaining(received.restores, end) for end in ends)
     return bool(received.restores) and explained and _is_part_of(other, kept)
 
@@ -227,16 +231,16 @@ def _lost_in_restore(
     copy: ManifestCopy | None,
     received: RecordingEvidence,
 ) -> tuple[Restore | None, list[Record]]:
-    """The declared restore that explains what the cell lacks, and the segments that nobody has."""
+    """Returns the declared restore, if any, that explains missing segments, and those segments."""
     if not received.restores or received.destroyed:
         return None, []
     manifest = read_manifest(copy.lines) if copy else 0
     segments = manifest.segments if isinstance(manifest, Manifest) else ()
     ends = [*map(restore_losses.written_at, segments), *(entry.time for entry, _ in points)]
-    found, lost = None, list[Record]()
+    cause, lost = None, list[Record]()
     if received.answer == "gone" and ends:
-        given = [one.at for one in received.copies]
-        if not (found := restore_losses.explaining(received.restores, max(ends), given)):
+        delivered = [version.at for version in received.copies]
+        if not (cause := restore_losses.explaining(received.restores, max(ends), delivered)):
             return None, []
     for record in segments:
         arrivals = received.files.get(record["file"], {})
@@ -248,12 +252,12 @@ def _lost_in_restore(
             and not was_received(received, record)
             and arrivals.keys() <= {"", record["sha256"]}
         ):
-            given = [at for digest, at in arrivals.items() if digest]
+            delivered = [at for digest, at in arrivals.items() if digest]
             written = restore_losses.written_at(record)
-            if restore := restore_losses.explaining(received.restores, written, given):
-                found = restore
+            if restore := restore_losses.explaining(received.restores, written, delivered):
+                cause = restore
                 lost.append(record)
-    return found, lost
+    return cause, lost
 
 
 def _heads(
@@ -293,14 +297,14 @@ def _coverage(
     received: RecordingEvidence,
     times: Mapping[int, datetime],
 ) -> Iterator[Finding]:
-    """Whether the recording goes through the session."""
+    """Yields findings on whether the recording covers the whole session without gaps."""
     session = session_timeline(log)
-    gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
+    gaps = [row for row in manifest.records if row["type"] == "gap" and not row["track"]]
     if gaps:
-        seconds = round(sum(one["to_ms"] - one["from_ms"] for one in gaps) / 1000)
+        seconds = round(sum(gap["to_ms"] - gap["from_ms"] for gap in gaps) / 1000)
         yield Finding("note", say("verdict.gaps", count=len(gaps), seconds=seconds))
-    found = list(coverage.interruption_findings(session, manifest.records)) if session else []
-    yield from found
+    breaks = list(coverage.interruption_findings(session, manifest.records)) if session else []
+    yield from breaks
     if session:
         ends = [times[entry.seq] for entry in log if entry.type == "recording-finished"]
         ends += [received.last_told_at] if received.last_told_at else []
@@ -309,14 +313,14 @@ def _coverage(
         )
         yield from coverage.silent_turn_findings(session, manifest.records)
         yield from find_contradictions(log, session, manifest.records)
-    if not gaps and not found:
+    if not gaps and not breaks:
         yield Finding("ok", say("verdict.no_gaps"))
 
 
 def _changes(
     received: RecordingEvidence, kept: ManifestCopy, manifest: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
-    """What the cell has delivered differently at different times, per person."""
+    """Reports where the cell's copies of the manifest contradict the trusted one, by track."""
     for copy in received.copies:
         if _continues(kept, copy) or (_continues(copy, kept) and not _media_after(kept, copy)):
             continue
@@ -325,31 +329,31 @@ def _changes(
             continue  # the backup was made during the session, and its recorder ended it anew
         yield _broken("given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at))
         if isinstance(other, Manifest):
-            found = list(manifest_differences(manifest, other, people))
-            yield from found[:MAX_LISTED]
+            differences = list(manifest_differences(manifest, other, people))
+            yield from differences[:MAX_LISTED]
 
 
 def _is_part_of(other: Manifest, whole: Manifest) -> bool:
-    """Whether it lists the first segments of `whole` and, but for repaired ones, no others."""
-    listed = [one for one in other.segments if one.get("closed") != "crash"]
+    """Checks that `other`'s segments, except crash-repaired ones, are a prefix of `whole`'s."""
+    listed = [record for record in other.segments if record.get("closed") != "crash"]
     return listed == whole.segments[: len(listed)]
 
 
 def manifest_differences(
-    kept: Manifest, other: Manifest, people: "TrackNames"
+    stored: Manifest, other: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
     """Where the other manifest differs from the stored one, once per track."""
-    then, now = _by_track(kept.segments), _by_track(other.segments)
+    then, now = _by_track(stored.segments), _by_track(other.segments)
     for track, records in then.items():
-        first, named = records[0], people.track(records[0])
+        first, label = records[0], people.track(records[0])
         if track not in now:
-            yield _broken("cut_out", track=named, time=_clock(_start(first)))
+            yield _broken("cut_out", track=label, time=_clock(_start(first)))
         elif now[track][0]["participant"] != first["participant"]:
-            yield _broken("renamed", track=named, name=people.of(now[track][0]))
+            yield _broken("renamed", track=label, name=people.of(now[track][0]))
         elif now[track] != records:
             pairs = zip(records, [*now[track], *[None] * len(records)], strict=False)
-            changed = next((one for one, new in pairs if one != new), first)
-            yield _broken("track_altered", track=named, time=_clock(_start(changed)))
+            changed = next((old for old, new in pairs if old != new), first)
+            yield _broken("track_altered", track=label, time=_clock(_start(changed)))
     for track in now.keys() - then.keys():
         first = now[track][0]
         yield _broken("put_in", track=people.track(first), time=_clock(_start(first)))
@@ -358,7 +362,7 @@ def manifest_differences(
 def _files(
     manifest: Manifest, received: RecordingEvidence, people: "TrackNames", explained: Set[str]
 ) -> Iterator[Finding]:
-    """`explained` are the files whose loss has been told already."""
+    """Reports altered, missing and verified segment files, skipping the `explained` losses."""
     others = [record for record in manifest.segments if record["file"] not in explained]
     faults = {
         kind: defaultdict[str, list[Record]](list)
@@ -380,15 +384,15 @@ def _files(
         else:
             kind = "file_gone" if record["sha256"] in arrivals else "file_missing"
             faults[kind][people.track(record)].append(record)
-    for kind, found in faults.items():
-        for track, records in list(found.items())[:MAX_LISTED]:
+    for kind, by_track in faults.items():
+        for track, records in list(by_track.items())[:MAX_LISTED]:
             time = _clock(_start(records[0]))
             yield _broken(kind, track=track, time=time, count=len(records))
     total = len(manifest.segments)
-    damaged = [one for one in manifest.segments if _damaged_here(received, one)]
+    damaged = [record for record in manifest.segments if _damaged_here(received, record)]
     if damaged:
         gone = received.answer == "gone" or any(
-            "" in received.files.get(one["file"], {}) for one in damaged
+            "" in received.files.get(record["file"], {}) for record in damaged
         )
         text_key = "damaged_for_good" if gone else "damaged"
         yield Finding("note", _finding_text(text_key, count=len(damaged), total=total))
@@ -408,13 +412,13 @@ def _files(
         yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
     if received.cell_busy and not received.destroyed:
         yield Finding("note", _finding_text("handover_waits"))
-    if any(one["file"].endswith(".age") and not decrypted_name(one) for one in manifest.segments):
+    if any(row["file"].endswith(".age") and not decrypted_name(row) for row in manifest.segments):
         yield Finding("note", _finding_text("sealed"))
     yield from received.unsealing
 
 
 class TrackNames:
-    """Whose each track is, by the names in the log."""
+    """Labels a recording's tracks with the participants' names from the log."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         self.by_id = names_of(log)
@@ -429,21 +433,21 @@ class TrackNames:
         )
 
     def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
-        """Those who were given the floor and are not heard in the recording at all."""
-        recorded_people = {person_of(one) for one in manifest.segments if one["kind"] == "audio"}
-        given = [
+        """Returns the names of people who had the floor but have no audio in the recording."""
+        recorded_people = {person_of(row) for row in manifest.segments if row["kind"] == "audio"}
+        speakers = [
             entry.data["person"] for entry in log if entry.type == "floor-given" and entry.data
         ]
-        return [self.by_id[one] for one in dict.fromkeys(given) if one not in recorded_people]
+        return [self.by_id[id_] for id_ in dict.fromkeys(speakers) if id_ not in recorded_people]
 
 
 def _by_track(segments: Iterable[Record]) -> dict[str, list[Record]]:
-    """Without the fields that only give a record's position in the chain."""
-    found = defaultdict[str, list[Record]](list)
+    """Groups segment records by track, without their hash-chain fields."""
+    tracks = defaultdict[str, list[Record]](list)
     for record in segments:
         content = {key: value for key, value in record.items() if key not in ("seq", "prev")}
-        found[str(record["track"])].append(content)
-    return found
+        tracks[str(record["track"])].append(content)
+    return tracks
 
 
 def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
@@ -451,7 +455,7 @@ def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
 
 
 def _media_after(kept: ManifestCopy, longer: ManifestCopy) -> bool:
-    """A recorder that restarts after its final report records the restart, but no media."""
+    """Checks if the longer manifest adds media, rather than only a recorder's restart."""
     manifest = read_manifest(longer.lines)
     records = manifest.records[len(kept.lines) :] if isinstance(manifest, Manifest) else ()
     return not records or recording_continues(records)

@@ -34,9 +34,9 @@ async def check_decryption(
     log: Sequence[VerifiedEntry],
     received: RecordingEvidence,
 ) -> list[Finding]:
-    """`row` is the report's."""
+    """Decrypts a sample of our copied segments and compares them with the manifest's hashes."""
     encrypted = await in_thread_pool(_encrypted_segments, log, received)
-    here = [one for one in encrypted if has_replica(received, one)]
+    here = [segment for segment in encrypted if has_replica(received, segment)]
     if not encrypted or (not here and (received.destroyed or received.cell_busy)):
         return []  # another finding says why
     identities = await session_keys.decryption_identities(services, row.session_id)
@@ -77,6 +77,6 @@ def _encrypted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidenc
 
 def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:
     """Draw a sample that is the same on every call and that the cell cannot predict."""
-    drawn = sorted(here, key=lambda one: services.keys.mac("unsealing", one["sha256"].encode()))
-    voices = [one for one in drawn if one["kind"] == "audio"]
-    return voices[:AUDIO_SAMPLE] + [one for one in drawn if one["kind"] != "audio"][:VIDEO_SAMPLE]
+    drawn = sorted(here, key=lambda row: services.keys.mac("unsealing", row["sha256"].encode()))
+    voices = [row for row in drawn if row["kind"] == "audio"]
+    return voices[:AUDIO_SAMPLE] + [row for row in drawn if row["kind"] != "audio"][:VIDEO_SAMPLE]

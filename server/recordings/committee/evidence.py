@@ -89,14 +89,14 @@ async def refresh_manifest(
 
 
 async def store_manifest(services: CoreServices, row: ReceivedReport, data: bytes) -> bool:
-    """A copy of what the cell gave as its manifest; False when it cannot be read."""
+    """Stores a new version of a cell's recording manifest. Returns False if it is unreadable."""
     session_id = row.session_id
     data = data[: data.rfind(b"\n") + 1]  # the line being written has not been reported yet
     if not await in_thread_pool(_usable, data):
         return False
     known = await services.database.read(store.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
-    if digest not in {one.sha256 for one in known} and len(known) < MAX_MANIFEST_COPIES:
+    if digest not in {copy.sha256 for copy in known} and len(known) < MAX_MANIFEST_COPIES:
         await services.blobs.put(_blob(session_id, digest), data)
         await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
@@ -109,13 +109,13 @@ async def store_supplement(services: CoreServices, row: ReceivedReport, data: by
 
 
 async def supplement_digests(services: CoreServices, row: ReceivedReport) -> list[str]:
-    """Of every list of late speech that we have accepted."""
+    """Returns the hashes of all accepted versions of a recording's late speech list."""
     rows = await services.database.read(store.files, row.peer_id, row.session_id, supplement.NAME)
-    return [one.sha256 for one in rows]
+    return [file.sha256 for file in rows]
 
 
 async def load_supplement_copy(services: CoreServices, row: ReceivedReport) -> bytes:
-    """Empty if we have none, or ours is damaged."""
+    """Returns our copy of a recording's late speech list; empty if missing or damaged."""
     if digests := await supplement_digests(services, row):
         with suppress(BlobMissing):
             data = await services.blobs.get(_blob(row.session_id, "supplement"))
@@ -151,16 +151,16 @@ class ManifestCollector:
 
 
 def _usable(data: bytes) -> bool:
-    """Whether its records can be read; what they say is checked against the log."""
+    """Checks that a recording manifest can be parsed. Its content is verified elsewhere."""
     try:
         manifest = read_manifest(lines_of(data))
         if isinstance(manifest, int):
             return manifest > 1  # a chain that breaks later is stored, and reported
-        for one in manifest.segments:
-            datetime.fromtimestamp(one["start_utc_ms"] / 1000)
-            if len(one["file"]) > 200 or not isinstance(one["bytes"], int):
+        for record in manifest.segments:
+            datetime.fromtimestamp(record["start_utc_ms"] / 1000)
+            if len(record["file"]) > 200 or not isinstance(record["bytes"], int):
                 return False
-            if len(bytes.fromhex(one["sha256"])) != 32:
+            if len(bytes.fromhex(record["sha256"])) != 32:
                 return False
         return len(playback.timeline_of(manifest.records).tracks) >= 0
     except MALFORMED_DATA_ERRORS:
@@ -170,28 +170,28 @@ def _usable(data: bytes) -> bool:
 async def load_recording_evidence(
     services: CoreServices, row: ReceivedReport, answer: ManifestFetchResult
 ) -> RecordingEvidence:
-    """All that we have of the recording."""
+    """Loads the committee's manifests, file hashes and certificates for a recording."""
     peer_id, session_id = row.peer_id, row.session_id
     rows = await services.database.read(store.files, peer_id, session_id)
     head, head_received_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
-    for one in rows:
-        files[one.name][one.sha256] = one.received_at
+    for file in rows:
+        files[file.name][file.sha256] = file.received_at
     files.pop(MANIFEST, None)
     handed = await services.database.read(received_files.list_files, peer_id, session_id)
     return RecordingEvidence(
         answer,
         await load_manifest_copies(
-            services, session_id, [one for one in rows if one.name == MANIFEST]
+            services, session_id, [file for file in rows if file.name == MANIFEST]
         ),
         files,
         head,
         head_received_at,
-        held={one.name: (one.sha256, one.kept_at) for one in handed if one.kept_at},
+        held={file.name: (file.sha256, file.kept_at) for file in handed if file.kept_at},
         destroyed=await services.database.read(retention.certificates, session_id),
         restores=await services.database.read(declared_restores, peer_id),
         seals=services.keys.public_keys,
-        damaged={one.name: one.sha256 for one in handed if one.damaged_at},
+        damaged={file.name: file.sha256 for file in handed if file.damaged_at},
         cell_busy=await _handover_waits(services, row, handed),
     )
 
@@ -199,12 +199,12 @@ async def load_recording_evidence(
 async def _handover_waits(
     services: CoreServices, row: ReceivedReport, handed: Sequence[HandedFileRow]
 ) -> bool:
-    """A cell sends no recording while its installation holds a session. That excuses a day."""
+    """Checks if another running session excuses a late recording transfer, for up to a day."""
     now = services.clock()
-    if (handed and all(one.kept_at for one in handed)) or now > row.received_at + LONGEST_WAIT:
+    if (handed and all(file.kept_at for file in handed)) or now > row.received_at + LONGEST_WAIT:
         return False
     others = await services.database.read(store.sessions_heard, row.peer_id, now - LONGEST_SILENCE)
-    return any(one.session_id != row.session_id and one.stage in GOING_ON for one in others)
+    return any(other.session_id != row.session_id and other.stage in GOING_ON for other in others)
 
 
 async def last_head(services: CoreServices, row: ReceivedReport) -> tuple[str, datetime | None]:
@@ -218,14 +218,14 @@ async def last_head(services: CoreServices, row: ReceivedReport) -> tuple[str, d
 async def load_manifest_copies(
     services: CoreServices, session_id: str, rows: list[ReceivedFileRow]
 ) -> list[ManifestCopy]:
-    found = []
+    copies = []
     for row in rows:
         try:
             data = await services.blobs.get(_blob(session_id, row.sha256))
         except BlobMissing:
             continue
-        found.append(ManifestCopy(row.received_at, lines_of(data)))
-    return found
+        copies.append(ManifestCopy(row.received_at, lines_of(data)))
+    return copies
 
 
 async def hash_segments(
@@ -249,7 +249,7 @@ async def hash_segments(
     if received.answer != "given" or received.destroyed:
         left = [record for record in left if was_received(received, record)]
     until = time.monotonic() + budget.seconds
-    found: list[tuple[str, str]] = []
+    hashes: list[tuple[str, str]] = []
     taken, lost = 0, False
 
     async def fetch() -> None:
@@ -269,15 +269,15 @@ async def hash_segments(
             if digest is None:
                 left.clear()
             else:
-                found.append((record["file"], digest))
+                hashes.append((record["file"], digest))
 
     tasks = [spawn(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
     await asyncio.wait(tasks, timeout=until - time.monotonic())
     for task in tasks:
         task.cancel()
     await asyncio.gather(*tasks, return_exceptions=True)
-    await store_file_hashes(services, row, found)
-    return bool(found) or lost
+    await store_file_hashes(services, row, hashes)
+    return bool(hashes) or lost
 
 
 async def _hash(client: PeerClient, row: ReceivedReport, record: Record) -> str | None:
@@ -304,15 +304,15 @@ async def _hash(client: PeerClient, row: ReceivedReport, record: Record) -> str 
 
 
 async def store_file_hashes(
-    services: CoreServices, row: ReceivedReport, found: list[tuple[str, str]]
+    services: CoreServices, row: ReceivedReport, hashes: list[tuple[str, str]]
 ) -> None:
     now = services.clock()
 
     def write(conn: Connection) -> None:
-        for name, digest in found:
+        for name, digest in hashes:
             store.put_file(conn, row.peer_id, row.session_id, name, digest, now)
 
-    if found:
+    if hashes:
         await services.database.write(write)
 
 

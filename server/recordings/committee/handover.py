@@ -1,4 +1,4 @@
-"""Receiving side of recording transfer: requests files and stores those that verify.
+"""Receives and verifies cells' recording files, and returns them to a restored cell.
 
 The cell opens the connection, because few cells are reachable from outside.
 """
@@ -37,23 +37,23 @@ RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again:
 
 
 async def requested_recordings(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
-    found = await services.database.read(store.sessions, peer_id, now - RETRY_DELAY)
-    return RecordingsWanted(sessions=list(found))
+    session_ids = await services.database.read(store.sessions, peer_id, now - RETRY_DELAY)
+    return RecordingsWanted(sessions=list(session_ids))
 
 
 async def next_files_to_transfer(
     services: Services, peer_id: str, session_id: str, now: datetime
 ) -> WantedFiles:
-    """What we want next of a recording that the cell has finished. Raises Conflict."""
+    """Returns the next recording files that the cell should upload. Raises Conflict."""
     row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id)
     if await services.database.read(retention.certificates, session_id):
         return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
     manifest = await services.database.read(store.get_file, *key, MANIFEST)
     if manifest is None or manifest.sha256 != end:
-        ours = await load_recording_index(services, row)
-        if ours and ours.whole:
-            await _want(services, row, ours, now)
+        index = await load_recording_index(services, row)
+        if index and index.whole:
+            await _want(services, row, index, now)
         else:
             await services.database.write(store.mark_wanted, *key, [_manifest(end)])
     return await services.database.read(_next, *key, now - RETRY_DELAY)
@@ -87,9 +87,9 @@ async def accept_recording_file(
         await committee_copies.store_replica(services, row, file, data)
         return
     await services.database.write(store.mark_rejected, *key, now)
-    ours = await load_recording_index(services, row)
-    records = ours.records.values() if ours else ()
-    full = next((str(one["file"]) for one in records if segment_basename(one) == name), name)
+    index = await load_recording_index(services, row)
+    records = index.records.values() if index else ()
+    full = next((str(entry["file"]) for entry in records if segment_basename(entry) == name), name)
     await store_file_hashes(services, row, [(full, digest)])
     if data:
         raise Conflict("recording_file_altered")
@@ -98,12 +98,12 @@ async def accept_recording_file(
 async def _receive_manifest(
     services: Services, row: ReceivedReport, data: bytes, now: datetime
 ) -> None:
-    """The manifest arrives gzipped. The wanted files follow from the copy that we trust."""
-    ours = None
+    """Stores a gzipped manifest from the cell and requests the files of the trusted copy."""
+    index = None
     if data and await store_manifest(services, row, await in_thread_pool(_decompress, data)):
-        ours = await load_recording_index(services, row)
-    if ours is not None:
-        await _want(services, row, ours, now)
+        index = await load_recording_index(services, row)
+    if index is not None:
+        await _want(services, row, index, now)
         return
     await services.database.write(store.mark_rejected, row.peer_id, row.session_id, MANIFEST, now)
     if data:
@@ -113,25 +113,24 @@ async def _receive_manifest(
 def _decompress(data: bytes) -> bytes:
     try:
         unpacking = zlib.decompressobj(wbits=31)
-        found = unpacking.decompress(data, MAX_FILE_BYTES)
+        plain = unpacking.decompress(data, MAX_FILE_BYTES)
     except zlib.error:
         return b""
-    return found if unpacking.eof else b""
+    return plain if unpacking.eof else b""
 
 
 async def _want(
-    services: Services, row: ReceivedReport, ours: RecordingIndex, now: datetime
+    services: Services, row: ReceivedReport, index: RecordingIndex, now: datetime
 ) -> None:
-    """What the rules of today choose. A manifest without the reported end is asked for again
-    in time."""
+    """Marks the files that the rules require as wanted, and an incomplete manifest for retry."""
     key = row.peer_id, row.session_id
     end, _ = await last_head(services, row)
 
     def write(conn: Connection) -> None:
         today = now.astimezone(VIETNAM).date()
         everything = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
-        store.mark_wanted(conn, *key, [_manifest(end), *files_to_transfer(ours, everything)])
-        if ours.whole:
+        store.mark_wanted(conn, *key, [_manifest(end), *files_to_transfer(index, everything)])
+        if index.whole:
             store.mark_stored(conn, *key, _manifest(end), now)
         else:
             store.mark_rejected(conn, *key, MANIFEST, now)
@@ -139,12 +138,14 @@ async def _want(
     await services.database.write(write)
 
 
-def files_to_transfer(ours: RecordingIndex, everything: bool) -> list[File]:
-    named = {segment_basename(one): one for one in ours.segments_to_transfer(everything)}
+def files_to_transfer(index: RecordingIndex, everything: bool) -> list[File]:
+    by_name = {
+        segment_basename(record): record for record in index.segments_to_transfer(everything)
+    }
     return [
-        File(name, one["sha256"], one["bytes"], turn)
-        for turn, (name, one) in enumerate(named.items())
-        if 0 < one["bytes"] <= MAX_FILE_BYTES
+        File(name, record["sha256"], record["bytes"], turn)
+        for turn, (name, record) in enumerate(by_name.items())
+        if 0 < record["bytes"] <= MAX_FILE_BYTES
     ]
 
 
@@ -153,7 +154,7 @@ def _manifest(end: str) -> File:
 
 
 async def require_reported(services: Services, peer_id: str, session_id: str) -> ReceivedReport:
-    """The report of that session, by which we know whom its recording shows. Raises Conflict."""
+    """Returns this peer's report of the session. Raises Conflict if none has arrived."""
     row = await services.database.read(peers.received, session_id)
     if row is None or row.peer_id != peer_id:
         raise Conflict("recording_before_report")
@@ -161,24 +162,24 @@ async def require_reported(services: Services, peer_id: str, session_id: str) ->
 
 
 async def request_all_files(services: Services, row: ReceivedReport) -> None:
-    """An officer wants what the rules leave at the cell; it comes when the cell asks next."""
+    """Requests all of a recording's files from the cell, which sends them after its next poll."""
     if await services.database.read(retention.certificates, row.session_id):
         raise Conflict("recording_destroyed")
-    key, ours = (row.peer_id, row.session_id), await load_recording_index(services, row)
-    if ours is None:  # of a recording that was finished before cells handed them over
+    key, index = (row.peer_id, row.session_id), await load_recording_index(services, row)
+    if index is None:  # of a recording that was finished before cells handed them over
         async with PeerClient(services.keys, services.clock) as client:
             await refresh_manifest(services, client, row)
-        ours = await load_recording_index(services, row)
-    files = files_to_transfer(ours, everything=True) if ours else [_manifest("")]
+        index = await load_recording_index(services, row)
+    files = files_to_transfer(index, everything=True) if index else [_manifest("")]
     await services.database.write(store.mark_wanted, *key, files)
 
 
 async def replica_status(services: Services, row: ReceivedReport, now: datetime) -> RecordingCopy:
-    """How much of it is here, as the officer reads it."""
-    key, ours = (row.peer_id, row.session_id), await load_recording_index(services, row)
-    files = files_to_transfer(ours, everything=True) if ours else []
+    """Returns how many of a recording's files and bytes the committee has received."""
+    key, index = (row.peer_id, row.session_id), await load_recording_index(services, row)
+    files = files_to_transfer(index, everything=True) if index else []
     rows = await services.database.read(store.list_files, *key)
-    here = {one.name: one.kept_at for one in rows if one.kept_at}
+    here = {file.name: file.kept_at for file in rows if file.kept_at}
     stored = [file for file in files if file.name in here]
     left = await services.database.read(store.count_remaining, *key, now - RETRY_DELAY)
     return RecordingCopy(

@@ -30,35 +30,35 @@ def deposit_statement(session_id: str, key: str) -> dict[str, str]:
 
 
 def audit_key(services: CoreServices, nonce: str) -> AuditKey:
-    ours = age_key.recipient(services)
-    return AuditKey(recipient=ours, signature=services.keys.seal.sign(audit_statement(ours, nonce)))
+    key = age_key.recipient(services)
+    return AuditKey(recipient=key, signature=services.keys.seal.sign(audit_statement(key, nonce)))
 
 
-async def store_deposit(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
-    """Store a deposit. Keys are only ever added, so a cell cannot withdraw one.
+async def store_deposit(services: CoreServices, session_id: str, deposit: Deposit) -> Deposited:
+    """Stores a cell's escrowed recording key. Keys are only added, so none can be withdrawn.
 
     The answer carries the key, which restores it to a cell that lost it. Raises BadInput.
     """
     try:
-        encryptor(told.recipient)
-        given = session_keys.unwrap_key(
-            services, session_id, from_base64url(told.key) if told.key else b""
+        encryptor(deposit.recipient)
+        received = session_keys.unwrap_key(
+            services, session_id, from_base64url(deposit.key) if deposit.key else b""
         )
-        recorder = PublicKey.from_text(told.recorder) if told.recorder else None
+        recorder = PublicKey.from_text(deposit.recorder) if deposit.recorder else None
     except (VotingError, BadConfig):
         raise BadInput("deposit_unusable") from None
-    await _store_statements(services, session_id, told, recorder)
-    had = await session_keys.segment_key(services, session_id)
-    key = merge_session_keys(had, given)
-    if key and key != had:
+    await _store_statements(services, session_id, deposit, recorder)
+    stored = await session_keys.segment_key(services, session_id)
+    key = merge_session_keys(stored, received)
+    if key and key != stored:
         await session_keys.store_key(services, key, session_keys.ESCROWED_KEY_FILE)
-    pair = {"deposited_for": f"{told.recipient} {age_key.recipient(services)}"}
+    pair = {"deposited_for": f"{deposit.recipient} {age_key.recipient(services)}"}
     await services.database.write(retention.change, session_id, pair)
     row = await services.database.read(retention.get_row, session_id)
     gone = row and (row.certificate or row.cells_certificate)
-    back = to_base64url(key.wrap_for(told.recipient)) if key and not gone else ""
+    wrapped = to_base64url(key.wrap_for(deposit.recipient)) if key and not gone else ""
     return Deposited(
-        key=back, signature=services.keys.seal.sign(deposit_statement(session_id, back))
+        key=wrapped, signature=services.keys.seal.sign(deposit_statement(session_id, wrapped))
     )
 
 
@@ -72,7 +72,7 @@ def merge_session_keys(had: SessionKey | None, other: SessionKey | None) -> Sess
 async def load_recorder_statements(
     services: CoreServices, session_id: str
 ) -> tuple[bytes, dict[str, str] | None]:
-    """`statements.jsonl` of an export, and the recorder's key for its `keys.json`."""
+    """Returns the recorder's deposited statements and public key, in the format of an export."""
     with suppress(BlobMissing):
         data = await in_thread_pool(gzip.decompress, await services.blobs.get(_blob(session_id)))
         recorder, _, lines = data.partition(b"\n")
@@ -81,17 +81,17 @@ async def load_recorder_statements(
 
 
 async def _store_statements(
-    services: CoreServices, session_id: str, told: Deposit, recorder: PublicKey | None
+    services: CoreServices, session_id: str, deposit: Deposit, recorder: PublicKey | None
 ) -> None:
-    """Store only the first statements that arrive.
+    """Stores the recorder's statements from a deposit, unless some are already stored.
 
     The recording is finished by then, so later ones could only corrupt them. The verifier
     checks them against the log.
     """
-    if not told.statements:
+    if not deposit.statements:
         return
-    named = recorder and {"key_id": recorder.key_id, "spki": told.recorder}
-    rows: list[Any] = [named, *(one.model_dump() for one in told.statements)]
+    key = recorder and {"key_id": recorder.key_id, "spki": deposit.recorder}
+    rows: list[Any] = [key, *(statement.model_dump() for statement in deposit.statements)]
     data = await in_thread_pool(
         lambda: gzip.compress(b"".join(canonical_bytes(r) + b"\n" for r in rows))
     )

@@ -39,7 +39,7 @@ async def list_recording(call: Call) -> HeldRecording:
 
 
 async def return_recording_file(call: Call) -> Response:
-    """A segment as it was recorded, so still encrypted."""
+    """Sends one recording segment, still encrypted, back to a restored cell."""
     services, report, name = call.services, await _returnable(call), call.path["file"]
     session = report.peer_id, report.session_id
     file = await services.database.read(received_files.get_file, *session, name)
@@ -51,7 +51,7 @@ async def return_recording_file(call: Call) -> Response:
 
 
 async def _returnable(call: Call) -> ReceivedReport:
-    """Only the caller's own, after it declared a restore, and unless either side destroyed it."""
+    """Returns the caller's own report. Raises unless it declared a restore and media remains."""
     read, session_id = call.services.database.read, call.path["session_id"]
     report = await read(peers.received, session_id)
     if report is None or report.peer_id != call.principal.peer_id:

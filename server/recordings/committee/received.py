@@ -58,12 +58,12 @@ class RecordingIndex:
 
     @property
     def files(self) -> Mapping[str, str]:
-        """The same names, by those under which the files are handed over."""
-        return {segment_basename(one): name for name, one in self.records.items()}
+        """The segments' playback names, keyed by the file names used for transfer."""
+        return {segment_basename(record): name for name, record in self.records.items()}
 
     @property
     def encrypted(self) -> bool:
-        return any(str(one["file"]).endswith(".age") for one in self.records.values())
+        return any(str(record["file"]).endswith(".age") for record in self.records.values())
 
     def segments_to_transfer(self, everything: bool) -> list[Record]:
         return select_segments(list(self.records.values()), self.shown, everything)
@@ -77,22 +77,22 @@ _index_cache: OrderedDict[tuple[str, ...], RecordingIndex] = (
 async def load_recording_index(
     services: CoreServices, row: ReceivedReport
 ) -> RecordingIndex | None:
-    """None while we have no manifest that can be read."""
+    """Returns a received recording's cached index, or None without a readable manifest."""
     rows = await services.database.read(store.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
     late = await supplement_digests(services, row)
-    key = (row.session_id, row.sha256, end, *late, *(one.sha256 for one in rows))
+    key = (row.session_id, row.sha256, end, *late, *(copy.sha256 for copy in rows))
     if key not in _index_cache:
         package = await load_received_package(services, row.blob)
         copies = await load_manifest_copies(services, row.session_id, list(rows))
         received = RecordingEvidence("given", copies, last_head=end)
         late_lines = await load_supplement_copy(services, row)
-        found = await in_thread_pool(
+        index = await in_thread_pool(
             _build_index, row.session_id, package.files.get(LOG, b""), received, late_lines
         )
-        if found is None:
+        if index is None:
             return None
-        _index_cache[key] = found
+        _index_cache[key] = index
         while len(_index_cache) > CACHE_SIZE:
             _index_cache.popitem(last=False)
     return _index_cache[key]
@@ -108,14 +108,14 @@ def _build_index(
     if isinstance(manifest, int) or state is None:
         return None
     late = late_segments(read_supplement(late_lines).pieces, manifest.records)
-    records = {segment_name(one["track"], one["index"]): one for one in late + manifest.segments}
+    records = {segment_name(row["track"], row["index"]): row for row in late + manifest.segments}
     timeline, end = playback.timeline_of(manifest.records, late), received.last_head
     whole = end in manifest.heads if end else timeline.ended
     return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
 
 
 def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
-    """Fold the log as far as it is readable: nothing after destroyed content is marked."""
+    """Replays the log up to its first unreadable entry and returns the session's state."""
     state: State | None = None
     for raw in lines:
         try:
