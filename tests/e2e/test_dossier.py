@@ -1,4 +1,4 @@
-"""Checks the verify command and offline page against dossier-format.md's tampering table."""
+"""Tests each row of tampering.md with the command and with the offline page."""
 
 import asyncio
 import os
@@ -34,7 +34,7 @@ from tests.support.installations import SESSION, Installation, introduce, ok, re
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
-PAGE = Path(__file__).parents[2] / "docs/specifications/dossier-format.md"
+PAGE = Path(__file__).with_name("tampering.md")
 TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
 CASES = [pytest.param(*row, id=row[0]) for row in ROWS]
