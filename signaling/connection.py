@@ -64,7 +64,7 @@ RESUME_TIMEOUT = 5.0  # seconds a client may take to resume after its media conn
 
 
 class RoomContext(Protocol):
-    """What a connection asks of the room that it is in."""
+    """The interface of the room that a connection belongs to."""
 
     state: Room
     config: MediaConfig
@@ -159,7 +159,7 @@ class Connection:
         self.detached_at = None
 
     def detach(self, send_queue: SendQueue, now: float) -> None:
-        """The socket is gone; the participant stays for a while, so that it can resume."""
+        """Notes that the socket has closed; the participant may still resume for a while."""
         if self.send_queue is send_queue:
             self.send_queue = None
             self.detached_at = now
@@ -171,7 +171,7 @@ class Connection:
             self.send_queue.send(message)
 
     def flush_feed(self, max_queued: int = MAX_QUEUED_BATCHES) -> None:
-        """Sends what the feed has collected, unless so many messages are still unsent."""
+        """Sends the direct feed's next batch, unless `max_queued` messages are still unsent."""
         socket = self.send_queue
         if self.feed is None or socket is None or socket.queue.qsize() >= max_queued:
             return
@@ -252,7 +252,7 @@ class Connection:
                 self.room.execute(self.room.state.track_live(self.sid, item.track_sid, item.mid))
 
     def claim_sections(self) -> None:
-        """Call after `add_track`: binds a section from an offer that arrived before it."""
+        """Matches newly added tracks to SDP sections that were offered before `add_track`."""
         claimed = False
         for index, item in enumerate(self._received):
             if not item.track_sid:
@@ -265,19 +265,19 @@ class Connection:
             self._go_live()
 
     def _resolve(self, kind: str, mid: str, cid: str) -> Published | None:
-        """The publication that a sending section of the client carries."""
+        """Finds the publication that a sending section of the client's offer carries."""
         publications = self.participant.publications
-        found = next((p for p in publications.values() if p.cid == cid), None)
-        if found is None:
+        publication = next((p for p in publications.values() if p.cid == cid), None)
+        if publication is None:
             known = publications.get(self._mids.get(mid, ""))
             # Firefox writes its own track ids: take the first one waiting, as LiveKit does.
-            found = known or next(
+            publication = known or next(
                 (p for p in publications.values() if not p.live and _kind(p.info) == kind), None
             )
-        if found is None or _kind(found.info) != kind:
+        if publication is None or _kind(publication.info) != kind:
             return self._unclaimed(kind)
-        self._mids[mid] = found.info.sid
-        info = found.info
+        self._mids[mid] = publication.info.sid
+        info = publication.info
         codec = info.mime_type.partition("/")[2].lower()
         red = kind == "audio" and not info.disable_red
         return Published(info.sid, codec, not info.disable_dtx, info.stereo, red)
@@ -339,7 +339,7 @@ class Connection:
             self.downlink.choose(self.room.clock())
 
     def on_answer(self, message: SessionDescription) -> None:
-        """The client's answer to our offer in dual mode. Raises MalformedMessage."""
+        """Applies the client's SDP answer in dual mode. Raises MalformedMessage."""
         if self.single or message.id not in (0, self._offerer.version):
             return
         answer = sdp.parse(message.sdp)
@@ -357,7 +357,7 @@ class Connection:
         self._plan_flush()
 
     def offer_now(self, restart: bool = False) -> None:
-        """Dual mode: offers at once, with new ICE credentials after a resume."""
+        """Sends an SDP offer in dual mode; `restart` renews the ICE credentials."""
         if restart and self.subscriber.started:
             self.subscriber.restart_ice()
         offer = self._offerer.offer(self._local(self.subscriber))
@@ -487,7 +487,7 @@ class Connection:
             self.failed_at = self.room.clock()
 
     def loss(self) -> float:
-        """The worst loss on any stream from or to this client, as a fraction."""
+        """Returns the worst packet loss on any stream from or to this client, as a fraction."""
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
     def is_idle(self, now: float) -> bool:

@@ -67,7 +67,7 @@ _length = _ffi.new("int *")
 
 
 class Certificate(RTCCertificate):
-    """aiortc makes OpenSSL's settings here."""
+    """An aiortc certificate whose SSL context is limited to DTLS 1.2."""
 
     def _create_ssl_context(self, srtp_profiles: list[Any]) -> SSL.Context:
         context = super()._create_ssl_context(srtp_profiles)
@@ -79,7 +79,7 @@ _certificate: tuple[float, Certificate] | None = None
 
 
 def certificate() -> Certificate:
-    """The certificate of this process, renewed weekly for new transports."""
+    """Returns this process's DTLS certificate, which is renewed weekly."""
     global _certificate
     now = time.time()
     if _certificate is None or now - _certificate[0] > CERTIFICATE_LIFE:
@@ -88,14 +88,14 @@ def certificate() -> Certificate:
 
 
 def srtp_functions() -> tuple[int, int, int]:
-    """Addresses of libsrtp's protect, unprotect and unprotect for RTCP, for the native path."""
+    """Returns the addresses of libsrtp's protect and unprotect functions, for the C code."""
     names = ("srtp_protect", "srtp_unprotect", "srtp_unprotect_rtcp")
     protect, unprotect, control = (_address(_ffi.addressof(_lib, name)) for name in names)
     return protect, unprotect, control
 
 
 def openssl_function(name: str) -> int | None:
-    """Its address in the OpenSSL that libsrtp uses; None if that is hidden, or another library."""
+    """Returns a function's address in libsrtp's OpenSSL, or None if it is not exported."""
     function = getattr(ctypes.CDLL(_binding.__file__), name, None)
     return None if function is None else ctypes.cast(function, ctypes.c_void_p).value
 
@@ -124,7 +124,7 @@ class RecordChannel:
         self._closed = False
 
     def push(self, data: bytes) -> None:
-        """A full queue drops it, as a network would."""
+        """Queues an incoming DTLS datagram, or drops it if the queue is full."""
         if data and not self._closed and not self._queue.full():
             if self._asked is not None and not self.round_trip:
                 self.round_trip = time.monotonic() - self._asked
@@ -153,14 +153,14 @@ class RecordChannel:
         delays = flights.resend_delays(flight)
         if delays:
             self.on_flight(flight)
-        self._leave(flight)
+        self._transmit(flight)
         if delays:
             self._asked = self._asked or time.monotonic()
             self._stop_copies()
             loop = asyncio.get_running_loop()
-            self._copies = [loop.call_later(delay, self._leave, flight) for delay in delays]
+            self._copies = [loop.call_later(delay, self._transmit, flight) for delay in delays]
 
-    def _leave(self, flight: bytes) -> None:
+    def _transmit(self, flight: bytes) -> None:
         for datagram in flights.datagrams(flight):
             self._out(datagram)
 
@@ -171,9 +171,7 @@ class RecordChannel:
 
 
 class Transport(RTCDtlsTransport):
-    """aiortc 1.16 takes 1,500 bytes of what OpenSSL has written and leaves the rest for later. That
-    cuts a record of a longer flight, and the flight is never whole again, however often repeated.
-    """
+    """A DTLS transport that sends whole flights; aiortc 1.16 cuts a record at 1,500 bytes."""
 
     async def _write_ssl(self) -> None:
         assert self._ssl is not None
@@ -184,34 +182,33 @@ class Transport(RTCDtlsTransport):
         await self.transport._send(flight)
 
     def srtp(self) -> Srtp:
-        """The SRTP sessions; call once the keys exist."""
+        """Returns the SRTP sessions; call once the keys exist."""
         assert self._ssl is not None
         name, gcm = self._ssl.get_selected_srtp_profile(), b""
         if b"GCM" in name:  # RFC 5764 §4.2
-            profile = next(one for one in self._srtp_profiles if one.openssl_profile == name)
+            profile = next(known for known in self._srtp_profiles if known.openssl_profile == name)
             size = 2 * (profile.key_length + profile.salt_length)
-            both = self._ssl.export_keying_material(b"EXTRACTOR-dtls_srtp", size)
-            gcm = profile.get_key_and_salt(both, int(self._role == "server"))
+            material = self._ssl.export_keying_material(b"EXTRACTOR-dtls_srtp", size)
+            gcm = profile.get_key_and_salt(material, int(self._role == "server"))
         return Srtp(self._rx_srtp, self._tx_srtp, gcm)
 
 
 class Srtp:
-    """Both directions of one transport. Results of `protect` are good until the next call.
+    """SRTP for both directions of a transport. Results of `protect` are valid until the next call.
     `gcm` is the master key and salt of `tx` if its cipher is AES-GCM."""
 
     def __init__(self, rx: Session, tx: Session, gcm: bytes = b"") -> None:
         self.gcm = gcm
-        self._sessions = (rx, tx)  # which own what the two below point to
+        self._sessions = (rx, tx)  # keeps the pointers below valid
         self._rx, self._tx = rx._srtp[0], tx._srtp[0]
 
     @property
     def addresses(self) -> tuple[int, int]:
-        """The addresses of libsrtp's sending and receiving contexts, valid while this object
-        lives."""
+        """The addresses of libsrtp's send and receive contexts, valid while this object lives."""
         return _address(self._tx), _address(self._rx)
 
     def protect(self, packet: bytes) -> memoryview | None:
-        """None if libsrtp refuses it."""
+        """Encrypts an RTP packet; returns None if libsrtp refuses it."""
         size = len(packet)
         _view[:size] = packet
         _length[0] = size
@@ -228,7 +225,7 @@ class Srtp:
         return _view[: _length[0]]
 
     def unprotect(self, data: bytes | memoryview, control: bool) -> bytes | None:
-        """None for what is forged, repeated or too long."""
+        """Decrypts an RTP or RTCP packet; returns None if it is forged, replayed or too long."""
         size = len(data)
         if size > MAX_PACKET:
             return None
@@ -268,10 +265,9 @@ class Handshake:
     async def connect(
         self, fingerprints: Sequence[tuple[str, str]], client: bool, only_gcm: bool = False
     ) -> Srtp:
-        """`client` says that we send first, and offer only AES-GCM for SRTP if `only_gcm`.
+        """Runs the DTLS handshake and returns SRTP; with `only_gcm` a client offers only GCM.
 
-        Raises ConnectionError if the other end is not the owner of one of the certificates, or
-        breaks off.
+        Raises ConnectionError if the peer aborts or its certificate matches no fingerprint.
         """
         self.transport._set_role("client" if client else "server")
         profiles = self.transport._srtp_profiles

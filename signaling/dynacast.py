@@ -29,7 +29,7 @@ class _Announced:
 
 
 class Dynacast:
-    """What was announced to publishers. More layers are requested at once, fewer only after a
+    """Decides which layers publishers send. More are requested at once, fewer only after a
     delay, unless the engine is shedding load.
 
     Subscribers' preferences count, not what their bandwidth allows: otherwise no estimate could
@@ -47,9 +47,9 @@ class Dynacast:
         now: float,
         shed_level: ShedLevel = ShedLevel.NONE,
     ) -> int | None:
-        """The largest layer to announce now (OFF for none); None if nothing is to be said.
+        """Returns the top layer to announce to the publisher (or OFF); None if nothing is due.
 
-        A fresh track runs whole until somebody has had the time to ask for it.
+        A new track sends all layers until somebody has requested one.
         """
         top = max(requested, default=OFF)
         announced = self._announced.get(track_sid)
@@ -62,16 +62,16 @@ class Dynacast:
                 announced.less_since = now
             delay = 0.0 if shed_level >= ShedLevel.NO_HIGH_LAYER else PAUSE_DELAY
             if announced.less_since is None or now - announced.less_since < delay:
-                return _again(announced, now)
+                return _repeat_if_due(announced, now)
         self._announced[track_sid] = _Announced(top, now)
         return top
 
     def forget(self, track_sid: str) -> None:
-        """The track has ended, or its publisher may have missed what it was told."""
+        """Forgets a track's last announcement, because it ended or its publisher reconnected."""
         self._announced.pop(track_sid, None)
 
 
-def _again(announced: _Announced, now: float) -> int | None:
+def _repeat_if_due(announced: _Announced, now: float) -> int | None:
     if now - announced.at < announced.repeat:
         return None
     announced.at, announced.repeat = now, min(2 * announced.repeat, MAX_REPEAT)
@@ -79,7 +79,7 @@ def _again(announced: _Announced, now: float) -> int | None:
 
 
 def announcement(track_sid: str, codec: str, top: int, layers: int) -> SignalResponse:
-    """Tells a publisher to send the layers up to `top` of so many; the best means the whole."""
+    """Builds the message that tells a publisher to send only the layers up to `top`."""
     whole = top >= layers - 1
     qualities = [
         SubscribedQuality(quality=quality, enabled=top != OFF and (whole or quality <= top))

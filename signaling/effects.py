@@ -18,7 +18,7 @@ class Send:
 
 @dataclass(frozen=True, slots=True)
 class Disconnect:
-    """The participant is out of the room: say why, then close its connection."""
+    """An effect that tells a participant why it was removed and closes its connection."""
 
     sid: str
     reason: DisconnectReason
@@ -39,7 +39,7 @@ class Unsubscribe:
 
 @dataclass(frozen=True, slots=True)
 class StopTrack:
-    """A publication ended: free its media."""
+    """An effect that frees the media of a track that was unpublished."""
 
     sid: str
     track_sid: str
@@ -47,7 +47,7 @@ class StopTrack:
 
 @dataclass(frozen=True, slots=True)
 class SetMuted:
-    """Media of a track is to be passed on, or not."""
+    """An effect that stops or resumes forwarding a track's media."""
 
     sid: str
     track_sid: str
@@ -65,7 +65,7 @@ class Deliver:
 
 @dataclass(frozen=True, slots=True)
 class RefreshToken:
-    """The participant's rights changed: its next token must say so."""
+    """An effect that sends a participant a new token with its changed permissions."""
 
     sid: str
 

@@ -33,7 +33,7 @@ def run(config: MediaConfig) -> None:
 
 
 def listen(config: MediaConfig) -> list[socket.socket]:
-    """The signalling sockets: inherited from whoever started us, or opened. Raises LocalError."""
+    """Returns the inherited signalling sockets, or opens new ones. Raises LocalError."""
     try:
         if config.listen_fds:
             return [socket.socket(fileno=number) for number in config.listen_fds]
@@ -43,8 +43,8 @@ def listen(config: MediaConfig) -> list[socket.socket]:
 
 
 def open_port(host: str, port: int) -> list[socket.socket]:
-    """A listening socket for each address of the host; `::` takes IPv4 too. Raises OSError."""
-    found = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE)
+    """Opens a listening socket on each of the host's addresses; `::` includes IPv4."""
+    infos = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE)
     return [
         socket.create_server(
             (str(address[0]), port),
@@ -52,5 +52,5 @@ def open_port(host: str, port: int) -> list[socket.socket]:
             backlog=BACKLOG,
             dualstack_ipv6=address[0] == "::" and socket.has_dualstack_ipv6(),
         )
-        for family, address in dict.fromkeys((info[0], info[4]) for info in found)
+        for family, address in dict.fromkeys((info[0], info[4]) for info in infos)
     ]

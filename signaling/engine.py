@@ -57,7 +57,7 @@ GC_DELAY = 15.0  # seconds from a departure until a garbage collection
 
 
 class Engine:
-    """Owns every room. `start` opens the media ports; `stop` sends clients away."""
+    """The media server of one process, which owns the rooms and the media ports."""
 
     def __init__(self, config: MediaConfig) -> None:
         self.config = config
@@ -84,18 +84,18 @@ class Engine:
         self._mux = Mux(self.clock)
         self._tcp = TcpServer(self._mux, self.clock)
         try:
-            where = addresses.plan(config.host, config.node_ips)
-            self.udp_port = self._mux.bind(where.udp_host, config.udp_port, where.admitted)
+            plan = addresses.plan(config.host, config.node_ips)
+            self.udp_port = self._mux.bind(plan.udp_host, config.udp_port, plan.admitted)
             self.tcp_port = await self._tcp.bind(config.host, config.tcp_port)
         except OSError as error:
             self._mux.close()
             raise LocalError(f"cannot open the media ports: {error.strerror}") from error
-        self._candidates = tuple(where.candidates(self.udp_port, self.tcp_port))
+        self._candidates = tuple(plan.candidates(self.udp_port, self.tcp_port))
         self._next_tokens = self.clock() + TOKEN_INTERVAL
         self._task = spawn(self._run())
 
     async def stop(self) -> None:
-        """Sends every client away and closes the ports."""
+        """Disconnects every client and closes the ports."""
         if self._task is not None:
             self._task.cancel()
             with contextlib.suppress(asyncio.CancelledError):
@@ -132,9 +132,9 @@ class Engine:
                     await runtime.tick(now, self.shedder.for_room(number, len(rooms)))
                 except Exception:
                     log.exception("a room's upkeep failed")
-                stands = self.rooms.get(runtime.name) is runtime
+                exists = self.rooms.get(runtime.name) is runtime
                 if (
-                    stands
+                    exists
                     and not runtime.connections
                     and now - runtime.empty_since > runtime.linger
                 ):
@@ -189,7 +189,7 @@ class Engine:
         departure_timeout: int = 0,
         max_participants: int = 0,
     ) -> RoomRuntime:
-        """The room of that name, made if it is not there."""
+        """Returns the room of that name, creating it if needed."""
         runtime = self.rooms.get(name)
         if runtime is not None:
             return runtime
@@ -222,15 +222,15 @@ class Engine:
         return runtime
 
     def restore(self, lost: RoomSnapshot) -> None:
-        """Takes over a part of what was decided about a room whose worker was lost."""
-        made = lost.created
-        if made is not None:
+        """Restores a room's settings and permission changes after its worker was lost."""
+        created = lost.created
+        if created is not None:
             self.create_room(
-                made.name,
-                made.metadata,
-                made.empty_timeout,
-                made.departure_timeout,
-                made.max_participants,
+                created.name,
+                created.metadata,
+                created.empty_timeout,
+                created.departure_timeout,
+                created.max_participants,
             )
         for identity, changed, permission in lost.permissions:
             self._permissions.set(lost.room, identity, changed, permission)
@@ -246,7 +246,7 @@ class Engine:
         return [CodecInfo(mime=name) for name in ("audio/opus", "audio/red", *video)]
 
     def authorise_join(self, token: str) -> Grants:
-        """The grants of a token that may join a room. Raises Denied."""
+        """Verifies a join token and returns its grants. Raises Denied."""
         grants = tokens.join_grants(token, self.keys, time.time())
         if self.revocations.cover(grants):
             raise Denied("token has been revoked")
@@ -256,7 +256,7 @@ class Engine:
         return grants
 
     def find(self, room: str, identity: str) -> tuple[RoomRuntime, Participant]:
-        """A participant by identity. Raises CallFailed (not_found)."""
+        """Returns a room and its participant of that identity. Raises CallFailed (not_found)."""
         runtime = self.rooms.get(room)
         participant = runtime.state.by_identity(identity) if runtime is not None else None
         if runtime is None or participant is None:
@@ -268,10 +268,7 @@ class Engine:
     def connect(
         self, grants: Grants, parameters: JoinParameters, send_queue: SendQueue
     ) -> Connection | None:
-        """A socket has opened: a newcomer joins, or a participant resumes.
-
-        None if a resume names nobody we know; then the client has been told to start over.
-        """
+        """Joins or resumes a participant on a new socket; None if it was told to leave instead."""
         if parameters.reconnect:
             return self._resume(grants, parameters, send_queue)
         return self._join(grants, parameters, send_queue)
@@ -404,7 +401,7 @@ class Engine:
         connection.send(SignalResponse(refresh_token=token))
 
     def receive(self, connection: Connection, data: bytes) -> bool:
-        """One frame from a client. Returns False if the socket is to be closed."""
+        """Handles one signalling message. Returns False if the socket must be closed."""
         if connection.room.connections.get(connection.sid) is not connection:
             return False
         try:
@@ -419,5 +416,5 @@ class Engine:
         return False
 
     def lost(self, connection: Connection, send_queue: SendQueue) -> None:
-        """The signalling socket is gone."""
+        """Detaches a closed signalling socket from its connection."""
         connection.detach(send_queue, self.clock())

@@ -20,21 +20,21 @@ FINAL_RESEND_DELAYS = (0.0, 0.02, 0.06, 0.15)
 
 
 def datagrams(flight: bytes) -> list[bytes]:
-    """Its records, as many to a datagram as fit. None is cut: a receiver would drop both halves."""
-    found = []
+    """Packs a flight's DTLS records into datagrams, never splitting a record."""
+    packed = []
     start = at = 0
     while at < len(flight):
         end = at + RECORD_HEADER + int.from_bytes(flight[at + 11 : at + RECORD_HEADER])
         if at > start and end - start > MAX_DATAGRAM:
-            found.append(flight[start:at])
+            packed.append(flight[start:at])
             start = at
         at = end
-    found.append(flight[start:])
-    return found
+    packed.append(flight[start:])
+    return packed
 
 
 def resend_delays(flight: bytes) -> tuple[float, ...]:
-    """When to send it again, in seconds from now, as long as nothing `completes` the handshake."""
+    """Returns the delays in seconds after which an unanswered DTLS flight is resent."""
     if finishes(flight):
         return FINAL_RESEND_DELAYS
     return RESEND_DELAYS if flight[0] == HANDSHAKE else ()
@@ -49,5 +49,5 @@ def finishes(flight: bytes) -> bool:
 
 
 def completes(datagram: bytes) -> bool:
-    """Whether its sender has all keys: nothing needs a copy any more."""
+    """Returns whether a datagram shows that the peer has its keys, so resending can stop."""
     return datagram[0] in (CHANGE_CIPHER, APPLICATION)

@@ -19,7 +19,7 @@ SPREAD = 25  # samples over which rooms recover one by one: all at once might ov
 
 
 class ShedLevel(IntEnum):
-    """What is shed. Audio never is, and a recorder never loses a video."""
+    """How far video is reduced under overload. Audio is kept, and recorders keep every video."""
 
     NONE = 0
     SMALL_LISTENERS = 1  # participants who do not speak are seen in the smallest layer
@@ -29,7 +29,7 @@ class ShedLevel(IntEnum):
     LOW_LAYER_ONLY = 5  # they send only the smallest
 
     def cap(self, layer: int) -> int:
-        """The best that is still sent of the layers up to this one."""
+        """Limits a simulcast layer to the largest that cameras still send at this level."""
         return (
             layer if self < ShedLevel.NO_HIGH_LAYER else min(layer, ShedLevel.LOW_LAYER_ONLY - self)
         )
@@ -45,7 +45,7 @@ class LoadState(NamedTuple):
 
 
 class LoadShedder:
-    """Call `update` at every tick with the lag of the process in seconds."""
+    """Chooses the shedding level from the process's lag, which `update` gets at every tick."""
 
     def __init__(self) -> None:
         self.shed_level = ShedLevel.NONE
@@ -58,7 +58,7 @@ class LoadShedder:
         self._grown = SPREAD
 
     def for_room(self, room: int, rooms: int) -> LoadState:
-        """For one of so many rooms, counted from 0."""
+        """Returns the load state for the room at this index; rooms recover one after another."""
         waits = room * SPREAD > self._grown * rooms
         return LoadState(ShedLevel(self.shed_level + waits), self.late, self.overrun, self.crowded)
 

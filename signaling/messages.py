@@ -50,12 +50,12 @@ class JoinParameters:
     @property
     def knows_gcm(self) -> bool:
         """Whether the client is known to take AES-GCM, so that it need be offered nothing else."""
-        found = CHROMIUM.search(self.agent)
-        return found is not None and int(found[1]) >= GCM_SINCE
+        match = CHROMIUM.search(self.agent)
+        return match is not None and int(match[1]) >= GCM_SINCE
 
 
 def new_id(prefix: str) -> str:
-    """A LiveKit id such as `PA_xxxxxxxxxxxx`."""
+    """Returns a random LiveKit-style id, such as `PA_xxxxxxxxxxxx`."""
     return prefix + "_" + "".join(secrets.choice(ALPHABET) for _ in range(12))
 
 

@@ -9,11 +9,11 @@ from signaling.shared.metrics_auth import has_token, may_scrape
 
 
 def worker_key(config: MediaConfig) -> str:
-    """The control process's bearer token for its workers, which outsiders can reach too."""
+    """Derives the bearer token with which the control process reads its workers' metrics."""
     return hmac.new(config.api_secret.encode(), b"worker-metrics", hashlib.sha256).hexdigest()
 
 
 def may_read_metrics(config: MediaConfig, headers: Mapping[str, str], address: str) -> bool:
-    """Admits what `may_scrape` admits, and the control process of the same engine."""
-    ours = has_token(worker_key(config), headers)
-    return ours or may_scrape(config.metrics_token, headers, address)
+    """Returns whether a request is from an allowed scraper or this engine's control process."""
+    from_control = has_token(worker_key(config), headers)
+    return from_control or may_scrape(config.metrics_token, headers, address)

@@ -40,7 +40,7 @@ DOWN_FEEDBACK = ("transport-cc", "goog-remb", "nack", "nack pli", "ccm fir")
 
 @dataclass(frozen=True, slots=True)
 class Published:
-    """A track the client may send: what its section must be answered with.
+    """A track that the client may send, with the codec options for our SDP answer.
 
     `track_sid` is empty for a section whose `add_track` has not arrived yet.
     """
@@ -89,7 +89,7 @@ class Received:
 
 @dataclass(frozen=True, slots=True)
 class Bound:
-    """A track we send, with the numbers the client gave it; `rtx` None without retransmissions."""
+    """An outgoing track with its negotiated payload types and header extension ids."""
 
     track_sid: str
     payload_type: int
@@ -100,7 +100,7 @@ class Bound:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The outcome of a client's offer."""
+    """Our SDP answer to a client's offer, with the tracks that it negotiates."""
 
     text: str
     tracks_by_mid: dict[str, str]
@@ -129,7 +129,7 @@ H264_PROFILES = (  # profile_idc, which constraint flags count, and their values
 
 
 def h264_profile(codec: sdp.Codec) -> str:
-    """By name, since several numbers mean the same; unknown ones stand for themselves."""
+    """Returns the name of a codec's H.264 profile, or its hex id if it is unknown."""
     text = codec.parameter("profile-level-id").lower() or "42e01f"  # as browsers take it
     try:
         number, flags = bytes.fromhex(text)[:2]
@@ -147,9 +147,9 @@ def matches(codec: sdp.Codec, name: str, fmtp: str) -> bool:
     other = sdp.Codec(0, name, 0, 1, fmtp)
     match name:
         case "h264":
-            mode, made = codec.parameter("packetization-mode"), h264_profile(other)
+            mode, profile = codec.parameter("packetization-mode"), h264_profile(other)
             same = (mode or "0") == (other.parameter("packetization-mode") or "0")
-            return same and made in (h264_profile(codec), CONSTRAINED_BASELINE)
+            return same and profile in (h264_profile(codec), CONSTRAINED_BASELINE)
         case "vp9":
             return (codec.parameter("profile-id") or "0") == (other.parameter("profile-id") or "0")
         case _:
@@ -164,7 +164,7 @@ def rtx_of(section: sdp.Section, payload_type: int) -> sdp.Codec | None:
 
 
 def red_of(section: sdp.Section, payload_type: int) -> sdp.Codec | None:
-    """The redundant form (RFC 2198) of a payload type, if the section knows one of nothing else."""
+    """Returns the section's RED codec (RFC 2198) that wraps only this payload type, if any."""
     for codec in section.codecs.values():
         if codec.name == "red" and set(codec.fmtp.split("/")) == {str(payload_type)}:
             return codec
@@ -215,10 +215,10 @@ class Answerer:
         return False
 
     def requirement(self) -> tuple[int, int] | None:
-        """Audio and video sections to ask the client for; None if there is nothing to ask.
+        """Returns how many more (audio, video) sections to ask the client for, or None.
 
-        (0, 0) asks for a mere re-offer. Sections on order are counted, else requirements sent
-        while an offer is on its way would allocate too many.
+        (0, 0) asks only for a new offer. Sections that were already requested are counted, so that
+        an offer in transit does not cause too many.
         """
         if not self._known:
             return None
@@ -249,9 +249,9 @@ class Answerer:
             if reply.port and section.kind in ("audio", "video"):
                 if section.direction in ("sendonly", "sendrecv"):
                     published = resolve(section.kind, section.mid, section.track)
-                    got = _receive(section, reply, published) if published else None
-                    if got is not None:
-                        received.append(got)
+                    incoming = _receive(section, reply, published) if published else None
+                    if incoming is not None:
+                        received.append(incoming)
                         extensions |= {uri: n for n, uri in reply.extensions.items()}
                 elif section.direction == "recvonly":
                     if section.mid not in self._known:
@@ -282,7 +282,7 @@ class Answerer:
         )
 
     def _lose(self, mid: str) -> None:
-        """The client stopped a section: its track needs another."""
+        """Requeues the track of a section that the client has stopped."""
         self._released.discard(mid)
         sent = self._sent.pop(mid, None)
         if sent is not None:

@@ -1,4 +1,4 @@
-"""The server's SDP offers, for the subscribing transport of dual mode. Pure."""
+"""The server's SDP offers, for the subscribing transport in dual-connection mode. Pure."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ class Offerer:
                 self.dirty = True
 
     def offer(self, local: sdp.Transport) -> Offer:
-        """The next offer: a data section first, then one section per track."""
+        """Builds the next SDP offer: a data section first, then one section per track."""
         for sent in self._waiting.values():
             slot = next(
                 (
@@ -122,9 +122,9 @@ class Offerer:
             section.codecs[RED.payload_type] = RED
         section.codecs[codec.payload_type] = codec
         if sent is not None and sent.rtx_ssrc:
-            again = codec.payload_type + 1
-            section.codecs[again] = sdp.Codec(
-                again, "rtx", codec.clock, 1, f"apt={codec.payload_type}"
+            rtx_type = codec.payload_type + 1
+            section.codecs[rtx_type] = sdp.Codec(
+                rtx_type, "rtx", codec.clock, 1, f"apt={codec.payload_type}"
             )
         section.extensions = dict(OFFERED_EXTENSIONS[slot.kind])
         if name in LAYERED:
@@ -132,7 +132,7 @@ class Offerer:
         return section
 
     def answered(self, answer: sdp.Description) -> tuple[list[Bound], list[str]]:
-        """Takes the client's answer. Returns the tracks it takes and those it cannot."""
+        """Applies the client's answer; returns the accepted and the unsupported tracks."""
         self.outstanding = False
         by_mid = {section.mid: section for section in answer.sections}
         bound: list[Bound] = []

@@ -32,11 +32,11 @@ class TrackRules:
     """A publisher's subscription permissions; the first rule that names a participant applies. They
     are indexed, because they are checked for every track and participant."""
 
-    def __init__(self, said: SubscriptionPermission) -> None:
-        self._everybody = said.all_participants
+    def __init__(self, permission: SubscriptionPermission) -> None:
+        self._everybody = permission.all_participants
         self._by_name: dict[tuple[str, str], tuple[int, bool, frozenset[str]]] = {}
-        for place, rule in enumerate(said.track_permissions):
-            allowed = (place, rule.all_tracks, frozenset(rule.track_sids))
+        for index, rule in enumerate(permission.track_permissions):
+            allowed = (index, rule.all_tracks, frozenset(rule.track_sids))
             if rule.participant_sid:
                 self._by_name.setdefault(("sid", rule.participant_sid), allowed)
             if rule.participant_identity:
@@ -46,10 +46,10 @@ class TrackRules:
         if self._everybody:
             return True
         names = (("sid", sid), ("identity", identity))
-        found = [self._by_name[name] for name in names if name in self._by_name]
-        if not found:
+        rules = [self._by_name[name] for name in names if name in self._by_name]
+        if not rules:
             return False
-        _, all_tracks, track_sids = min(found, key=lambda rule: rule[0])
+        _, all_tracks, track_sids = min(rules, key=lambda rule: rule[0])
         return all_tracks or track_sid in track_sids
 
 

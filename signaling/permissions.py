@@ -1,5 +1,4 @@
-"""Token revocations and permission changes by RoomService, which apply on rejoining. Pure,
-bounded."""
+"""Token revocations and permission changes, which apply on rejoining. Pure and bounded."""
 
 from __future__ import annotations
 
@@ -13,7 +12,7 @@ MAX_KEPT = 10_000  # decisions of each kind; the oldest goes
 
 
 class Revocations:
-    """Tokens of removed participants that are no good any more."""
+    """The revoked join tokens of removed participants."""
 
     def __init__(self) -> None:
         self._until: dict[tuple[str, str], float] = {}
@@ -29,9 +28,9 @@ class Revocations:
 
 
 class Permissions:
-    """Rights changed by UpdateParticipant, for the case that its worker is lost.
+    """Permissions set by UpdateParticipant, kept in case the room's worker is lost.
 
-    They bind tokens issued before the change: whoever issues one later knows of it.
+    They override only tokens that were issued before the change.
     """
 
     def __init__(self) -> None:
@@ -41,7 +40,7 @@ class Permissions:
     def set(
         self, room: str, identity: str, changed: float, permission: ParticipantPermission
     ) -> None:
-        """`changed` is in Unix seconds."""
+        """Stores a participant's new permissions; `changed` is in Unix seconds."""
         people = self._rooms.setdefault(room, {})
         if identity not in people:
             if self._count >= MAX_KEPT:
@@ -51,7 +50,7 @@ class Permissions:
         people[identity] = changed, permission
 
     def of(self, grants: Grants) -> ParticipantPermission:
-        """The rights of somebody who joins with that token."""
+        """Returns a joining participant's permissions: the token's, or a later change."""
         own = grants.permission
         changed, permission = self._rooms.get(grants.room, {}).get(grants.identity, (-1.0, own))
         if grants.issued > changed:
@@ -62,7 +61,7 @@ class Permissions:
         return bound
 
     def of_room(self, room: str) -> Iterator[tuple[str, float, ParticipantPermission]]:
-        """Identity, time of the change, rights."""
+        """Yields (identity, time of change, permissions) for each change in a room."""
         for identity, (changed, permission) in self._rooms.get(room, {}).items():
             yield identity, changed, permission
 

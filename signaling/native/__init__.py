@@ -21,12 +21,12 @@ log = logging.getLogger(__name__)
 
 
 def declarations() -> str:
-    """What cffi is told: media.h, which has nothing in it that cffi cannot read."""
+    """Returns the C declarations in media.h, which are written so that cffi can parse them."""
     return (SOURCES / "media.h").read_text("utf-8")
 
 
 def library() -> Path:
-    """Where the library for these sources belongs. One serves every later Python (PEP 384)."""
+    """Returns the compiled library's path, named by its sources' hash (stable ABI, PEP 384)."""
     texts = sorted([*SOURCES.glob("*.c"), *SOURCES.glob("*.h")])
     digest = hashlib.sha256(b"".join(path.read_bytes() for path in texts)).hexdigest()[:16]
     return SOURCES / f"{MODULE}-{digest}.abi3.so"
@@ -34,7 +34,7 @@ def library() -> Path:
 
 @cache
 def load(path: Path | None = None) -> ModuleType | None:
-    """The compiled module with its `ffi` and `lib`; None if it is not there or not for here."""
+    """Loads the compiled cffi module; returns None if it is missing or incompatible."""
     path = path or library()
     if not path.exists():
         return None

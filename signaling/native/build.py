@@ -24,7 +24,7 @@ FLAGS = ("-O2", "-fPIC", "-shared", "-std=gnu11", "-Wall", "-Wextra", "-Wno-unus
 
 
 def missing() -> str:
-    """What is needed and not there, as a person would install it; empty if nothing is."""
+    """Names a missing build requirement, with how to install it; "" if there is none."""
     if not sys.platform.startswith("linux"):
         return "Linux (recvmmsg, sendmmsg)"
     if shutil.which(_compiler()[0]) is None:
@@ -39,7 +39,7 @@ def _compiler() -> list[str]:
 
 
 def build(target: Path, flags: tuple[str, ...] = ()) -> None:
-    """Compiles into `target`. Raises CalledProcessError with the compiler's words."""
+    """Compiles the C sources into `target`. Raises CalledProcessError with the output."""
     from cffi import FFI  # not wanted when there is nothing to build
     from cffi.recompiler import make_c_source
 
@@ -49,7 +49,7 @@ def build(target: Path, flags: tuple[str, ...] = ()) -> None:
     with tempfile.TemporaryDirectory() as folder:
         wrapper = Path(folder, f"{MODULE}.c")
         make_c_source(ffi, MODULE, PREAMBLE, str(wrapper))
-        made = Path(folder, target.name)
+        output = Path(folder, target.name)
         subprocess.run(
             [
                 *_compiler(),
@@ -61,13 +61,13 @@ def build(target: Path, flags: tuple[str, ...] = ()) -> None:
                 *(str(path) for path in sorted(SOURCES.glob("*.c"))),
                 "-lm",
                 "-o",
-                str(made),
+                str(output),
             ],
             check=True,
             capture_output=True,
             text=True,
         )
-        shutil.copyfile(made, target.with_suffix(".tmp"))
+        shutil.copyfile(output, target.with_suffix(".tmp"))
         os.replace(target.with_suffix(".tmp"), target)
 
 
