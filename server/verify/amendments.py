@@ -27,30 +27,30 @@ STANDING_CHANGES = {
 
 def last_summons(log: Sequence[VerifiedEntry]) -> VerifiedEntry:
     """The entry with the roster that the session was held with: entry 1 or its last amendment."""
-    found = log[0]
+    summons = log[0]
     for entry in log:
         if entry.type == "opened":
             break
         if entry.type == AMENDED and entry.data is not None:
-            found = entry
-    return found
+            summons = entry
+    return summons
 
 
 def roster_of(log: Sequence[VerifiedEntry]) -> Sequence[Row]:
-    """Empty if its content was destroyed."""
+    """Returns the session's final roster; empty if the entry's content was destroyed."""
     rows: Sequence[Row] = (last_summons(log).data or {}).get("roster", ())
     return rows
 
 
 def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """The last name that the log gives each pseudonym, also of those taken off the roster."""
-    summonses = (one for one in log[: last_summons(log).seq] if one.type in ("convened", AMENDED))
-    rows = (row for one in summonses for row in (one.data or {}).get("roster", ()))
+    summonses = (row for row in log[: last_summons(log).seq] if row.type in ("convened", AMENDED))
+    rows = (row for entry in summonses for row in (entry.data or {}).get("roster", ()))
     return {str(row["id"]): str(row["name"]) for row in rows}
 
 
 def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
-    """As on a slip: members of the same name bear their number in the roster."""
+    """Returns names by pseudonym as on a ballot: namesakes get their roster number."""
     names, roster = names_of(log), [str(row["id"]) for row in roster_of(log)]
     bearers = Counter(names[person] for person in roster)
     return names | {
@@ -61,9 +61,9 @@ def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
 
 
 def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str:
-    """What changed since `before`, the previous summons. People must judge the reason."""
+    """Describes how an amendment changed the previous summons, and its stated reason."""
     data = line.data or {}
-    then, now = ({row["id"]: row for row in one["roster"]} for one in (before, data))
+    then, now = ({row["id"]: row for row in summons["roster"]} for summons in (before, data))
     both = [(then[person], row) for person, row in now.items() if person in then]
 
     def differing(*fields: str) -> list[str]:
@@ -85,7 +85,7 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str
         "chủ trì mới": [now[data["chair"]]["name"]] if data["chair"] != before["chair"] else [],
     }
     changes = "; ".join(f"{what}: {', '.join(names)}" for what, names in parts.items() if names)
-    old, new = (_share(one["eligibility"]) for one in (before, data))
+    old, new = (_share(summons["eligibility"]) for summons in (before, data))
     shares = f" Số không họp tập trung được: trước {old}; nay {new}." if old != new else ""
     reason = str(data["reason"]).rstrip(". ")
     return f"Dòng {line.seq} sửa danh sách triệu tập ({changes}). Lý do: “{reason}”.{shares}"

@@ -74,19 +74,22 @@ def answer(
     outside: Outside | None = None,
     manifest: Sequence[Mapping[str, Any]] = (),
 ) -> Answers:
-    """`outside` is None anywhere but at the committee. `manifest`: the recorder's records."""
-    found, known = list(findings), outside or Outside()
-    intact = _intact(found, known.intact)
-    lawful = [*_grounds(found, "lawful"), *known.lawful]
-    witnesses = [*_grounds(found, "witnesses"), *known.witnesses]
-    if any(one.data is None and one.type not in UNCOUNTED for one in log):
+    """Answers whether a session was lawful, is unaltered, and who confirms it.
+
+    `outside` is given only at the committee. `manifest` holds the recorder's records.
+    """
+    checks, known = list(findings), outside or Outside()
+    intact = _intact(checks, known.intact)
+    lawful = [*_grounds(checks, "lawful"), *known.lawful]
+    witnesses = [*_grounds(checks, "witnesses"), *known.witnesses]
+    if any(entry.data is None and entry.type not in UNCOUNTED for entry in log):
         return _without_history(_ERASED, lawful, intact, witnesses, outside)
     try:
         history = read_history(log)
         first = _lawful(history, lawful, altered=intact.tone == "bad")
         recorded = _recorded(manifest, known)
         third, votes = witnesses_answer(history, recorded, outside, witnesses)
-        votes = tuple(_with_box(history, one, intact) for one in votes)
+        votes = tuple(_with_box(history, vote, intact) for vote in votes)
     except _MALFORMED:
         return _without_history(_UNREADABLE, lawful, intact, witnesses, outside)
     if third.tone == "good" and intact.tone == "bad":
@@ -95,9 +98,9 @@ def answer(
 
 
 def _with_box(history: History, vote: VoteWitnesses, intact: Answer) -> VoteWitnesses:
-    checks = [one for one in intact.grounds if one.code == box_code(vote.motion)]
+    checks = [ground for ground in intact.grounds if ground.code == box_code(vote.motion)]
     if intact.tone == "bad":  # its proofs may hold, though the log lists other ballots
-        checks = [one for one in checks if one.tone == "bad"] or [_ALTERED]
+        checks = [ground for ground in checks if ground.tone == "bad"] or [_ALTERED]
     return replace(vote, box=secret_vote(history, history.votes[vote.motion], checks))
 
 
@@ -106,7 +109,7 @@ def vote_sentences(answers: Answers) -> list[str]:
 
 
 def vote_sentence(vote: VoteWitnesses) -> str:
-    """A vote's figures as one line, where there is no table for them. Not of one on paper."""
+    """Summarises a vote's counts in one sentence. Not for paper ballots."""
     if box := vote.box:
         return f"“{vote.title}”: {box.sentence}; bỏ phiếu kín trên máy, {box.voted} phiếu."
     outcome = "thông qua" if vote.outcome == "passed" else "không thông qua"
@@ -117,15 +120,15 @@ def vote_sentence(vote: VoteWitnesses) -> str:
 
 
 def _grounds(findings: Iterable[Finding], topic: Topic) -> list[Ground]:
-    """No honest run produces a broken finding, so each also counts against `intact`."""
+    """Converts a topic's findings to an answer's grounds; broken ones also count for `intact`."""
     return [
         Ground(
-            "doubt" if one.doubt and one.level != "broken" else _TONES[one.level],
-            one.code or one.level,
-            one.sentence,
+            "doubt" if check.doubt and check.level != "broken" else _TONES[check.level],
+            check.code or check.level,
+            check.sentence,
         )
-        for one in findings
-        if one.topic == topic or (topic == "intact" and one.level == "broken")
+        for check in findings
+        if check.topic == topic or (topic == "intact" and check.level == "broken")
     ]
 
 
@@ -138,19 +141,19 @@ def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded
 
 def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
     grounds = worst_first([*_grounds(findings, "intact"), *more])
-    erased = _grounds((one for one in findings if one.level == "erased"), "intact")
-    tone = worst(one.tone for one in grounds)
+    erased = _grounds((check for check in findings if check.level == "erased"), "intact")
+    tone = worst(ground.tone for ground in grounds)
     if not grounds:
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
     if tone == "good":
-        lost = [one.sentence for one in grounds if one.code == SPEECH_LOST]
+        lost = [ground.sentence for ground in grounds if ground.code == SPEECH_LOST]
         sentence = " ".join(["Không có gì bị sửa sau khi đã ghi.", *lost])
         return Answer(tone, "Nguyên vẹn", sentence, grounds)
     if tone != "open":
         headline = "Có chỗ sai lệch" if tone == "bad" else "Cần xem lại"
         return Answer(tone, headline, _leading(grounds), grounds)
     unchecked = [
-        one for one in grounds if one.tone == "open" and one.code != "erased" and one not in erased
+        row for row in grounds if row.tone == "open" and row.code != "erased" and row not in erased
     ]
     if not unchecked:
         sentence = "Có nội dung đã hủy; phần còn lại không thấy chỗ nào bị sửa."
@@ -158,32 +161,32 @@ def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
     return Answer(tone, _IN_PART, _leading(unchecked), grounds)
 
 
-def _lawful(history: History, given: Sequence[Ground], altered: bool) -> Answer:
+def _lawful(history: History, others: Sequence[Ground], altered: bool) -> Answer:
     own = [*vote_grounds(history), *session_grounds(history)]
-    if any(one.code.startswith("permit") for one in given):
-        own = [one for one in own if one.code != "permit_cited"]
+    if any(ground.code.startswith("permit") for ground in others):
+        own = [ground for ground in own if ground.code != "permit_cited"]
     if altered:
-        own = [_ALTERED, *(one for one in own if one.tone != "good")]
+        own = [_ALTERED, *(ground for ground in own if ground.tone != "good")]
     elif count := len(history.announced):
         own.append(Ground("good", "majorities", f"{count} kết quả tính theo đúng mức cần đạt."))
-    if not altered and all(one.code != LAW_REPLAYED for one in given):
+    if not altered and all(ground.code != LAW_REPLAYED for ground in others):
         own.append(_NO_LAW)
-    grounds = worst_first([*own, *given])
-    if worst(one.tone for one in grounds) != "good":
+    grounds = worst_first([*own, *others])
+    if worst(ground.tone for ground in grounds) != "good":
         return _not_plainly_lawful(grounds)
     return Answer("good", _lawful_headline(history, grounds), _summary(history, grounds), grounds)
 
 
 def _lawful_headline(history: History, grounds: Sequence[Ground]) -> str:
-    """The board shows the headline alone, so it names what a plain yes would hide."""
-    if any(one.code == SIGNATURE_PASSED for one in grounds):
+    """Returns the "lawful" headline, noting a reassigned signature or an unchecked permit."""
+    if any(ground.code == SIGNATURE_PASSED for ground in grounds):
         return "Đúng, có đổi người ký"
     cited = history.terms["mode"] != ONE_ROOM and history.terms["authorisation"]["number"]
     return "Đúng, chưa kiểm giấy phép" if cited and not _permit_checked(grounds) else "Đúng"
 
 
 def _permit_checked(grounds: Sequence[Ground]) -> bool:
-    return any(one.code.startswith("permit") and one.tone == "good" for one in grounds)
+    return any(ground.code.startswith("permit") and ground.tone == "good" for ground in grounds)
 
 
 def _not_plainly_lawful(grounds: tuple[Ground, ...]) -> Answer:
@@ -215,8 +218,8 @@ def _summary(history: History, grounds: Sequence[Ground]) -> str:
 
 
 def _leading(grounds: Sequence[Ground]) -> str:
-    """The first ground, and how many more weigh as much."""
-    more = sum(one.tone == grounds[0].tone for one in grounds) - 1
+    """Returns the first ground's sentence, and how many others are equally severe."""
+    more = sum(ground.tone == grounds[0].tone for ground in grounds) - 1
     return grounds[0].sentence + (f" Còn {more} điểm khác." if more else "")
 
 
@@ -227,7 +230,7 @@ def _without_history(
     witnesses: Sequence[Ground],
     outside: Outside | None,
 ) -> Answers:
-    """A dispute is shown even when the log cannot be read."""
+    """Builds the verdict for an unreadable or erased log, still showing members' disputes."""
     grounds = worst_first([why, *disputes(outside), *witnesses])
     third = (
         Answer("open", _UNKNOWN, why.sentence, grounds) if grounds[0] == why else alarmed(grounds)

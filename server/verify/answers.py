@@ -1,4 +1,4 @@
-"""The three answers about a session, and what others contribute to them. Data only.
+"""Data types of a session's verdict: is it lawful, is it unaltered, who confirms it?
 
 `server.verify.answering` computes them. The API returns these classes as they are.
 """
@@ -100,7 +100,7 @@ class Presence:
 
 @dataclass(frozen=True, slots=True)
 class Statement:
-    """What a member told the committee. Only the way `device` makes a direct witness."""
+    """A member's confirmation or dispute of a session; a direct witness if sent by `device`."""
 
     answer: Literal["confirmed", "disputed"]
     way: Literal["device", "verified_contact", "cell_contact", "call"]
@@ -133,10 +133,10 @@ class Outside:
 
 
 def worst(tones: Iterable[Tone]) -> Tone:
-    """The tone of an answer with such grounds. A neutral note changes nothing."""
-    return min((one for one in tones if one != "info"), key=WORST_FIRST.index, default="good")
+    """Returns the most severe of the tones, ignoring "info"; "good" if there is none."""
+    return min((tone for tone in tones if tone != "info"), key=WORST_FIRST.index, default="good")
 
 
 def worst_first(grounds: Iterable[Ground]) -> tuple[Ground, ...]:
-    """Without repeats, and otherwise in the given order."""
-    return tuple(sorted(dict.fromkeys(grounds), key=lambda one: WORST_FIRST.index(one.tone)))
+    """Returns the grounds without duplicates, most severe first and otherwise in order."""
+    return tuple(sorted(dict.fromkeys(grounds), key=lambda row: WORST_FIRST.index(row.tone)))

@@ -52,26 +52,26 @@ class SubfolderSource:
 
 
 def find_bags(source: Source) -> list[str]:
-    """The folders that are bags, by any of their tag files: taking one away hides none."""
+    """Returns the folders that are BagIt bags, recognised by any one of their tag files."""
     paths = (name.rpartition("/") for name in SubfolderSource(source, "").names())
     marks = (DECLARATION, PAYLOAD_LIST, TAG_LIST, SEAL)
     folders = sorted({folder + slash for folder, slash, name in paths if name in marks})
-    return [one for one in folders if one == folders[0] or not one.startswith(folders[0])]
+    return [path for path in folders if path == folders[0] or not path.startswith(folders[0])]
 
 
 def bag_faults(bag: SubfolderSource) -> list[str]:
-    there, listed, faults = set(bag.names()), dict[str, str](), list[str]()
+    present, listed, faults = set(bag.names()), dict[str, str](), list[str]()
     for name in (TAG_LIST, PAYLOAD_LIST):
-        if name not in there or (name == PAYLOAD_LIST and name not in listed):
+        if name not in present or (name == PAYLOAD_LIST and name not in listed):
             return [f"Hồ sơ thiếu bản kê {name}."]
         for number, line in enumerate(bag.read(name).decode(errors="replace").splitlines(), 1):
-            found = _LINE.fullmatch(line)
-            if not found or found[2] in listed:
+            match = _LINE.fullmatch(line)
+            if not match or match[2] in listed:
                 return [f"Bản kê {name} bị sửa tại dòng {number}."]
-            listed[found[2]] = found[1]
+            listed[match[2]] = match[1]
     for name, digest in listed.items():
         try:
-            if name not in there:
+            if name not in present:
                 faults.append(f"Hồ sơ thiếu tệp {name}.")
             elif bag.sha256(name) != digest:
                 faults.append(f"Tệp {name} khác với lúc niêm phong.")
@@ -79,7 +79,7 @@ def bag_faults(bag: SubfolderSource) -> list[str]:
             faults.append(f"Tệp {name} bị hỏng hoặc bị sửa ngay trong tệp nén.")
     # Nothing would check a file beside the payload, listed or not.
     proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
-    added = [*sorted(there - proper - {TAG_LIST, SEAL}), *bag.beside]
+    added = [*sorted(present - proper - {TAG_LIST, SEAL}), *bag.beside]
     faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]
     more = len(faults) - MAX_NAMED
     return faults[:MAX_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])

@@ -1,4 +1,4 @@
-"""What the three answers say of secret votes on devices. Pure."""
+"""The verdict's grounds and figures for secret votes on devices. Pure."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -30,7 +30,7 @@ _ONE_OPERATOR = (
 
 
 def box_grounds(history: History) -> Iterator[Ground]:
-    """Grounds of the first answer."""
+    """Yields lawfulness notes on encrypted votes: unannounced counts, and the collusion risk."""
     votes = [vote for vote in history.votes.values() if vote.on_devices]
     for vote in votes:
         if vote.sheet and vote.state not in ("announced", "voided"):
@@ -44,7 +44,7 @@ def box_grounds(history: History) -> Iterator[Ground]:
 
 
 def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
-    """The ground of a voided vote, which is a doubt if its box had been counted."""
+    """Turns a voided vote's ground into a doubt, with the counts, if its box was decrypted."""
     if not (vote.on_devices and vote.sheet):
         return void
     sentence = f"{void.sentence} Khi hủy, hòm phiếu đã mở: {_all_figures(history, vote)}."
@@ -53,7 +53,7 @@ def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
 
 
 def pause_grounds(history: History) -> Iterator[Ground]:
-    """Grounds of the third answer: whom the recording lacks because their slip was open."""
+    """Yields notes on members whose camera and microphone paused while they voted secretly."""
     for motion, by_person in slip_pauses(history.log).items():
         vote, longest = history.votes[motion], max(map(total_seconds, by_person.values()))
         sentence = (
@@ -66,25 +66,25 @@ def pause_grounds(history: History) -> Iterator[Ground]:
 
 
 def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> SecretVote | None:
-    """`checks` are those grounds of the second answer that concern it."""
+    """Summarises a counted encrypted vote; `checks` are the integrity grounds about it."""
     if not vote.on_devices or not vote.sheet:
         return None
     slip = slip_of((vote.opening.data or {})["slip"])
     listed = listed_names(history.log)
-    names = [listed[one] for one in slip.names] or [""]
+    names = [listed[person] for person in slip.names] or [""]
     rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
     return SecretVote(
         voted=len(vote.box_voters),
         invalid=int(vote.sheet["invalid"]),
-        opened_by=", ".join(listed[one] for one in vote.opened_by),
+        opened_by=", ".join(listed[person] for person in vote.opened_by),
         sentence=str(vote.result["sentence"]),
         rows=tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows),
-        checks=worst_first(_untitled(one, vote) for one in checks),
+        checks=worst_first(_untitled(check, vote) for check in checks),
     )
 
 
 def _untitled(check: Ground, vote: HeldVote) -> Ground:
-    """Under its vote, a finding need not name it."""
+    """Strips the vote's title from a finding that is shown under that vote."""
     rest = check.sentence.partition(f"“{vote.title}”: ")[2] or check.sentence
     return replace(check, sentence=rest[0].upper() + rest[1:])
 
@@ -92,7 +92,7 @@ def _untitled(check: Ground, vote: HeldVote) -> Ground:
 def _all_figures(history: History, vote: HeldVote) -> str:
     slip = slip_of((vote.opening.data or {})["slip"])
     listed = listed_names(history.log)
-    names = [f"{listed[one]}: " for one in slip.names] or [""]
+    names = [f"{listed[person]}: " for person in slip.names] or [""]
     rows = zip(names, vote.sheet["marks"], strict=False)
     return "; ".join(name + _sums(slip, marks) for name, marks in rows)
 

@@ -35,7 +35,7 @@ _ADDED_UP: set[str] = set()
 
 @dataclass(frozen=True, slots=True)
 class BoxEvidence:
-    """What the reader has beside the log.
+    """The ballots and server keys, from outside the log, for verifying encrypted votes.
 
     `proved_on_arrival`: the ballots are from this server's own store, which takes none whose
     proofs fail.
@@ -61,48 +61,48 @@ def check_boxes(log: Sequence[VerifiedEntry], evidence: BoxEvidence, findings: F
 
 
 def _findings(log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence) -> list[Finding]:
-    found = _all_or_faults([*_signatures(box, evidence), *proof_findings(log, box, evidence)])
+    pairs = _all_or_faults([*_signatures(box, evidence), *proof_findings(log, box, evidence)])
     about = f"Bỏ phiếu kín “{short_title(box.title)}”"
-    return [Finding(level, f"{about}: {what}", code=box_code(box.motion)) for level, what in found]
+    return [Finding(level, f"{about}: {what}", code=box_code(box.motion)) for level, what in pairs]
 
 
 def proof_findings(
     log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence
 ) -> list[tuple[Level, str]]:
-    """Of a box that has its key: all that needs no server's key."""
+    """Verifies a keyed ballot box's proofs and count; server signatures are not checked here."""
     try:
         election = box.read()
     except BoxInvalid:
         return [("broken", "khóa hòm phiếu hoặc mẫu phiếu trên máy không đúng.")]
     if not box.count:
         return []
-    found: list[tuple[Level, str]] = [("broken", one) for one in _count_faults(box, election)]
-    return _all_or_faults([*found, *_ballots(log, box, election, evidence)])
+    faults: list[tuple[Level, str]] = [("broken", why) for why in _count_faults(box, election)]
+    return _all_or_faults([*faults, *_ballots(log, box, election, evidence)])
 
 
-def _all_or_faults(found: list[tuple[Level, str]]) -> list[tuple[Level, str]]:
-    """Beside a fault, no sentence may say that the rest holds."""
-    return [one for one in found if one[0] == "broken"] or found
+def _all_or_faults(findings: list[tuple[Level, str]]) -> list[tuple[Level, str]]:
+    """Returns only the broken findings if there are any, else all of them."""
+    return [finding for finding in findings if finding[0] == "broken"] or findings
 
 
 def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[tuple[Level, str]]:
-    """Those of the two servers, on the key and on their shares."""
-    signed = [(box.key_statement(box.keyed, one), one) for one in box.keyed["signatures"]]
-    signed += [(box.share_statement(one), one) for one in box.opened_by]
+    """Verifies both servers' signatures on the box's key and on their decryption shares."""
+    signed = [(box.key_statement(box.keyed, sig), sig) for sig in box.keyed["signatures"]]
+    signed += [(box.share_statement(sig), sig) for sig in box.opened_by]
     own = {key.key_id for key in evidence.cell}
     for trustee, keys in ((CELL, evidence.cell), (COMMITTEE, evidence.committee)):
-        theirs = [(statement, one) for statement, one in signed if one["trustee"] == trustee]
+        theirs = [(statement, sig) for statement, sig in signed if sig["trustee"] == trustee]
         known, whose = {key.key_id: key for key in keys}, _WHOSE[trustee]
-        if trustee == COMMITTEE and any(one["device"] in own for _, one in theirs):
+        if trustee == COMMITTEE and any(sig["device"] in own for _, sig in theirs):
             yield "broken", "phần khóa của cấp trên lại do chính máy chủ chi bộ giữ."
-        elif any(one["device"] not in known for _, one in theirs):
+        elif any(sig["device"] not in known for _, sig in theirs):
             yield "unchecked", f"ở đây không có khóa để kiểm chữ ký ghi là của {whose}."
-        elif not all(known[one["device"]].verify(it, one["signature"]) for it, one in theirs):
+        elif not all(known[sig["device"]].verify(it, sig["signature"]) for it, sig in theirs):
             yield "broken", f"chữ ký của {whose} trên khóa hoặc khi mở hòm phiếu không đúng."
 
 
 def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[str]:
-    """From the encrypted sum to the sheet."""
+    """Yields faults in decrypting the encrypted sum to the logged result and tally sheet."""
     count, returned = box.count, len(box.counted)
     try:
         result = belenios.result(election, count["tally"], box.shares, returned)
@@ -119,7 +119,7 @@ def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[str]:
 def _ballots(
     log: Sequence[VerifiedEntry], box: LoggedBox, election: belenios.Box, evidence: BoxEvidence
 ) -> Iterator[tuple[Level, str]]:
-    """From the ballots to the encrypted sum."""
+    """Verifies that the counted ballots are present, valid, and add up to the encrypted sum."""
     if not any(digest in evidence.ballots for _, digest in box.counted):
         yield _absent(log, box, evidence.now)
         return
@@ -152,7 +152,7 @@ def _sum_faults(
     names: Mapping[str, str],
     proved: bool,
 ) -> list[str]:
-    """`texts` are by voter, and have the hashes that the log names."""
+    """Returns faults in the ballots' proofs and sum. `texts` are hash-checked, by voter."""
     claimed = [(digest, box.credentials.get(digest)) for _, digest in box.counted]
     whole = repr((proved, election.election, box.count["tally"], claimed))
     if (memo := hashlib.sha256(whole.encode()).hexdigest()) in _ADDED_UP:
@@ -189,7 +189,7 @@ def _absent(log: Sequence[VerifiedEntry], box: LoggedBox, now: datetime) -> tupl
 
 
 def _last_day(log: Sequence[VerifiedEntry], box: LoggedBox) -> date:
-    """Of the ballots' retention, by the rules that the log states."""
+    """Returns the last day on which the ballots must be retained, by the log's rules."""
     stated = [
         entry.data["rules"]
         for entry in log

@@ -37,7 +37,7 @@ BOX_ENTRY_TYPES = frozenset(_STEPS) - {"vote-opened", "vote-closed", "count-anno
 
 @dataclass(slots=True)
 class BoxVoteChecker:
-    """Checks one box from its request. Each check returns a fault or ""."""
+    """Checks one ballot box's log entries in order. Each check returns a fault or ""."""
 
     box: LoggedBox
     rules: RuleSet
@@ -51,7 +51,7 @@ class BoxVoteChecker:
     result: str = ""
 
     def requested(self, attempt: int, elected: Collection[str]) -> str:
-        """`attempt` is the highest of this motion's earlier boxes, or 0."""
+        """Checks a box request's id, format and board. `attempt` is the previous box's, or 0."""
         box, data = self.box, self.box.request
         expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
         if data["attempt"] <= attempt or box.id != expected:
@@ -91,7 +91,7 @@ class BoxVoteChecker:
                 return ""
 
     def cast(self, ballot: Ballot, credential: str) -> str:
-        """A ballot that `voting.ballot` has accepted."""
+        """Records an accepted ballot. Returns a fault if its voter is absent or it is a copy."""
         self.last.pop(ballot.member, None)
         self.last[ballot.member] = ballot.choice
         person = self.roll.people[ballot.member]
@@ -106,27 +106,27 @@ class BoxVoteChecker:
         return self.roll.people[person].name
 
     def _signed(self, statement: Data, signature: str) -> bool:
-        """By a member of the board. The servers' keys are not in the log."""
+        """Whether a board member's device signed the statement. The log lacks the servers' keys."""
         key = self.roll.people[statement["trustee"]].keys.get(statement["device"])
         return key is not None and key.verify(statement, signature)
 
     def _keyed(self, data: Data) -> str:
         signatures = data["signatures"]
-        if sorted(one["trustee"] for one in signatures) != sorted(self.box.trustees):
+        if sorted(sig["trustee"] for sig in signatures) != sorted(self.box.trustees):
             return "khóa hòm phiếu không có đủ chữ ký của hai máy chủ và ban kiểm phiếu"
-        if len({one["device"] for one in signatures}) < len(signatures):
+        if len({sig["device"] for sig in signatures}) < len(signatures):
             return "một máy ký khóa hòm phiếu thay cho hai bên"
-        for one in signatures:
-            statement = self.box.key_statement(data, one)
-            if one["trustee"] in self.box.board and not self._signed(statement, one["signature"]):
-                name = self._name(one["trustee"])
+        for sig in signatures:
+            statement = self.box.key_statement(data, sig)
+            if sig["trustee"] in self.box.board and not self._signed(statement, sig["signature"]):
+                name = self._name(sig["trustee"])
                 return f"chữ ký của đồng chí {name} trên khóa hòm phiếu không đúng"
         return ""
 
     def _closed(self, data: Data) -> str:
         counted = [(person, digest) for person, digest in data["counted"]]
         listed = dict(counted)
-        wrong = [one for one in self.last | listed if self.last.get(one) != listed.get(one)]
+        wrong = [voter for voter in self.last | listed if self.last.get(voter) != listed.get(voter)]
         if wrong:
             names = ", ".join(map(self._name, wrong))
             return f"phiếu của đồng chí {names} bị bỏ sót, thay hoặc thêm vào hòm phiếu"
@@ -159,6 +159,6 @@ class BoxVoteChecker:
     def _announced(self, data: Data) -> str:
         assert self.opened is not None
         method = EncryptedBallot(self.box.slip, self.rules)
-        found = method.count(self.opened.base, self.opened.threshold, sheet_of(self.sheet))
-        self.result = found.sentence_vi
-        return announcement_fault(found, data)
+        result = method.count(self.opened.base, self.opened.threshold, sheet_of(self.sheet))
+        self.result = result.sentence_vi
+        return announcement_fault(result, data)

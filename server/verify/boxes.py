@@ -57,8 +57,8 @@ class LoggedBox:
 
     @property
     def shares(self) -> dict[int, str]:
-        """By owner."""
-        return {self.trustees.index(one["trustee"]) + 1: one["share"] for one in self.opened_by}
+        """The decryption shares by trustee number, counted from 1."""
+        return {self.trustees.index(row["trustee"]) + 1: row["share"] for row in self.opened_by}
 
     def read(self) -> belenios.Box:
         """Checks the trustees' proofs, and the election against the slip. Raises BoxInvalid."""
@@ -88,7 +88,7 @@ class LoggedBox:
 
 
 def logged_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
-    """Raises LookupError, TypeError or ValueError if an entry is malformed."""
+    """Reads a log's ballot boxes. Raises LookupError, TypeError or ValueError if malformed."""
     boxes, newest, proposals = list[LoggedBox](), dict[str, LoggedBox](), dict[str, Data]()
     for entry in log:
         if (data := entry.data) is None:
@@ -127,7 +127,7 @@ def ballot_file(digest: str) -> str:
 
 
 def ballot_files(log: Sequence[VerifiedEntry]) -> set[str]:
-    """The names of the ballots that are checked: those of a box that was counted."""
+    """Returns the file names of the encrypted ballots of all counted boxes."""
     try:
         counted = [box for box in logged_boxes(log) if box.count]
         return {ballot_file(digest) for box in counted for _, digest in box.counted}
@@ -145,7 +145,7 @@ class _BallotFiles(Mapping[str, str]):
 
     def __init__(self, source: Source) -> None:
         matches = filter(None, map(_BALLOT_FILE.fullmatch, source.names()))
-        self._source, self._names = source, {one[1]: one[0] for one in matches}
+        self._source, self._names = source, {match[1]: match[0] for match in matches}
 
     def __getitem__(self, digest: str) -> str:
         return self._source.read(self._names[digest]).decode(errors="replace")

@@ -65,7 +65,7 @@ def _verify_entry(
             return "dòng không đúng dạng chuẩn", None
         header = {name: row[name] for name in _COVERED}
         time = datetime.strptime(row["time"], "%Y-%m-%dT%H:%M:%S.%f%z")
-        found = statement_hash(header)
+        digest = statement_hash(header)
         # One spelling only: else a renamed "body" would pass for content that was destroyed.
         if row.keys() != _KEYS or canonical_bytes(row) != raw:
             return "dòng không đúng dạng chuẩn", None
@@ -75,7 +75,7 @@ def _verify_entry(
         return "số thứ tự hoặc mã buổi họp không khớp", None
     if row["prev"] != prev:
         return "không nối với dòng trước", None
-    if found != row["hash"]:
+    if digest != row["hash"]:
         return "mã của dòng không khớp", None
     body, data = row["body"], None
     if body:

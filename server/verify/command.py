@@ -44,7 +44,7 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
 
 
 def verify_dossier(path: Path, means: Means) -> DossierVerdict | None:
-    """Of a ZIP file or a folder; None if it is no dossier."""
+    """Verifies the dossier in a ZIP file or folder; None if the path holds no dossier."""
     why = UNOPENED
     try:
         with open_source(path) as source:
@@ -63,7 +63,7 @@ def _begins_as_dossier(path: Path) -> bool:
         with path.open("rb") as file:
             return DECLARATION.encode() in file.read(200)
     except OSError:
-        return path.is_dir() and DECLARATION in (one.name for one in path.glob("*"))
+        return path.is_dir() and DECLARATION in (file.name for file in path.glob("*"))
 
 
 def main(
@@ -71,14 +71,13 @@ def main(
     judge: Judge | None = None,
     signatures: SignatureVerifier | None = None,
 ) -> int:
-    """Prints every check; 0 when all is intact, 1 when something is broken, 2 when nothing is but
-    not all could be checked."""
+    """Runs `chibo verify`. Returns 0 if intact, 1 if broken, 2 if not all could be checked."""
     parser = argparse.ArgumentParser(
         prog="chibo verify", description="Kiểm tra độc lập hồ sơ hoặc bản xuất của buổi họp."
     )
     parser.add_argument("paths", nargs="+", type=Path, help="thư mục, tệp .zip hoặc log.jsonl")
     parser.add_argument("--known", action="append", default=[], metavar="MÃ")
-    options, found = parser.parse_args(arguments), set[int]()
+    options, statuses = parser.parse_args(arguments), set[int]()
     for path in options.paths:
         verdict = verify_dossier(path, Means(judge, signatures, options.known))
         findings = verdict.findings if verdict else verify(path, judge)
@@ -87,27 +86,27 @@ def main(
         print(f"{path}:")
         _print_sanitised(*map(str, findings.found))
         if answers := verdict.answers if verdict else findings.answers:
-            _print_answers(answers, {one.sentence for one in findings.found})
-        found.add(_conclude_dossier(verdict) if verdict else _conclude(findings))
-    return 1 if 1 in found else max(found)
+            _print_answers(answers, {finding.sentence for finding in findings.found})
+        statuses.add(_conclude_dossier(verdict) if verdict else _conclude(findings))
+    return 1 if 1 in statuses else max(statuses)
 
 
 def _print_answers(answers: Answers, printed: Collection[str]) -> None:
-    """Each answer with those of its grounds that the list of checks does not have."""
+    """Prints the verdict's three answers, with the grounds not already printed."""
     for topic, question in QUESTIONS.items():
-        one: Answer = getattr(answers, topic)
-        _print_sanitised(f"{question} {one.headline}. {one.sentence}")
-        rest = (ground.sentence for ground in one.grounds if ground.sentence not in printed)
-        _print_sanitised(*(f"  · {sentence}" for sentence in rest if sentence != one.sentence))
+        reply: Answer = getattr(answers, topic)
+        _print_sanitised(f"{question} {reply.headline}. {reply.sentence}")
+        rest = (ground.sentence for ground in reply.grounds if ground.sentence not in printed)
+        _print_sanitised(*(f"  · {sentence}" for sentence in rest if sentence != reply.sentence))
     _print_sanitised(*(f"  · {sentence}" for sentence in vote_sentences(answers)))
 
 
 def _conclude_dossier(verdict: DossierVerdict) -> int:
     if verdict.about:
         _print_sanitised(verdict.about)
-    _print_sanitised(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
-    _print_sanitised(*(f"Không kiểm: {one}" for one in verdict.skipped))
-    _print_sanitised(*(f"Lưu ý: {one}" for one in verdict.caveats))
+    _print_sanitised(f"Kết luận: {verdict.headline}.", *(f"- {line}" for line in verdict.reasons))
+    _print_sanitised(*(f"Không kiểm: {line}" for line in verdict.skipped))
+    _print_sanitised(*(f"Lưu ý: {line}" for line in verdict.caveats))
     return STATUS[verdict.word]
 
 
@@ -123,7 +122,7 @@ def _conclude(findings: Findings) -> int:
 
 
 def _print_sanitised(*lines: str) -> None:
-    """A name in the evidence must not write a line of its own, or wipe one from the terminal."""
+    """Prints lines without control characters, so that evidence cannot forge the output."""
     for line in lines:
         print("  " + "".join(sign if sign.isprintable() else " " for sign in line))
 

@@ -43,22 +43,22 @@ Away = tuple[float, float, str]
 
 
 def find_contradictions(
-    log: Sequence[VerifiedEntry], held: SessionTimeline, records: Iterable[Record]
+    log: Sequence[VerifiedEntry], timeline: SessionTimeline, records: Iterable[Record]
 ) -> Iterator[Finding]:
-    segments = [one for one in records if one["type"] == "segment"]
-    yield from _recorded_while_absent(log, held, segments)
-    yield from _tracks(held, segments)
-    yield from _again(held, segments)
+    segments = [record for record in records if record["type"] == "segment"]
+    yield from _recorded_while_absent(log, timeline, segments)
+    yield from _tracks(timeline, segments)
+    yield from _duplicates(timeline, segments)
     if (log[0].data or {}).get("mode") == "online":
-        strangers = {person_of(one) for one in segments} - held.names.keys()
+        strangers = {person_of(record) for record in segments} - timeline.names.keys()
         if strangers:
             yield Finding(
                 "broken",
                 "Bản ghi có hình, tiếng của người không có trong danh sách triệu tập, trong khi "
                 "nhật ký ghi là không có phòng họp chung.",
             )
-    long = total_seconds(held.working) > 5 * LONG
-    if segments and long and all(one["kind"] != "audio" for one in segments):
+    long = total_seconds(timeline.working) > 5 * LONG
+    if segments and long and all(record["kind"] != "audio" for record in segments):
         yield Finding(
             "unchecked",
             "Bản ghi không có tiếng của ai trong cả buổi họp: chưa kiểm được đã nói gì.",
@@ -66,18 +66,21 @@ def find_contradictions(
 
 
 def _recorded_while_absent(
-    log: Sequence[VerifiedEntry], held: SessionTimeline, segments: Iterable[Record]
+    log: Sequence[VerifiedEntry], timeline: SessionTimeline, segments: Iterable[Record]
 ) -> Iterator[Finding]:
-    """The page and the media have a connection each, and a device may lose only the first. That
-    matters where a vote was closed meanwhile, or the session broken off for want of somebody."""
+    """Reports members whose media was recorded while the log says that they were absent.
+
+    A device may lose only the page's connection and keep the media's. That matters if a vote was
+    closed or the session abandoned meanwhile.
+    """
     media = defaultdict[str, list[Span]](list)
-    for one in segments:
-        media[person_of(one)].append(span_of(one))
+    for segment in segments:
+        media[person_of(segment)].append(span_of(segment))
     decided = [
         entry.time.timestamp() for entry in log if entry.type in ("vote-closed", "abandoned")
     ]
-    found, harmless = [], 0
-    for person, spans in _absences(log, held).items():
+    cases, harmless = [], 0
+    for person, spans in _absences(log, timeline).items():
         seen = merge_spans(media.get(person, ()), SLACK)
         for begin, end, why in spans:
             there = clip_spans(seen, begin + SLACK, end)
@@ -86,36 +89,36 @@ def _recorded_while_absent(
                 if why == _ABSENCE_TEXTS["disconnected"] and not matters:
                     harmless += 1
                 else:
-                    found.append((not matters, person, begin, end, why))
+                    cases.append((not matters, person, begin, end, why))
     if harmless:
         yield Finding(
             "note",
             f"Có {harmless} lần một máy mất kết nối với trang họp mà vẫn gửi hình, tiếng. Trong "
             "lúc ấy không có biểu quyết nào kết thúc.",
         )
-    for minor, person, begin, end, why in sorted(found)[:MAX_NAMED]:
+    for minor, person, begin, end, why in sorted(cases)[:MAX_NAMED]:
         span = f"từ {format_clock(begin)} đến {format_clock(end)}"
         if why == _ABSENCE_TEXTS["disconnected"]:
             message = f"Một máy mất kết nối với trang họp {span} mà vẫn gửi hình, tiếng"
             message += ", như khi mạng yếu."
         else:
-            message = f"Nhật ký ghi {held.name(person)} {why} {span}"
+            message = f"Nhật ký ghi {timeline.name(person)} {why} {span}"
             message += ", trong khi máy của đồng chí ấy vẫn gửi hình hoặc tiếng."
         if minor:
             yield Finding("note", message)
         else:
             ask = "Chưa kiểm được người dùng máy ấy có bị lỡ biểu quyết không."
             yield Finding("unchecked", f"{message} {ask}")
-    if len(found) > MAX_NAMED:
-        more = f"Còn {len(found) - MAX_NAMED} chỗ khác như vậy."
-        yield Finding("note" if all(one[0] for one in found) else "unchecked", more)
+    if len(cases) > MAX_NAMED:
+        more = f"Còn {len(cases) - MAX_NAMED} chỗ khác như vậy."
+        yield Finding("note" if all(case[0] for case in cases) else "unchecked", more)
 
 
-def _absences(log: Sequence[VerifiedEntry], held: SessionTimeline) -> Mapping[str, Sequence[Away]]:
-    found, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
+def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
+    absences, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
     for entry in log:
         at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
-        if at > held.ended:
+        if at > times.ended:
             break
         if entry.type in _ABSENCE_TEXTS:
             since.setdefault(person, (at, _ABSENCE_TEXTS[entry.type]))
@@ -123,26 +126,26 @@ def _absences(log: Sequence[VerifiedEntry], held: SessionTimeline) -> Mapping[st
             # Reconnecting does not bring back a person who was counted out.
             begin, why = since[person]
             if entry.type == "checked-in" or why == _ABSENCE_TEXTS["disconnected"]:
-                found[person].append((begin, at, why))
+                absences[person].append((begin, at, why))
                 del since[person]
     for person, (begin, why) in since.items():
-        found[person].append((begin, held.ended, why))
-    opened = held.opened
+        absences[person].append((begin, times.ended, why))
+    opened = times.opened
     return {
         person: [(max(begin, opened), end, why) for begin, end, why in spans if end > opened]
-        for person, spans in found.items()
+        for person, spans in absences.items()
     }
 
 
-def _tracks(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     tracks = defaultdict[str, list[Record]](list)
-    for one in segments:
-        tracks[one["track"]].append(one)
+    for segment in segments:
+        tracks[segment["track"]].append(segment)
     touching = 0
     for records in tracks.values():
-        people = list(dict.fromkeys(person_of(one) for one in records))
+        people = list(dict.fromkeys(person_of(segment) for segment in records))
         if len(people) > 1:
-            names = ", ".join(held.name(person) for person in people)
+            names = ", ".join(timeline.name(person) for person in people)
             yield Finding("broken", f"Một đường hình hoặc tiếng của bản ghi mang tên {names}.")
         spans = sorted(map(span_of, records))
         over = [after[0] for before, after in pairwise(spans) if before[1] - after[0] > OVERLAP]
@@ -168,9 +171,9 @@ def _longer_than_it_ran(track: Sequence[Record]) -> bool:
     A segment's start is an estimate, which delay and the sender's clock move either way. But the
     recorder writes each segment when it ends, and notes that time by its own clock.
     """
-    spans = [span_of(one) for one in track]
+    spans = [span_of(record) for record in track]
     length = total_seconds(spans)
-    written: list[float] = [one["time_ms"] / 1000 for one in track if "time_ms" in one]
+    written: list[float] = [record["time_ms"] / 1000 for record in track if "time_ms" in record]
     ran = total_seconds(spans[:1]) + sum(max(0, b - a) for a, b in pairwise(written))
     return length > max(ran, total_seconds(merge_spans(spans))) + SLACK
 
@@ -182,14 +185,13 @@ def _content(record: Record) -> tuple[str, int]:
     return record["sha256"], record["bytes"]
 
 
-def _again(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
-    """No two stretches of real picture or sound are the same, to the last bit; of digital silence
-    and of a covered camera they may be."""
-    segments = [one for one in segments if _content(one)[1] * 1000 > STILL * one["duration_ms"]]
-    times = Counter(_content(one)[0] for one in segments)
-    again = [one for one in segments if times[_content(one)[0]] > 1]
+def _duplicates(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+    """Reports identical recording segments, except small ones (silence, a covered camera)."""
+    segments = [seg for seg in segments if _content(seg)[1] * 1000 > STILL * seg["duration_ms"]]
+    times = Counter(_content(seg)[0] for seg in segments)
+    again = [seg for seg in segments if times[_content(seg)[0]] > 1]
     if again:
-        names = ", ".join(dict.fromkeys(held.name(person_of(one)) for one in again))
+        names = ", ".join(dict.fromkeys(timeline.name(person_of(seg)) for seg in again))
         yield Finding(
             "broken",
             f"{len(again)} tệp của bản ghi giống hệt nhau ({names}): hình, tiếng thật không lặp "

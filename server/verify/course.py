@@ -110,7 +110,7 @@ class ProcedureChecker:
             return
         self.read_lines += 1
         data = line.data or {}
-        if not self._written_by_the_right_one(line, data):
+        if not self._has_valid_author(line, data):
             self._fault(line, "không do người có quyền ghi")
         elif not self._in_its_stage(line):
             self._fault(line, "không đúng trình tự buổi họp")
@@ -130,7 +130,7 @@ class ProcedureChecker:
     def _fault(self, line: VerifiedEntry, why: str) -> None:
         self.faults.append(f"Dòng {line.seq} ({line.type}) {why}.")
 
-    def _written_by_the_right_one(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
+    def _has_valid_author(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
         person = str(data.get("person") or data.get("ballot", {}).get("member", ""))
         for author in AUTHORS.get(line.type, ()):
             match author:
@@ -146,7 +146,7 @@ class ProcedureChecker:
                     allowed = line.actor in self.leaders
                 case "leader after it":
                     allowed = line.actor in {
-                        *(one["id"] for one in data["roster"]),
+                        *(row["id"] for row in data["roster"]),
                         *self.conveners,
                     }
                 case "leader before the opening":

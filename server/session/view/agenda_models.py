@@ -1,4 +1,4 @@
-"""API models of a session's stage, agenda, attachments, device keys and report review."""
+"""API models of a session's stage, agenda items and attachments, before and after it opens."""
 
 from datetime import datetime
 from typing import Literal

@@ -23,19 +23,19 @@ from server.session.view.shared_parts import SharedViewParts
 
 
 def view(
-    state: State, around: ViewContext, viewer: Viewer, now: datetime, head: m.Head
+    state: State, context: ViewContext, viewer: Viewer, now: datetime, head: m.Head
 ) -> m.SessionView:
-    """All that this viewer's screen draws, and nothing that they may not know."""
-    return view_of(SharedViewParts(state, around, now, head), viewer)
+    """Builds the session view for one viewer, with only what they may see."""
+    return view_of(SharedViewParts(state, context, now, head), viewer)
 
 
 def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
-    """The same, for one of many viewers."""
-    state, around = parts.state, parts.context
+    """Builds one viewer's session view from the parts that all viewers share."""
+    state, context = parts.state, parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
-    case = CommandContext(state, None, me or "", parts.now, around.facts(viewer.factor_at))
+    case = CommandContext(state, None, me or "", parts.now, context.facts(viewer.factor_at))
     shown = [
         with_own_ballot(case, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
@@ -47,8 +47,8 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
         motion=next((s for s in shown if s.id == current_motion_id(state)), None),
         motions=shown,
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
-        documents=_documents(around, state.members[me].line.member_id if me else None),
-        room_code=around.room_code if presides else None,
+        documents=_documents(context, state.members[me].line.member_id if me else None),
+        room_code=context.room_code if presides else None,
         minutes_draft=text,
         minutes_hash=text_hash(text) if text else "",
         next=step_in_sequence(case) if me else m.NextStep(act=None, blocked=None, others=[]),
@@ -56,9 +56,9 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
         my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
-        reminded_at=_reminded_at(state, me, around),
+        reminded_at=_reminded_at(state, me, context),
         factor_fresh_until=_fresh_until(state, viewer),
-        device_certified=_certified(state, me, viewer, around),
+        device_certified=_certified(state, me, viewer, context),
         my_keys=_my_keys(state, me),
     )
 
@@ -78,8 +78,8 @@ def _roles(state: State, me: str | None) -> list[m.ViewerRole]:
 
 
 def _note(state: State, note: Note) -> m.Note:
-    theirs = (t for t in reversed(state.turns) if (t.person, t.item) == (note.person, note.item))
-    turn = next((t for t in theirs if t.began_at <= note.at), None)
+    turns = (t for t in reversed(state.turns) if (t.person, t.item) == (note.person, note.item))
+    turn = next((t for t in turns if t.began_at <= note.at), None)
     return m.Note(
         id=note.id,
         item_id=note.item,
@@ -94,7 +94,7 @@ def _note(state: State, note: Note) -> m.Note:
     )
 
 
-def _documents(around: ViewContext, member_id: str | None) -> list[Document]:
+def _documents(context: ViewContext, member_id: str | None) -> list[Document]:
     return [
         Document(
             id=d.id,
@@ -108,12 +108,12 @@ def _documents(around: ViewContext, member_id: str | None) -> list[Document]:
             my_last_page=d.last_pages.get(member_id or "", 0),
             readers=len(d.last_pages),
         )
-        for d in around.documents
+        for d in context.documents
     ]
 
 
 def _minutes(parts: SharedViewParts, presides: bool) -> str:
-    """To the chair and the secretary as it grows, to all once it is read out."""
+    """Returns the live minutes for chair and secretary; for others, the text last read out."""
     state = parts.state
     read = state.minutes_text
     if presides and (not read or state.minutes_stale) and state.stage not in ENDED:
@@ -133,9 +133,9 @@ def _my_last_ballot(state: State, me: str | None) -> str | None:
     return last.ballot_hash if last else None
 
 
-def _reminded_at(state: State, me: str | None, around: ViewContext) -> datetime | None:
-    """Of the vote that is open now; an older reminder was about another one."""
-    motion, at = state.pending, around.reminded.get(me or "")
+def _reminded_at(state: State, me: str | None, context: ViewContext) -> datetime | None:
+    """Returns when the viewer was reminded to vote in the current vote, or None."""
+    motion, at = state.pending, context.reminded.get(me or "")
     if at is None or motion is None or me not in still_to_vote(motion):
         return None
     return at if motion.opened_at is not None and at >= motion.opened_at else None
@@ -147,11 +147,11 @@ def _fresh_until(state: State, viewer: Viewer) -> datetime | None:
     return viewer.factor_at + timedelta(minutes=state.rules.number("factor.fresh_minutes"))
 
 
-def _certified(state: State, me: str | None, viewer: Viewer, around: ViewContext) -> bool:
+def _certified(state: State, me: str | None, viewer: Viewer, context: ViewContext) -> bool:
     member = state.member(me or "")
     keys = member.certificates if member else ()
-    living = (c.key_id for c in keys if c.revoked_at is None)
-    return any((viewer.sign_in_id, key_id) in around.certified for key_id in living)
+    valid = (c.key_id for c in keys if c.revoked_at is None)
+    return any((viewer.sign_in_id, key_id) in context.certified for key_id in valid)
 
 
 def _my_keys(state: State, me: str | None) -> list[DeviceKeyShown]:

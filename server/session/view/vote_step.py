@@ -60,7 +60,7 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
 
 
 def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
-    """Where a secret vote can be taken in two ways, the other one is a second button."""
+    """Returns the step that starts a vote; another secret voting method is an alternative."""
     state = case.state
     if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
         return _opening_step(case, motion, others)
@@ -78,7 +78,7 @@ def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
 
 
 def _board_for(state: State, way: NextStep, on_devices: bool) -> Act | None:
-    """The election of another board, if the present one is what rules out this way to vote."""
+    """Offers to elect another counting board, if the present one rules out this method."""
     board = matter_act(state, Purpose.BOARD)
     if not any(act and act.body == board.body for act in (way.act, *way.others)):
         return None
@@ -102,9 +102,9 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
         case, shown, others, lambda: decide_votes.require_openable(case, motion, True)
     )
     if step.blocked is None:
-        asked = {"without_device": without, "exposure": exposure_warning(state, motion)}
-        asked = opening_questions(state, motion) | asked | {"recount": ""}
-        shown.params.update({key: words for key, words in asked.items() if words})
+        prompts = {"without_device": without, "exposure": exposure_warning(state, motion)}
+        prompts = opening_questions(state, motion) | prompts | {"recount": ""}
+        shown.params.update({key: words for key, words in prompts.items() if words})
     if verb == "open":
         able = len(boxes.trustees_of_board(state, motion)) >= CONFIRMATIONS
         rekey = make_act("rekey_box", "request-box", body)
@@ -113,9 +113,9 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
 
 
 def _seconds_for(rows: int, borrowers: int) -> int:
-    """Time for a slow reader to mark every row, and for others to sign in on lent phones."""
+    """Returns a vote's duration: enough to mark every row slowly and sign in on lent phones."""
     needed = 60 + 20 * rows + (180 if borrowers else 0)
-    return next((one for one in _DURATIONS if one >= needed), _DURATIONS[-1])
+    return next((seconds for seconds in _DURATIONS if seconds >= needed), _DURATIONS[-1])
 
 
 def _require_key(state: State, motion: Motion) -> None:
@@ -141,7 +141,7 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
 
 
 def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
-    """Of a vote by name or on paper."""
+    """Returns the step that opens or repeats a public vote or a paper ballot."""
     state, number = case.state, case.state.items[motion.item].line.number
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
@@ -157,12 +157,12 @@ def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> Ne
 
 
 def opening_questions(state: State, motion: Motion) -> dict[str, str]:
-    """What the chair is asked before this vote opens."""
+    """Returns the warnings that the chair must answer before this vote opens."""
     warning = decide_votes.unexplained_wording_warning(state, motion)
     names = decide_votes.voters_to_confirm_in_room(state, motion)
-    asked = {
+    prompts = {
         "recount": abbreviate_names(names) if names else "",
         "doubt": warning.reason if warning else "",
         "unheard": motions.queued_speaker_names(state),
     }
-    return {key: words for key, words in asked.items() if words}
+    return {key: words for key, words in prompts.items() if words}
