@@ -99,7 +99,7 @@ class TestOnEitherDatabase:
     def desk_url(self, database_url: str) -> str:
         return database_url
 
-    async def test_the_last_room_goes_to_one_of_those_who_convene_at_once(
+    async def test_last_capacity_slot_goes_to_one_concurrent_convening(
         self, cell: Cell, one_at_once: None
     ) -> None:
         await cell.authorise()
@@ -109,7 +109,7 @@ class TestOnEitherDatabase:
             shown = await cell.desk("GET", SESSION, session_id=other)
             assert (shown.stage, shown.summons) == ("draft", [])
 
-    async def test_the_last_room_goes_to_one_of_those_who_move_at_once(
+    async def test_last_capacity_slot_goes_to_one_concurrent_reschedule(
         self, cell: Cell, one_at_once: None
     ) -> None:
         await cell.authorise()

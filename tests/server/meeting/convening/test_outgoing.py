@@ -1,4 +1,4 @@
-"""What goes out to people about a session, to a real mail server and a real gateway."""
+"""E-mails and SMS about a session, sent to a real local mail server and gateway."""
 
 import json
 from dataclasses import replace
@@ -34,7 +34,7 @@ def appointment(mail: Any) -> Any:
     return calendar, calendar.walk("VEVENT")[0]
 
 
-async def test_one_calendar_entry_follows_the_session(sent: Sent) -> None:
+async def test_calendar_invitation_is_updated_on_reschedule_and_cancel(sent: Sent) -> None:
     session_id = await sent.convened()
     first = await sent.at(NOW)
     assert sorted(mail["To"] for mail in first) == [f"nguoi{n}@example.vn" for n in range(3)]
@@ -63,7 +63,7 @@ async def test_one_calendar_entry_follows_the_session(sent: Sent) -> None:
     assert await sent.at(later - timedelta(minutes=10)) == []  # no reminder of it
 
 
-async def test_reminders_follow_the_hour_and_spare_who_does_not_come(sent: Sent) -> None:
+async def test_reminders_follow_reschedule_and_skip_excused_members(sent: Sent) -> None:
     session_id = await sent.convened()
     await sent.at(NOW)
     sent.cell.become(2)
@@ -81,7 +81,7 @@ async def test_reminders_follow_the_hour_and_spare_who_does_not_come(sent: Sent)
     assert f"/phien/{session_id}/vao" in soon[0].get_content()
 
 
-async def test_the_old_hour_is_not_told_after_the_new_one(sent: Sent) -> None:
+async def test_message_with_old_time_is_not_sent_after_reschedule(sent: Sent) -> None:
     session_id = await sent.convened()
     database = sent.cell.desk.services.database
     taken, *_ = await database.read(store.due, "sms", NOW, 1)
@@ -91,10 +91,10 @@ async def test_the_old_hour_is_not_told_after_the_new_one(sent: Sent) -> None:
     await sent.at(now)
     await sent.at(NOW + CLAIM_TIMEOUT)
     assert sent.gateway.taken
-    assert all("07/11/2026" in one["text"] for one in sent.gateway.taken)
+    assert all("07/11/2026" in sms["text"] for sms in sent.gateway.taken)
 
 
-async def test_nobody_is_woken_unless_it_cannot_wait(sent: Sent) -> None:
+async def test_only_urgent_messages_are_sent_at_night(sent: Sent) -> None:
     night = datetime(2026, 11, 2, 16, tzinfo=UTC)  # 23:00 in Vietnam
     sent.cell.desk.now = night
     session_id = await sent.convened()
@@ -107,7 +107,7 @@ async def test_nobody_is_woken_unless_it_cannot_wait(sent: Sent) -> None:
     assert len(await sent.at(night)) == 3
 
 
-async def test_who_would_set_out_at_dawn_hears_at_night_that_it_is_put_off(sent: Sent) -> None:
+async def test_postponement_of_early_morning_session_is_sent_at_night(sent: Sent) -> None:
     dawn = STARTS - timedelta(hours=2)  # 06:30
     session_id = await sent.convened(starts_at=dawn.isoformat())
     await sent.at(NOW)
@@ -121,18 +121,18 @@ async def test_who_would_set_out_at_dawn_hears_at_night_that_it_is_put_off(sent:
     assert await sent.at(night) == []  # now nobody sets out
 
 
-async def test_a_mail_server_may_be_away_for_a_day(sent: Sent) -> None:
+async def test_summons_is_delivered_after_day_long_mail_outage(sent: Sent) -> None:
     session_id = await sent.convened()
-    there = replace(sent.config, sms=None)
+    working = replace(sent.config, sms=None)
     away = MailServer.parse("smtp://localhost:1", "hop@example.vn")
-    sent.config = replace(there, mail=away)
+    sent.config = replace(working, mail=away)
     assert await sent.at(NOW) == []
     assert "localhost:1" in (await sent.summons(session_id))[1].not_reached
-    sent.config = there
+    sent.config = working
     assert len(await sent.at(NOW + timedelta(days=1))) == 3
-    sent.config = replace(there, mail=away)
+    sent.config = replace(working, mail=away)
     await sent.at(STARTS - timedelta(days=1))
-    sent.config = there
+    sent.config = working
     last = await sent.at(STARTS - timedelta(minutes=9))
     assert all(mail["Subject"].startswith("Sắp đến giờ") for mail in last)
     assert len(last) == 3
@@ -146,7 +146,7 @@ async def test_a_mail_server_may_be_away_for_a_day(sent: Sent) -> None:
         ("address", "550 Too many messages from this domain in one hour"),
     ],
 )
-async def test_a_summons_goes_out_when_the_provider_allows_it_again(
+async def test_summons_is_retried_after_mail_quota_error(
     sent: Sent, when: str, answer: str
 ) -> None:
     if when == "message":
@@ -159,7 +159,7 @@ async def test_a_summons_goes_out_when_the_provider_allows_it_again(
     assert len(await sent.at(NOW + timedelta(days=1))) == 3
 
 
-async def test_who_was_not_reached_is_shown_and_reached_at_the_right_address(sent: Sent) -> None:
+async def test_bounced_summons_is_shown_and_resent_to_corrected_address(sent: Sent) -> None:
     sent.config = replace(sent.config, sms=None)
     sent.office.refused = {"nguoi1@example.vn": "550 5.1.1 no such user"}
     session_id = await sent.convened()
@@ -175,7 +175,7 @@ async def test_who_was_not_reached_is_shown_and_reached_at_the_right_address(sen
     assert (await sent.summons(session_id))[1].reached_at == NOW
 
 
-async def test_two_who_share_an_address_get_one_message(sent: Sent) -> None:
+async def test_members_sharing_email_address_get_one_message(sent: Sent) -> None:
     await sent.cell.change(1, email="nguoi0@example.vn")
     session_id = await sent.convened()
     mails = await sent.at(NOW)
@@ -183,7 +183,7 @@ async def test_two_who_share_an_address_get_one_message(sent: Sent) -> None:
     assert (await sent.summons(session_id))[1].reached_at == NOW
 
 
-async def test_the_demo_sends_nothing_and_shows_everybody_their_messages(
+async def test_demo_displays_messages_instead_of_sending_them(
     sent: Sent, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sent.config = replace(sent.config, demo=True)
@@ -199,7 +199,7 @@ async def test_the_demo_sends_nothing_and_shows_everybody_their_messages(
     assert all("05/11/2026" in words and link in words for words in shown.messages)
 
 
-async def test_what_a_killed_worker_was_sending_is_shown_and_can_be_resent(sent: Sent) -> None:
+async def test_message_of_killed_worker_is_unconfirmed_and_can_be_resent(sent: Sent) -> None:
     session_id = await sent.convened()
     database = sent.cell.desk.services.database
     taken, *_ = await database.read(store.due, "email", NOW, 1)
@@ -207,21 +207,21 @@ async def test_what_a_killed_worker_was_sending_is_shown_and_can_be_resent(sent:
     assert await database.write(claim, taken, NOW) is None  # another worker leaves it
     assert len(await sent.at(NOW)) == 2
     assert await sent.at(NOW + CLAIM_TIMEOUT) == []
-    (doubt,) = [one.unconfirmed for one in await sent.summons(session_id) if one.unconfirmed]
+    (doubt,) = [row.unconfirmed for row in await sent.summons(session_id) if row.unconfirmed]
     assert "Chưa rõ e-mail" in doubt
     await sent.resend(session_id)
     again = await sent.at(NOW + CLAIM_TIMEOUT)
     assert [mail["Message-ID"] for mail in again] == [f"<{taken}@example.vn>"]
 
 
-async def test_a_message_without_an_answer_is_repeated_only_by_the_secretary(sent: Sent) -> None:
+async def test_unconfirmed_message_is_resent_only_on_request(sent: Sent) -> None:
     sent.gateway.unanswered, sent.office.unanswered = {"84912000003"}, {"nguoi0@example.vn"}
     session_id = await sent.convened()
     await sent.at(NOW)
     await sent.at(later := NOW + timedelta(hours=2))
     assert (len(sent.office.taken), len(sent.gateway.taken)) == (3, 7)
     shown = await sent.summons(session_id)
-    assert [n for n, one in enumerate(shown) if one.unconfirmed] == [0, 3]
+    assert [n for n, row in enumerate(shown) if row.unconfirmed] == [0, 3]
     assert (shown[3].reached_at, "Chưa rõ tin nhắn" in shown[3].not_reached) == (None, True)
     assert await sent.alarms(later) == {}
 
@@ -230,18 +230,18 @@ async def test_a_message_without_an_answer_is_repeated_only_by_the_secretary(sen
         await sent.resend(session_id)
         await sent.at(later)
     assert [mail["To"] for mail in sent.office.taken[3:]] == ["nguoi0@example.vn"]
-    assert [one["to"] for one in sent.gateway.taken[7:]] == ["84912000003"]
-    assert not any(one.unconfirmed for one in await sent.summons(session_id))
+    assert [sms["to"] for sms in sent.gateway.taken[7:]] == ["84912000003"]
+    assert not any(row.unconfirmed for row in await sent.summons(session_id))
 
 
-async def test_a_refused_login_alarms_the_administrator_until_it_is_corrected(sent: Sent) -> None:
+async def test_smtp_authentication_failure_raises_alarm_until_fixed(sent: Sent) -> None:
     sent.config = replace(sent.config, sms=None)
     reply = "550 Please turn on SMTP Authentication in your mail client"
     sent.office.refused = {f"nguoi{n}@example.vn": reply for n in range(3)}
     session_id = await sent.convened()
     await sent.at(now := NOW + timedelta(hours=2))
-    why = (await sent.summons(session_id))[1].not_reached
-    assert ("quản trị" in why, "địa chỉ của người này" in why) == (True, False)
+    reason = (await sent.summons(session_id))[1].not_reached
+    assert ("quản trị" in reason, "địa chỉ của người này" in reason) == (True, False)
     alarms = await sent.alarms(now)
     assert list(alarms) == ["email_failing"]
     assert all(part in alarms["email_failing"] for part in (reply, "CHIBO_SMTP_URL"))
@@ -251,7 +251,7 @@ async def test_a_refused_login_alarms_the_administrator_until_it_is_corrected(se
     assert await sent.alarms(now) == {}
 
 
-async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
+async def test_summons_is_sent_by_sms_and_gateway_errors_are_recorded(
     sent: Sent, capsys: pytest.CaptureFixture[str]
 ) -> None:
     sent.gateway.refused = {"84912000001": '{"code": 104, "error": "Brandname khong ton tai"}'}
@@ -271,12 +271,12 @@ async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
     refusal, *more = await sent.cell.desk.services.database.read(errors)
     assert "Brandname khong ton tai" in refusal
     assert not more
-    said = capsys.readouterr()
-    assert "sms_unclear" in said.out + said.err
-    assert "bi-mat" not in said.out + said.err + json.dumps(refusal)
+    output = capsys.readouterr()
+    assert "sms_unclear" in output.out + output.err
+    assert "bi-mat" not in output.out + output.err + json.dumps(refusal)
 
 
-async def test_an_unconfirmed_cancellation_can_be_resent_while_it_is_of_use(sent: Sent) -> None:
+async def test_unconfirmed_cancellation_can_be_resent_until_session_time(sent: Sent) -> None:
     session_id, desk = await sent.convened(), sent.cell.desk
     await sent.at(NOW)
     sent.gateway.unanswered = {"84912000003"}
@@ -286,7 +286,7 @@ async def test_an_unconfirmed_cancellation_can_be_resent_while_it_is_of_use(sent
     before = len(sent.gateway.taken)
     await sent.resend(session_id)
     await sent.at(desk.now)
-    assert [one["to"] for one in sent.gateway.taken[before:]] == ["84912000003"]
+    assert [sms["to"] for sms in sent.gateway.taken[before:]] == ["84912000003"]
     assert (await sent.summons(session_id))[3].unconfirmed
     desk.now = STARTS + timedelta(hours=1)
     assert not (await sent.summons(session_id))[3].unconfirmed

@@ -1,4 +1,4 @@
-"""People and convening as browsers meet them: the real application, its checks and its limits."""
+"""Rosters and convening over HTTP, with the real application's permissions and limits."""
 
 from collections.abc import AsyncIterator, Callable
 from datetime import datetime, timedelta
@@ -14,7 +14,7 @@ from tests.support.site import ORIGIN, Browser, Site
 
 @pytest.fixture
 async def site(tmp_path: Path, database_url: str) -> AsyncIterator[Site]:
-    """On SQLite, and again on PostgreSQL."""
+    """A running installation, once on SQLite and once on PostgreSQL."""
     async with Site(tmp_path, database_url).running() as site:
         yield site
 
@@ -25,7 +25,7 @@ async def administrator(site: Site) -> Browser:
     return await site.signed_in("0911000000")
 
 
-async def test_from_an_empty_server_to_a_convened_session(
+async def test_session_is_drafted_convened_rescheduled_and_cancelled_over_http(
     site: Site, administrator: Browser, pdf: Callable[..., bytes]
 ) -> None:
     cell_id, secretary, member = await a_cell(site, administrator)
@@ -64,13 +64,13 @@ async def test_from_an_empty_server_to_a_convened_session(
     assert (await member("POST", f"{path}/cancel", {"reason": "Bão"})).status_code == 403
     assert (await secretary.ok("POST", f"{path}/cancel", {"reason": "Bão"}))["cancelled"]
     notices = (await member.ok("GET", "/api/me/notices"))["notices"]
-    told = [notice["text"] for notice in notices]
-    assert len(told) == 2
-    assert "thu hồi" in told[0]
-    assert "không họp nữa" in told[1]  # and not also an hour at which it is not held
+    texts = [notice["text"] for notice in notices]
+    assert len(texts) == 2
+    assert "thu hồi" in texts[0]
+    assert "không họp nữa" in texts[1]  # and not also an hour at which it is not held
 
 
-async def test_bad_uploads_get_a_sentence_and_change_nothing(
+async def test_invalid_upload_gets_error_message_and_changes_nothing(
     site: Site, administrator: Browser
 ) -> None:
     cell_id, secretary, _ = await a_cell(site, administrator)
@@ -97,12 +97,12 @@ async def test_bad_uploads_get_a_sentence_and_change_nothing(
     assert (await secretary.ok("GET", f"/api/sessions/{session_id}"))["documents"] == []
 
 
-async def test_a_suspended_member_has_no_way_in(site: Site, administrator: Browser) -> None:
+async def test_suspended_member_cannot_access_session(site: Site, administrator: Browser) -> None:
     cell_id, secretary, member = await a_cell(site, administrator)
     members = (await secretary.ok("GET", f"/api/cells/{cell_id}/members"))["members"]
     row = next(m for m in members if m["name"] == NAMES[1])
-    kept = {k: row[k] for k in ("name", "phone", "kind", "circumstance")}
-    await secretary.ok("PUT", f"/api/members/{row['id']}", {**kept, "suspended": True})
+    fields = {k: row[k] for k in ("name", "phone", "kind", "circumstance")}
+    await secretary.ok("PUT", f"/api/members/{row['id']}", {**fields, "suspended": True})
     session_id = await a_draft(site, secretary, cell_id)
     await secretary.ok("POST", f"/api/sessions/{session_id}/convene")
     for suffix in ("", "/view"):
@@ -110,7 +110,7 @@ async def test_a_suspended_member_has_no_way_in(site: Site, administrator: Brows
     assert (await member.ok("GET", "/api/sessions"))["sessions"] == []
 
 
-async def test_only_leaders_and_administrators_touch_the_roster(
+async def test_only_leaders_and_administrators_can_access_roster(
     site: Site, administrator: Browser
 ) -> None:
     cell_id, secretary, member = await a_cell(site, administrator)
@@ -128,10 +128,8 @@ async def test_only_leaders_and_administrators_touch_the_roster(
     assert (lines[0]["who"], lines[0]["action"]) == (NAMES[0], "member.import")
 
 
-async def test_a_leader_proves_the_second_factor_again_before_a_recording(
-    site: Site, administrator: Browser
-) -> None:
-    """Who has only found the secretary's phone, signed in, sees and hears nothing of it."""
+async def test_opening_recording_needs_step_up(site: Site, administrator: Browser) -> None:
+    """Someone who finds the secretary's signed-in phone must not get the recording."""
     cell_id, secretary, _ = await a_cell(site, administrator)
     path = f"/api/sessions/{await a_draft(site, secretary, cell_id)}"
     opening, playing = (

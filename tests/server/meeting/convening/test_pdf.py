@@ -30,7 +30,7 @@ async def page_pictures(data: bytes) -> list[bytes]:
 def by_hand(
     pages: int, *, box: str = "0 0 595 842", extra: bytes = b"", content: bytes = b""
 ) -> bytes:
-    """A small PDF of equal pages, without a cross-reference table; readers rebuild it."""
+    """Builds a small PDF of identical pages, without a cross-reference table."""
     kids = b" ".join(b"%d 0 R" % (10 + n) for n in range(pages))
     out = b"%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n"
     out += b"2 0 obj<</Type/Pages/Count %d/Kids[%s]>>endobj\n" % (pages, kids)
@@ -43,7 +43,7 @@ def by_hand(
     return out + b"trailer<</Root 1 0 R/Size %d>>\n%%%%EOF\n" % (10 + pages)
 
 
-async def test_each_page_becomes_a_small_picture_as_wide_as_a_phone(pdf: Make) -> None:
+async def test_pdf_pages_render_to_small_phone_width_images(pdf: Make) -> None:
     pictures = await page_pictures(pdf(3, words=500))
     assert len(pictures) == 3
     for data in pictures:
@@ -66,21 +66,21 @@ async def test_each_page_becomes_a_small_picture_as_wide_as_a_phone(pdf: Make) -
         (by_hand(MAX_PAGES + 1), "pdf_too_long"),
     ],
 )
-async def test_what_is_no_good_pdf_is_refused_by_name(data: bytes, code: str) -> None:
+async def test_invalid_pdf_is_refused_with_specific_code(data: bytes, code: str) -> None:
     with pytest.raises(BadInput) as refusal:
         await page_pictures(data)
     assert refusal.value.code == code
     assert refusal.value.message.startswith(("Tệp", "Không", "Đây"))
 
 
-async def test_a_pdf_cut_in_half_is_broken(pdf: Make) -> None:
+async def test_truncated_pdf_is_refused_as_broken(pdf: Make) -> None:
     whole = re.sub(rb"startxref.*", b"", pdf(2), flags=re.DOTALL)
     with pytest.raises(BadInput) as refusal:
         await page_pictures(whole[: len(whole) // 3])
     assert refusal.value.code == "pdf_broken"
 
 
-async def test_a_locked_pdf_is_refused_and_one_that_opens_is_not() -> None:
+async def test_password_protected_pdf_is_refused_but_restricted_pdf_accepted() -> None:
     with pytest.raises(BadInput) as refusal:
         await render_attachment([locked_pdf(owner_only=False)])
     assert refusal.value.code == "pdf_locked"
@@ -89,7 +89,7 @@ async def test_a_locked_pdf_is_refused_and_one_that_opens_is_not() -> None:
 
 
 def photograph(form: str, tilt: int = 1) -> bytes:
-    """A sheet with a black foot, as a phone saves it: `tilt` is its note of how it was held."""
+    """Returns a photo of a page with a black bottom edge; `tilt` is its EXIF orientation."""
     sheet = Image.new("RGB", (600, 800), "white")
     sheet.paste((0, 0, 0), (0, 700, 600, 800))
     if tilt == 6:
@@ -100,7 +100,7 @@ def photograph(form: str, tilt: int = 1) -> bytes:
     return out.getvalue()
 
 
-async def test_photographs_become_one_paper_each_page_upright() -> None:
+async def test_photos_are_combined_into_one_upright_pdf() -> None:
     paper, pages = await render_attachment(
         [photograph("JPEG", 6), photograph("PNG"), photograph("WEBP")]
     )
@@ -113,18 +113,18 @@ async def test_photographs_become_one_paper_each_page_upright() -> None:
     assert len(pages) == 3
 
 
-async def test_an_iphones_photograph_is_taken() -> None:
+async def test_heic_photo_is_accepted() -> None:
     [page] = (await render_attachment([(Path(__file__).parent / "photo.heic").read_bytes()]))[1]
     assert Image.open(io.BytesIO(page)).width == WIDTH
 
 
-async def test_a_pdf_among_photographs_is_refused_with_the_way(pdf: Make) -> None:
+async def test_upload_mixing_pdf_and_photos_is_refused(pdf: Make) -> None:
     with pytest.raises(BadInput) as refusal:
         await render_attachment([photograph("JPEG"), pdf(1)])
     assert refusal.value.code == "papers_mixed"
 
 
-async def test_a_page_of_absurd_size_is_drawn_small_and_not_cut() -> None:
+async def test_page_with_extreme_aspect_ratio_is_scaled_to_fit() -> None:
     tall, wide = (
         await page_pictures(by_hand(1, box="0 0 10 14000")),
         await page_pictures(by_hand(1, box="0 0 14000 10")),
@@ -133,16 +133,16 @@ async def test_a_page_of_absurd_size_is_drawn_small_and_not_cut() -> None:
     assert Image.open(io.BytesIO(wide[0])).width == WIDTH
 
 
-async def test_a_very_tall_page_is_shown_in_parts_at_full_width() -> None:
+async def test_very_tall_page_is_split_into_full_width_images() -> None:
     data = by_hand(1, box="0 0 390 3000")
     stored, pictures = await render_attachment([data])
-    sizes = [Image.open(io.BytesIO(one)).size for one in pictures]
+    sizes = [Image.open(io.BytesIO(image)).size for image in pictures]
     assert stored == data
     assert {width for width, _ in sizes} == {WIDTH}
     assert (len(sizes), sum(height for _, height in sizes)) == (6, 6000)
 
 
-def test_cutting_never_makes_more_pages_than_allowed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_splitting_tall_pages_respects_page_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(render_subprocess, "MAX_PAGES", 8)
     pdf = render_subprocess.open_pdf(by_hand(2, box="0 0 390 2000"))
     widths = [page.width for page in render_subprocess.render_pages(pdf, cut=True)]
@@ -150,8 +150,8 @@ def test_cutting_never_makes_more_pages_than_allowed(monkeypatch: pytest.MonkeyP
     assert widths[-1] < WIDTH
 
 
-async def test_what_was_typed_into_a_form_is_on_the_page() -> None:
-    """Here a black field over all of it: a form's fields are no part of the page's own content."""
+async def test_pdf_form_fields_are_rendered() -> None:
+    """Form fields are not part of a page's content; this one fills the page with black."""
     look = b"0 0 100 100 re f"
     [page] = await page_pictures(
         b"%%PDF-1.7\n"
@@ -167,7 +167,7 @@ async def test_what_was_typed_into_a_form_is_on_the_page() -> None:
     assert darkest < 60
 
 
-async def test_a_stream_that_unpacks_to_gigabytes_stops_nothing_else(pdf: Make) -> None:
+async def test_pdf_decompression_bomb_does_not_break_renderer(pdf: Make) -> None:
     packer = zlib.compressobj(9)
     zeros = bytes(16 * 1024 * 1024)
     head = packer.compress(zeros) + packer.flush(zlib.Z_FULL_FLUSH)
@@ -178,20 +178,20 @@ async def test_a_stream_that_unpacks_to_gigabytes_stops_nothing_else(pdf: Make) 
 
 
 async def drawn_or_broken(data: bytes, pdf: Make) -> list[bytes]:
-    """The pictures of a hostile file, or of a good one after the hostile one was refused."""
+    """Renders a hostile PDF's pages or, if it is refused, those of a valid PDF."""
     try:
         return await page_pictures(data)
     except BadInput:
         return await page_pictures(pdf(1))
 
 
-async def test_a_file_over_the_limit_is_not_even_opened(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_oversized_pdf_is_refused_before_parsing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "MAX_PDF", 1000)
     with pytest.raises(TooLarge):
         await page_pictures(b"%PDF-" + bytes(1000))
 
 
-async def test_a_file_that_gets_no_turn_is_not_called_broken(
+async def test_renderer_timeout_is_reported_as_busy_not_broken_file(
     monkeypatch: pytest.MonkeyPatch, pdf: Make
 ) -> None:
     monkeypatch.setattr(module, "LIMITS", Limits(waiting=0))
@@ -200,7 +200,7 @@ async def test_a_file_that_gets_no_turn_is_not_called_broken(
     assert refusal.value.code == "renderer_busy"
 
 
-def test_noise_is_made_smaller_until_it_fits() -> None:
+def test_incompressible_page_image_is_downscaled_to_size_limit() -> None:
     noise = Image.effect_noise((780, 1103), 100).convert("RGB")
     data = PageCompressor().compress(noise)
     assert len(data) <= MAX_BYTES
@@ -208,7 +208,7 @@ def test_noise_is_made_smaller_until_it_fits() -> None:
 
 
 def locked_pdf(owner_only: bool) -> bytes:
-    """RC4-40 by the PDF 1.4 algorithms (ISO 32000-1, 7.6.3): with or without a user password."""
+    """Builds a PDF encrypted with RC4-40 (ISO 32000-1, 7.6.3), with a user password or not."""
     import hashlib
 
     pad = bytes.fromhex("28BF4E5E4E758A4164004E56FFFA01082E2E00B6D0683E802F0CA9FE6453697A")

@@ -1,4 +1,4 @@
-"""Pictures become the pages that a picture viewer shows. These tests read the PDF."""
+"""Converting uploaded images to PDF pages that look as they do in an image viewer."""
 
 import io
 import struct
@@ -23,7 +23,7 @@ def saved(image: Image.Image, form: str, **options: Any) -> bytes:
 
 
 def tiff(*pages: tuple[Image.Image, dict[int, Any]]) -> bytes:
-    """Each page with its own tags."""
+    """Builds a multi-page TIFF from pairs of image and tags."""
     out = io.BytesIO()
     with TiffImagePlugin.AppendingTiffWriter(out) as file:
         for image, tags in pages:
@@ -44,7 +44,7 @@ def halves(mode: str, top: Any, bottom: Any, size: tuple[int, int] = (40, 60)) -
 
 
 def colours(page: Image.Image) -> Any:
-    """Near the top and near the bottom, as far as JPEG keeps them."""
+    """Returns a page's colours near its top and bottom, with a tolerance for JPEG loss."""
     top, bottom = (page.getpixel((page.width // 4, page.height * n // 8)) for n in (1, 7))
     return pytest.approx((*top, *bottom), abs=8)
 
@@ -91,13 +91,13 @@ LOOKS = {
 
 
 @pytest.mark.parametrize("name", LOOKS)
-def test_colours_are_those_of_a_viewer_on_white(name: str) -> None:
+def test_image_conversion_keeps_colours_and_makes_transparency_white(name: str) -> None:
     data, expected = LOOKS[name]
     [page] = shown(data)
     assert expected == colours(page)
 
 
-def test_every_page_of_a_tiff_stands_upright_and_its_preview_is_no_page() -> None:
+def test_tiff_pages_are_rotated_upright_and_thumbnails_skipped() -> None:
     sheet, turn = halves("L", 200, 50), Image.Transpose
     pages = shown(
         tiff(
@@ -112,7 +112,7 @@ def test_every_page_of_a_tiff_stands_upright_and_its_preview_is_no_page() -> Non
 
 
 @pytest.mark.parametrize("form", ["PNG", "WEBP", "GIF", "MPO"])
-def test_an_animation_or_a_phones_second_image_gives_one_page(form: str) -> None:
+def test_animated_or_multi_frame_photo_gives_one_page(form: str) -> None:
     first, second = halves("RGB", "white", "black"), Image.new("RGB", (40, 60), "red")
     [page] = shown(saved(first, form, save_all=True, append_images=[second]))
     assert colours(page) == WHITE + BLACK
@@ -120,7 +120,7 @@ def test_an_animation_or_a_phones_second_image_gives_one_page(form: str) -> None
 
 @pytest.mark.parametrize("form", ["TIFF", "PNG", "JPEG"])
 @pytest.mark.parametrize("turned", [False, True])
-def test_a_fax_has_the_shape_of_its_paper(form: str, turned: bool) -> None:
+def test_fax_with_non_square_pixels_keeps_aspect_ratio(form: str, turned: bool) -> None:
     fax, exif, dpi = halves("1", 1, 0, (200, 150)), Image.Exif(), (200, 100)
     if turned:
         fax, exif[274], dpi = fax.transpose(Image.Transpose.ROTATE_90), 6, (100, 200)
@@ -129,7 +129,7 @@ def test_a_fax_has_the_shape_of_its_paper(form: str, turned: bool) -> None:
 
 
 @pytest.mark.parametrize(("paper", "ink"), [(255, 0), (30, 230)])
-def test_a_long_screenshot_is_cut_between_its_lines(paper: int, ink: int) -> None:
+def test_long_screenshot_is_split_between_text_lines(paper: int, ink: int) -> None:
     screen, pitch, lines = Image.new("L", (400, 5000), paper), 37, 134
     pen = ImageDraw.Draw(screen)
     pen.line((2, 0, 2, 5000), ink)  # a frame, so that no row is blank
@@ -147,7 +147,7 @@ def test_a_long_screenshot_is_cut_between_its_lines(paper: int, ink: int) -> Non
     assert letters == lines
 
 
-def test_a_phones_screen_is_one_page_and_a_panorama_is_shown_whole_and_in_parts() -> None:
+def test_screenshot_stays_one_page_and_panorama_is_also_split() -> None:
     assert len(shown(saved(Image.new("L", (540, 1260)), "PNG"))) == 1
     panorama = Image.new("L", (3000, 600), 200)
     panorama.paste(50, (2900, 0, 3000, 600))
@@ -162,30 +162,30 @@ def refusal(data: bytes) -> str:
     return str(refused.value)
 
 
-def test_a_damaged_last_page_refuses_the_file() -> None:
+def test_tiff_with_damaged_last_page_is_refused() -> None:
     whole = tiff(*[(halves("L", 200, 50), {})] * 3)
     assert refusal(whole[:-1000]) == "picture_broken"
 
 
-def test_limits_are_checked_before_anything_is_decoded(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_image_page_limit_is_checked_before_decoding(monkeypatch: pytest.MonkeyPatch) -> None:
     pages = tiff(*[(Image.new("1", (8, 8)), {})] * (pictures.MAX_PAGES + 1))
     strip = saved(Image.new("1", (8, 300_000)), "PNG")
     monkeypatch.delattr(pictures, "_pages")
     assert refusal(pages) == refusal(strip) == "pictures_too_long"
 
 
-def test_the_pdf_is_no_larger_than_an_upload_may_be(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pdf_made_from_images_respects_upload_size_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pictures, "MAX_PDF", 3000)
     assert refusal(tiff(*[(halves("L", 200, 50), {})] * 9)) == "pictures_too_long"
 
 
-async def test_the_page_images_are_the_pages_of_the_download() -> None:
+async def test_page_images_match_downloadable_pdf() -> None:
     pdf, images = await render_attachment([tiff(*[(deep(51400, 12850), {})] * 2)])
     assert len(pypdfium2.PdfDocument(pdf)) == 2
-    assert [colours(Image.open(io.BytesIO(one)).convert("RGB")) for one in images] == [GREYS] * 2
+    assert [colours(Image.open(io.BytesIO(raw)).convert("RGB")) for raw in images] == [GREYS] * 2
 
 
-async def test_a_huge_picture_is_refused_with_the_limit() -> None:
+async def test_huge_image_is_refused_stating_pixel_limit() -> None:
     huge = bytearray(saved(Image.new("1", (8, 8)), "BMP"))
     huge[18:26] = struct.pack("<ii", 20_000, 20_000)
     with pytest.raises(BadInput) as refused:

@@ -1,4 +1,4 @@
-"""Office files are published through a preview. Without `needs`, the machine has no LibreOffice."""
+"""Publishing office files via a preview. Tests not marked `needs` run without LibreOffice."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -25,15 +25,17 @@ async def confirm(cell: Cell, session_id: str, preview: Any, **fields: str) -> A
 
 
 def traces(cell: Cell, *needles: bytes) -> list[str]:
-    """The files of the data folder, the database among them, that hold one of these."""
+    """Returns the names of the data files, database included, that contain any needle."""
     files = [path for path in cell.desk.services.config.data_dir.rglob("*") if path.is_file()]
-    return sorted(path.name for path in files if any(one in path.read_bytes() for one in needles))
+    return sorted(path.name for path in files if any(raw in path.read_bytes() for raw in needles))
 
 
 @pytest.mark.parametrize(
     "converted", [False, pytest.param(True, marks=pytest.mark.needs("soffice"))]
 )
-async def test_from_preview_to_withdrawal(cell: Cell, converted: bool) -> None:
+async def test_office_file_is_previewed_published_and_withdrawn_without_trace(
+    cell: Cell, converted: bool
+) -> None:
     desk, blobs = cell.desk, cell.desk.services.blobs
     await cell.authorise()
     session = await cell.draft()
@@ -57,27 +59,27 @@ async def test_from_preview_to_withdrawal(cell: Cell, converted: bool) -> None:
     cell.become(0)
     with pytest.raises(BadInput):  # a refusal keeps the preview
         await confirm(cell, session.id, preview, item_id="unknown")
-    made = await confirm(cell, session.id, preview)
+    published = await confirm(cell, session.id, preview)
     with pytest.raises(NotFound, match="preview_gone"):
         await confirm(cell, session.id, preview)
 
-    where = {"session_id": session.id, "document_id": made.id}
-    assert made.name == "Báo cáo"
-    assert await desk("GET", DOCUMENT + "/text", **where) == text
-    assert await blobs.get(page_blob(made.id, 1)) == page.body
-    pdf = await blobs.get(file_blob(made.id))
+    ids = {"session_id": session.id, "document_id": published.id}
+    assert published.name == "Báo cáo"
+    assert await desk("GET", DOCUMENT + "/text", **ids) == text
+    assert await blobs.get(page_blob(published.id, 1)) == page.body
+    pdf = await blobs.get(file_blob(published.id))
     printed = pypdfium2.PdfDocument(pdf)[0].get_textpage().get_text_range()
     assert (MARKER in printed, "Tổ một" in printed, SECRET in printed) == (True, True, False)
 
-    await blobs.put(speech_blob(made.id, "0" * 64), MARKER.encode())
+    await blobs.put(speech_blob(published.id, "0" * 64), MARKER.encode())
     needles = (MARKER.encode(), MARKER.lower().encode(), pdf, bytes(page.body))
     assert len(traces(cell, *needles)) == 4
-    await desk("POST", DOCUMENT + "/withdraw", {"reason": "Gửi nhầm tệp"}, **where)
+    await desk("POST", DOCUMENT + "/withdraw", {"reason": "Gửi nhầm tệp"}, **ids)
     assert traces(cell, *needles) == []
     assert [await blobs.list_folder(folder) for folder in ("document", "preview")] == [[], []]
 
 
-async def test_an_abandoned_preview_is_destroyed(cell: Cell, pdf: Any) -> None:
+async def test_unconfirmed_preview_is_deleted_after_expiry(cell: Cell, pdf: Any) -> None:
     desk, session, data = cell.desk, await cell.draft(), pdf(1, words=3)
     services = replace(desk.services, clock=lambda: desk.now)
     first = await cell.upload(session.id, data, to="previews")
@@ -94,12 +96,12 @@ async def test_an_abandoned_preview_is_destroyed(cell: Cell, pdf: Any) -> None:
     assert await desk.services.blobs.list_folder("preview") == []
 
 
-async def test_an_office_file_is_never_published_unseen(cell: Cell) -> None:
+async def test_office_upload_without_preview_is_refused(cell: Cell) -> None:
     with pytest.raises(BadInput, match="paper_office"):
         await cell.upload((await cell.draft()).id, word_file())
 
 
-async def test_what_cannot_be_published_is_not_converted(cell: Cell) -> None:
+async def test_unpublishable_file_is_refused_before_conversion(cell: Cell) -> None:
     session = await cell.draft()
     with pytest.raises(Conflict, match="secret_paper"):
         await cell.upload(session.id, word_file(), to="previews", content="state_secret")
@@ -109,7 +111,7 @@ async def test_what_cannot_be_published_is_not_converted(cell: Cell) -> None:
 
 
 @pytest.mark.needs("landlock")
-async def test_the_uploader_learns_why_nothing_is_converted(
+async def test_missing_libreoffice_or_sandbox_is_reported_to_uploader(
     cell: Cell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     session = await cell.draft()

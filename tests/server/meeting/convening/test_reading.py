@@ -1,4 +1,4 @@
-"""An attachment's text: made for older ones too, and read off scans in the background."""
+"""Background extraction of attachments' text, including OCR of scans."""
 
 from typing import Any
 
@@ -23,28 +23,28 @@ async def attached(cell: Cell, pdf: bytes) -> dict[str, str]:
     return {"session_id": session.id, "document_id": row.id}
 
 
-async def text_of(cell: Cell, where: dict[str, str]) -> Any:
-    return await cell.desk("GET", f"{PAPER}/text", **where)
+async def text_of(cell: Cell, ids: dict[str, str]) -> Any:
+    return await cell.desk("GET", f"{PAPER}/text", **ids)
 
 
-async def test_the_job_gives_an_older_attachment_its_text_but_not_during_a_session(
+async def test_missing_attachment_text_is_extracted_only_outside_sessions(
     cell: Cell,
 ) -> None:
-    where, services = await attached(cell, report_pdf()), cell.desk.services
-    blob, job = text_blob(where["document_id"]), PaperTextJob(services)
+    ids, services = await attached(cell, report_pdf()), cell.desk.services
+    blob, job = text_blob(ids["document_id"]), PaperTextJob(services)
     await services.blobs.delete(blob)
     change = convening.change_session
-    await services.database.write(change, where["session_id"], {"stage": "items"})
+    await services.database.write(change, ids["session_id"], {"stage": "items"})
     assert await job.run() is None
-    await services.database.write(change, where["session_id"], {"stage": "closed"})
+    await services.database.write(change, ids["session_id"], {"stage": "closed"})
     assert await job.run() is not None
     assert "BÁO CÁO THÁNG 11".encode() in await services.blobs.get(blob)
     assert await job.run() is None
     await services.blobs.put(blob, b"rot")
-    assert (await text_of(cell, where)).blocks[5].text == "BÁO CÁO THÁNG 11"
+    assert (await text_of(cell, ids)).blocks[5].text == "BÁO CÁO THÁNG 11"
 
 
-async def test_a_text_that_is_finished_after_the_withdrawal_is_not_kept(cell: Cell) -> None:
+async def test_text_extracted_after_attachment_withdrawal_is_discarded(cell: Cell) -> None:
     services = cell.desk.services
     with pytest.raises(NotFound):
         await keep_text(services, "gone", PaperText(source="ocr"))
@@ -53,14 +53,14 @@ async def test_a_text_that_is_finished_after_the_withdrawal_is_not_kept(cell: Ce
 
 @pytest.mark.needs("tesseract")
 @pytest.mark.parametrize("turn", [0, 90], ids=["upright", "sideways"])
-async def test_a_scan_is_read_in_the_background_and_marked_as_such(cell: Cell, turn: int) -> None:
-    where = await attached(cell, scanned(report_pdf(), turn))
-    before = await text_of(cell, where)
+async def test_scanned_attachment_gets_ocr_text_in_background(cell: Cell, turn: int) -> None:
+    ids = await attached(cell, scanned(report_pdf(), turn))
+    before = await text_of(cell, ids)
     assert (before.pending, before.blocks) == (True, [])
     job = PaperTextJob(cell.desk.services)
     while await job.run():
         pass
-    text = await text_of(cell, where)
+    text = await text_of(cell, ids)
     assert (text.source, text.pending, text.unread) == ("ocr", False, [])
     (water,) = (block for block in text.blocks if "400 m" in block.text)
     assert (water.label, water.text[-8:]) == ("1.", "từ suối.")

@@ -1,4 +1,4 @@
-"""Reading a paper aloud, with Piper and an English voice from the real hub."""
+"""Reading attachments aloud, with Piper and an English voice from Hugging Face."""
 
 import asyncio
 import io
@@ -23,28 +23,28 @@ SPEECH, PASSAGE = PAPER + "/speech", PAPER + "/speech/{number}"
 @pytest.fixture
 async def paper(cell: Cell, pdf) -> dict[str, str]:
     draft = await cell.draft()
-    made = await cell.upload(draft.id, pdf(1, words=12))
-    return {"session_id": draft.id, "document_id": made.id}
+    uploaded = await cell.upload(draft.id, pdf(1, words=12))
+    return {"session_id": draft.id, "document_id": uploaded.id}
 
 
 def stored_speech(cell: Cell) -> list[str]:
     return [name for name in cell.desk.services.blobs.files.names() if name.endswith(".mp3")]
 
 
-async def test_without_a_voice_nothing_is_offered(cell: Cell, paper) -> None:
+async def test_read_aloud_is_unavailable_without_voice_model(cell: Cell, paper) -> None:
     assert (await cell.desk("GET", SPEECH, **paper)).blocks == []
     with pytest.raises(NotFound):
         await cell.desk("GET", PASSAGE, **paper, number="0")
 
 
-def test_a_wrong_name_is_refused_before_anything_is_downloaded(tmp_path: Path) -> None:
+def test_invalid_voice_name_is_refused_before_download(tmp_path: Path) -> None:
     with pytest.raises(FetchFailed, match="vi_VN-vais1000-medium"):
         fetch_voice_command("../giọng", {**os.environ, "CHIBO_DATA": str(tmp_path)})
     assert not (tmp_path / "voices").exists()
 
 
 @pytest.mark.needs("piper")
-async def test_a_damaged_voice_is_reported_and_stores_nothing(cell: Cell, paper) -> None:
+async def test_damaged_voice_model_reports_error_and_stores_nothing(cell: Cell, paper) -> None:
     folder = cell.desk.services.config.voice.folder
     folder.mkdir(parents=True)
     for name in ("a.onnx", "a.onnx.json"):
@@ -56,7 +56,7 @@ async def test_a_damaged_voice_is_reported_and_stores_nothing(cell: Cell, paper)
 
 
 @pytest.mark.needs("piper", "huggingface.co")
-async def test_a_fetched_voice_speaks_once_and_its_speech_goes_with_the_paper(
+async def test_speech_is_synthesised_once_and_deleted_with_attachment(
     cell: Cell, paper, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(  # tests/conftest.py leaves out the public authorities
@@ -68,7 +68,7 @@ async def test_a_fetched_voice_speaks_once_and_its_speech_goes_with_the_paper(
 
     spoken, synthesise = [], reading_aloud.synthesise
     monkeypatch.setattr(
-        reading_aloud, "synthesise", lambda *given: spoken.append(given[2]) or synthesise(*given)
+        reading_aloud, "synthesise", lambda *args: spoken.append(args[2]) or synthesise(*args)
     )
     first, second = await asyncio.gather(
         *(cell.desk("GET", PASSAGE, **paper, number="1") for _ in range(2))

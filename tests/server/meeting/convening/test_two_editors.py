@@ -16,7 +16,7 @@ def desk_url(database_url: str) -> str:
     return database_url
 
 
-async def test_of_saves_at_the_same_moment_one_is_stored_and_the_others_are_refused(
+async def test_only_one_of_concurrent_saves_succeeds(
     cell: Cell,
 ) -> None:
     desk, draft, member = cell.desk, await cell.draft(), cell.members[3]
@@ -24,20 +24,20 @@ async def test_of_saves_at_the_same_moment_one_is_stored_and_the_others_are_refu
     async def race(path: str, form: dict[str, Any], field: str, **ids: str) -> Any:
         saves = (desk("PUT", path, form | {field: f"Bản số {n}"}, **ids) for n in range(4))
         results = await asyncio.gather(*saves, return_exceptions=True)
-        refused = [one.code for one in results if isinstance(one, Conflict)]
+        refused = [outcome.code for outcome in results if isinstance(outcome, Conflict)]
         assert refused == ["stale_revision"] * 3
-        (saved,) = (one for one in results if not isinstance(one, Conflict))
+        (saved,) = (outcome for outcome in results if not isinstance(outcome, Conflict))
         assert getattr(saved, field) == f"Bản số {results.index(saved)}"
         return saved
 
     await race(SESSION, draft_body(revision=draft.revision), "place", session_id=draft.id)
     listed = await desk("GET", "/api/cells/{cell_id}/members", cell_id=cell.id)
-    read = next(one for one in listed.members if one.id == member.id)
+    read = next(row for row in listed.members if row.id == member.id)
     form = read.model_dump(include={"name", "phone", "kind", "revision"})
     await race(MEMBER, form, "honour", member_id=member.id)
 
 
-async def test_a_stale_form_does_not_undo_another_change(cell: Cell) -> None:
+async def test_stale_form_does_not_overwrite_newer_change(cell: Cell) -> None:
     desk, draft, member = cell.desk, await cell.draft(), cell.members[3]
     items = [item.model_dump(exclude={"number"}) for item in draft.items]
     form = draft_body(items=items, revision=draft.revision)
@@ -62,7 +62,7 @@ async def test_a_stale_form_does_not_undo_another_change(cell: Cell) -> None:
     assert (await desk("PUT", SESSION, draft_body(), session_id=draft.id)).items[0].minutes == 15
 
 
-async def test_a_stale_form_does_not_put_back_the_place_of_a_convened_session(cell: Cell) -> None:
+async def test_stale_reschedule_form_does_not_revert_place(cell: Cell) -> None:
     await cell.authorise()
     desk, ids = cell.desk, {"session_id": (await cell.draft()).id}
     read = await desk("POST", f"{SESSION}/convene", **ids)

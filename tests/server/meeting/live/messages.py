@@ -9,7 +9,7 @@ from voting.signing import statement_hash
 
 
 def chained(headers: list[dict[str, Any]]) -> None:
-    """Consecutive, linked, each with the hash of its own fields."""
+    """Asserts that log headers are consecutive, hash-linked and correctly hashed."""
     for before, after in pairwise(headers):
         assert after["seq"] == before["seq"] + 1
         assert after["prev"] == before["hash"]

@@ -1,4 +1,4 @@
-"""Appending under contention: eight writers in two processes, one of which is killed."""
+"""Concurrent log appends by eight writers in two processes, one of which is killed."""
 
 import asyncio
 import signal
@@ -32,14 +32,14 @@ async def writers(folder: Path, url: str, name: str, notes: int) -> asyncio.subp
 
 
 async def acknowledged(process: asyncio.subprocess.Process, at_most: int = 10**6) -> list[str]:
-    found: list[str] = []
+    notes: list[str] = []
     assert process.stdout
-    while len(found) < at_most and (line := await process.stdout.readline()):
-        found.append(line.decode().strip())
-    return found
+    while len(notes) < at_most and (line := await process.stdout.readline()):
+        notes.append(line.decode().strip())
+    return notes
 
 
-async def test_eight_writers_on_two_instances_lose_nothing_when_one_is_killed(
+async def test_acknowledged_log_appends_survive_killed_writer_process(
     tmp_path: Path, database_url: str
 ) -> None:
     config = Config.load(settings(tmp_path, database_url))
@@ -47,10 +47,10 @@ async def test_eight_writers_on_two_instances_lose_nothing_when_one_is_killed(
     first = await writers(tmp_path, database_url, "first", NOTES)
     second = await writers(tmp_path, database_url, "second", ENDLESS)
     async with asyncio.timeout(100):
-        told = await acknowledged(second, 10)
+        acked = await acknowledged(second, 10)
         second.kill()
-        told += await acknowledged(second)  # what it had printed before it died
-        told += await acknowledged(first)
+        acked += await acknowledged(second)  # what it had printed before it died
+        acked += await acknowledged(first)
         assert await first.wait() == 0
         assert await second.wait() == -signal.SIGKILL
     services = build_services(config)
@@ -65,7 +65,7 @@ async def test_eight_writers_on_two_instances_lose_nothing_when_one_is_killed(
     state = fold(SESSION, (line.logged() for line in lines))
     written = [note.text for note in state.notes]
     assert len(set(written)) == len(written)
-    assert set(told) <= set(written)
-    assert {t for t in written if t.startswith("first")} == {t for t in told if "first" in t}
-    assert len([t for t in told if t.startswith("first")]) == 4 * NOTES
+    assert set(acked) <= set(written)
+    assert {t for t in written if t.startswith("first")} == {t for t in acked if "first" in t}
+    assert len([t for t in acked if t.startswith("first")]) == 4 * NOTES
     assert [note.id for note in state.notes] == [f"n{n + 1}" for n in range(len(written))]

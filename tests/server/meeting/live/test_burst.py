@@ -1,4 +1,4 @@
-"""Requests that share their queries still get each their own answer."""
+"""Concurrent requests whose queries are batched each get their own result."""
 
 import asyncio
 from pathlib import Path
@@ -26,13 +26,15 @@ def sign_out(conn: Connection, sign_in_id: str) -> None:
     conn.execute(update(sign_in).filter_by(id=sign_in_id).values(revoked_at=sign_in.c.created_at))
 
 
-async def test_people_of_two_cells_ask_at_once(tmp_path: Path, database_url: str) -> None:
+async def test_batched_authorisation_gives_each_caller_own_result(
+    tmp_path: Path, database_url: str
+) -> None:
     config = Config.load(settings(tmp_path, database_url))
-    ours = await settle(config)
-    theirs = {person: f"token-of-{person}" for person in ours}
+    first = await settle(config)
+    second = {person: f"token-of-{person}" for person in first}
     services = build_services(config)
     database, now, log = services.database, services.clock(), session_service(services).log
-    await database.write(enter, theirs, now, 2, 101)
+    await database.write(enter, second, now, 2, 101)
     await log.begin("session2", convened(), "p01", now)
     await log.append("session1", "p01", None, now, lambda *_: [Removed("p04", "Gây rối")])
     await database.write(sign_out, "signin5")
@@ -49,18 +51,18 @@ async def test_people_of_two_cells_ask_at_once(tmp_path: Path, database_url: str
         return caller.member_id, *caller.roles
 
     expected = {
-        (ours["p01"], "session1"): ("member1", ("secretary", "cell1")),
-        (ours["p01"], "session2"): 404,
-        (ours["p03"], "session1"): ("member3",),
-        (ours["p03"], "session2"): 404,
-        (ours["p03"], "no\0such"): 404 if database.sqlite else 400,
-        (ours["p04"], "session1"): 403,
-        (theirs["p04"], "session2"): ("member104",),
-        (ours["p05"], "session1"): 401,
+        (first["p01"], "session1"): ("member1", ("secretary", "cell1")),
+        (first["p01"], "session2"): 404,
+        (first["p03"], "session1"): ("member3",),
+        (first["p03"], "session2"): 404,
+        (first["p03"], "no\0such"): 404 if database.sqlite else 400,
+        (first["p04"], "session1"): 403,
+        (second["p04"], "session2"): ("member104",),
+        (first["p05"], "session1"): 401,
         ("unknown", "session1"): 401,
     }
-    answers = await asyncio.gather(*(answer(*asked) for asked in expected))
+    answers = await asyncio.gather(*(answer(*case) for case in expected))
     contexts = await database.read(load_view_contexts, await log.states(["session1", "session2"]))
     database.close()
     assert answers == list(expected.values())
-    assert [list(one.reminded) for one in contexts] == [[], ["p03"]]
+    assert [list(context.reminded) for context in contexts] == [[], ["p03"]]

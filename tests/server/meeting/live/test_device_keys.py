@@ -1,4 +1,4 @@
-"""A lost device: its key stops counting from that line on, for the law and for the verifier."""
+"""Revoking a lost device's key, as seen by the session law and by the verifier."""
 
 import json
 import secrets
@@ -34,7 +34,7 @@ def voting() -> Meeting:
     return at_vote().open_vote().cast("p02", "approve")
 
 
-def test_a_ballot_by_a_revoked_key_is_refused_and_the_one_before_still_counts():
+def test_revoked_key_cannot_vote_but_earlier_ballot_counts():
     m = voting()
     lost = m.keys["p02"]
     late = m.ballot("p02", "disapprove")
@@ -46,7 +46,7 @@ def test_a_ballot_by_a_revoked_key_is_refused_and_the_one_before_still_counts():
     assert intact(m) == []
 
 
-def test_only_the_member_ends_a_key_of_theirs_and_once():
+def test_device_key_revocation_is_owner_only_and_idempotent():
     m = voting()
     key_id = m.keys["p02"].key_id
     assert m.refused("p03", "revoke-device", key_id=key_id).code == "device_not_certified"
@@ -55,10 +55,10 @@ def test_only_the_member_ends_a_key_of_theirs_and_once():
     m.give("p02", "revoke-device", key_id=key_id)
     assert m.state.seq == seq
     shown = m.view("p02").my_keys
-    assert [one.revoked_at is not None for one in shown] == [True]
+    assert [key.revoked_at is not None for key in shown] == [True]
 
 
-def test_a_check_in_by_a_revoked_key_is_refused():
+def test_check_in_with_revoked_key_is_refused():
     m = at_vote().drop("p04").connect("p04").certify("p04")
     m.give("p04", "leave").give("p04", "revoke-device", key_id=m.keys["p04"].key_id)
     with pytest.raises(Unlawful, match="device_key_revoked"):
@@ -73,10 +73,10 @@ def intact(m: Meeting) -> list[str]:
     findings = Findings()
     log = read_log([canonical_bytes(row) for row in rows], findings)
     read_session(log, findings)
-    return [one.sentence for one in findings.found if one.level == "broken"]
+    return [finding.sentence for finding in findings.found if finding.level == "broken"]
 
 
-def test_the_verifier_names_a_ballot_that_a_revoked_key_signed():
+def test_verifier_reports_ballot_signed_by_revoked_key():
     m = voting()
     late = m.ballot("p02", "disapprove")
     m.append([e.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "reset")], e.SYSTEM)
@@ -87,7 +87,7 @@ def test_the_verifier_names_a_ballot_that_a_revoked_key_signed():
 
 
 @pytest.mark.parametrize("actor", ["p03", "system"])
-def test_the_verifier_names_a_revocation_by_nobody_entitled(actor: str):
+def test_verifier_reports_unauthorised_key_revocation(actor: str):
     m = voting()
     m.append([e.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "member")], actor)
     assert f"Thu hồi khóa máy ở dòng {m.state.seq} không hợp lệ." in intact(m)
@@ -104,38 +104,38 @@ async def town(tmp_path: Path) -> AsyncIterator[tuple[dict[str, Person], Service
 
 async def revocations(services: Services) -> list[tuple[str, dict[str, Any]]]:
     lines = await services.database.read(event_store.entries_after, SESSION, 0)
-    found = [line for line in lines if line.type == "device-key-revoked"]
-    return [(line.actor, json.loads(line.body)["data"]) for line in found]
+    revoked = [line for line in lines if line.type == "device-key-revoked"]
+    return [(line.actor, json.loads(line.body)["data"]) for line in revoked]
 
 
-async def test_a_member_who_ends_a_sign_in_ends_the_key_it_had(town: Any):
+async def test_revoking_sign_in_revokes_its_device_key(town: Any):
     people, services = town
     lost = people["p02"]
     await lost.certify()
     url = f"http://{lost.address}/api/me/sign-ins/signin2"
     answer = await lost.http.delete(url, headers=lost.headers)
     assert answer.status_code == 200, answer.text
-    told = {"person": "p02", "key_id": lost.key.key_id, "by": "member"}
-    assert await revocations(services) == [("p02", told)]
+    expected = {"person": "p02", "key_id": lost.key.key_id, "by": "member"}
+    assert await revocations(services) == [("p02", expected)]
 
 
-async def test_the_reset_by_two_people_ends_every_key_of_the_member(town: Any):
+async def test_account_reset_revokes_members_device_keys(town: Any):
     people, services = town
     lost, secretary = people["p02"], people["p01"]
     await lost.certify()
     base = f"http://{secretary.address}/api"
     body = {"reason": "Mất điện thoại ở chợ"}
-    asked = await secretary.http.post(
+    reset = await secretary.http.post(
         f"{base}/members/member2/reset", json=body, headers=secretary.headers
     )
-    assert asked.status_code == 200, asked.text
+    assert reset.status_code == 200, reset.text
     assert await revocations(services) == []
     headers = await administrator(services, secretary.headers)
-    approve = f"{base}/admin/resets/{asked.json()['id']}/approve"
+    approve = f"{base}/admin/resets/{reset.json()['id']}/approve"
     done = await secretary.http.post(approve, headers=headers)
     assert done.status_code == 200, done.text
-    told = {"person": "p02", "key_id": lost.key.key_id, "by": "reset"}
-    assert await revocations(services) == [("system", told)]
+    expected = {"person": "p02", "key_id": lost.key.key_id, "by": "reset"}
+    assert await revocations(services) == [("system", expected)]
 
 
 async def administrator(services: Services, like: dict[str, str]) -> dict[str, str]:
@@ -143,8 +143,8 @@ async def administrator(services: Services, like: dict[str, str]) -> dict[str, s
 
     def write(conn: Connection) -> None:
         conn.execute(account.insert().values(id="admin", phone="0999", name="A", created_at=now))
-        held = {"id": "r9", "account_id": "admin", "role": "administrator", "granted_at": now}
-        conn.execute(role.insert().values(**held))
+        grant = {"id": "r9", "account_id": "admin", "role": "administrator", "granted_at": now}
+        conn.execute(role.insert().values(**grant))
         times = dict.fromkeys(("created_at", "last_seen_at", "factor_at", "stepped_up_at"), now)
         conn.execute(
             sign_in.insert().values(
@@ -161,8 +161,8 @@ async def administrator(services: Services, like: dict[str, str]) -> dict[str, s
     return like | {"Cookie": f"chibo={token}", "X-CSRF": csrf}
 
 
-async def test_a_member_has_no_more_keys_in_one_session_than_anybody_needs(town: Any):
-    """Each is a line of the log, which the upper committee keeps as well."""
+async def test_device_keys_per_member_and_session_are_limited(town: Any):
+    """Each key adds a log entry, which the upper committee also stores."""
     people, _ = town
     member = people["p02"]
     first = member.key

@@ -27,7 +27,7 @@ async def version(person: Person, item: str, number: str) -> httpx.Response:
     return await person.http.get(f"http://{person.address}{path}", headers=person.headers)
 
 
-async def test_one_of_two_edits_is_kept_and_every_version_can_be_read(tmp_path: Path) -> None:
+async def test_one_concurrent_draft_edit_wins_and_versions_stay_readable(tmp_path: Path) -> None:
     async with inhabited(Config.load(settings(tmp_path))) as (people, services):
         chair, writer, member = people["p01"], people["p03"], people["p05"]
         with recorder(services):
@@ -40,16 +40,16 @@ async def test_one_of_two_edits_is_kept_and_every_version_can_be_read(tmp_path: 
         parts = tuple(Part(f"{n:040}", "point", words) for n in range(MAX_PARTS))
         answers = await asyncio.gather(
             *(
-                one.post(
+                editor.post(
                     "commands/edit-draft",
                     {
-                        "command_id": f"command-{one.id}",
+                        "command_id": f"command-{editor.id}",
                         "item": "i2",
                         "version": 1,
-                        "text": asdict(replace(TEXT, title=f"Bản của {one.id}", parts=parts)),
+                        "text": asdict(replace(TEXT, title=f"Bản của {editor.id}", parts=parts)),
                     },
                 )
-                for one in (chair, writer)
+                for editor in (chair, writer)
             )
         )
         kept, refused = sorted(answers, key=lambda answer: answer.status_code)

@@ -1,4 +1,4 @@
-"""An idle application holds the recorder's poll, and answers it as soon as a session begins."""
+"""The recorder's long poll waits while the application is idle, until a session begins."""
 
 import asyncio
 from datetime import timedelta
@@ -16,7 +16,7 @@ from tests.support.live_session import SESSION, application, persons, settle
 from tests.support.settings import settings
 
 
-async def test_a_held_poll_ends_when_the_first_member_arrives_at_any_instance(
+async def test_recorder_long_poll_returns_when_first_member_connects(
     tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(hub, "TICK_SECONDS", 0.05)
@@ -37,18 +37,18 @@ async def test_a_held_poll_ends_when_the_first_member_arrives_at_any_instance(
             answer = await recorder.get(f"/api/recorder/jobs{query}")
             return [job["session_id"] for job in answer.json()["jobs"]]
 
-        while (await asyncio.wait([held := asyncio.create_task(jobs())], timeout=1))[0]:
-            assert held.result() == []  # not idle yet
+        while (await asyncio.wait([poll := asyncio.create_task(jobs())], timeout=1))[0]:
+            assert poll.result() == []  # not idle yet
         assert await jobs("") == []  # an older recorder is answered at once
         async with people["p01"].live():
-            found = await held
-            while not found:
-                found = await jobs()
-    assert found == [SESSION]
+            sessions = await poll
+            while not sessions:
+                sessions = await jobs()
+    assert sessions == [SESSION]
     services.database.close()
 
 
-async def test_a_waiting_recorder_counts_as_running_until_its_connection_ends(
+async def test_long_polling_recorder_counts_as_healthy_until_disconnect(
     tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(hub, "TICK_SECONDS", 0.05)

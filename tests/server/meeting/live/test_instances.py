@@ -1,4 +1,4 @@
-"""Two instances of the application on one PostgreSQL: what one writes the other shows at once."""
+"""Two application instances on one PostgreSQL see each other's writes at once."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -26,7 +26,7 @@ LISTENERS = "FROM pg_stat_activity WHERE datname = current_database() AND query 
 async def pair(
     tmp_path: Path, postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[tuple[Person, Person, Services]]:
-    """The chair at one instance, a member at the other, neither of which looks by itself."""
+    """The chair on one instance and a member on another, with database polling disabled."""
     for looking in ("POLL_HEADS_EVERY_TICKS", "LEASES_EVERY_TICKS"):
         monkeypatch.setattr(hub, looking, 10**9)
     config = Config.load(settings(tmp_path, postgres_url))
@@ -48,12 +48,12 @@ async def follow(socket: Any, headers: list[dict[str, Any]], until: int) -> None
         headers += (await heard(socket, "update"))["headers"]
 
 
-async def test_a_command_given_at_one_is_told_to_sockets_of_the_other(
+async def test_command_on_one_instance_reaches_sockets_on_another(
     pair: tuple[Person, Person, Services],
 ) -> None:
     chair, member, _ = pair
-    async with chair.live() as one, member.live() as other:
-        await heard(one, "snapshot")
+    async with chair.live() as chair_socket, member.live() as other:
+        await heard(chair_socket, "snapshot")
         headers = (await heard(other, "snapshot"))["headers"]
         await stage_of(chair, "waiting")
         for allowed in (True, False, True):
@@ -62,7 +62,7 @@ async def test_a_command_given_at_one_is_told_to_sockets_of_the_other(
     chained(headers)
 
 
-async def test_nothing_is_missed_when_the_line_to_the_database_breaks(
+async def test_no_update_is_lost_when_postgres_listener_disconnects(
     pair: tuple[Person, Person, Services],
 ) -> None:
     chair, member, services = pair
@@ -71,11 +71,11 @@ async def test_nothing_is_missed_when_the_line_to_the_database_breaks(
         return len(conn.execute(text(f"SELECT pid {LISTENERS}")).all())
 
     def cut(conn: Connection) -> int:
-        found = conn.execute(text(f"SELECT pg_terminate_backend(pid) {LISTENERS}"))
-        return len(found.all())
+        killed = conn.execute(text(f"SELECT pg_terminate_backend(pid) {LISTENERS}"))
+        return len(killed.all())
 
-    async with chair.live() as one, member.live() as other:
-        await heard(one, "snapshot")
+    async with chair.live() as chair_socket, member.live() as other:
+        await heard(chair_socket, "snapshot")
         headers = (await heard(other, "snapshot"))["headers"]
         await stage_of(chair, "waiting")
         async with asyncio.timeout(40):
@@ -89,7 +89,7 @@ async def test_nothing_is_missed_when_the_line_to_the_database_breaks(
     assert (await member.view())["chat_allowed"]
 
 
-async def test_a_sign_in_revoked_at_one_ends_its_socket_at_the_other(
+async def test_revocation_on_one_instance_closes_socket_on_another(
     pair: tuple[Person, Person, Services],
 ) -> None:
     chair, member, _ = pair
@@ -105,10 +105,10 @@ async def test_a_sign_in_revoked_at_one_ends_its_socket_at_the_other(
     assert socket.close_code == 4401
 
 
-async def test_a_pooler_that_forgets_the_wish_to_listen_is_noticed(
+async def test_connection_pooler_that_drops_listen_is_detected(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Taken for a good line, it would leave the other instance's screens behind."""
+    """Otherwise the clients of other instances would silently miss updates."""
     monkeypatch.setattr(notifications, "PING_TIMEOUT", 0.2)
     monkeypatch.setattr(notifications, "_notify", lambda conn, channel, payload: None)
     database = Database(postgres_url)
@@ -117,7 +117,7 @@ async def test_a_pooler_that_forgets_the_wish_to_listen_is_noticed(
     database.close()
 
 
-async def test_a_line_that_falls_silent_later_is_noticed(
+async def test_postgres_listener_that_goes_silent_is_detected(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def falls_silent() -> None:
@@ -131,7 +131,7 @@ async def test_a_line_that_falls_silent_later_is_noticed(
     database.close()
 
 
-async def test_whatever_password_opens_the_database_opens_the_line(postgres_url: str) -> None:
+async def test_postgres_listener_accepts_url_encoded_password(postgres_url: str) -> None:
     database = Database(postgres_url.replace("chibo@", "chibo:mat%20khau@"))
     news = notifications.listen_for_appends(
         database, lambda: database.write(notifications.notify_appended, "one", 7)

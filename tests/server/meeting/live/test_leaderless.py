@@ -1,4 +1,4 @@
-"""Nobody who presides or may take the chair is there: how and when the session ends."""
+"""How and when a session ends if everyone entitled to chair it is disconnected."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -19,19 +19,19 @@ MINUTE = 60.0
 
 
 def alone(**settings: Any) -> Meeting:
-    """At item 2; p01 and its deputy p02 are cut off, p03 writes the minutes."""
+    """Returns a session whose chair and deputy are disconnected; p03 is its secretary."""
     return at_vote(**settings).drop("p01", "p02")
 
 
 def lapse(m: Meeting) -> Meeting:
-    """The application looks, as it does every few seconds."""
+    """Applies the leaderless timeout check that the application runs every few seconds."""
     m.append(
         leaderless.leaderless_timeout_events(m.state, START - timedelta(days=1), m.now), e.SYSTEM
     )
     return m
 
 
-def test_the_secretary_may_end_it_after_a_quarter_of_an_hour():
+def test_secretary_can_end_leaderless_session_after_fifteen_minutes():
     m = alone()
     early = m.refused("p03", "end-leaderless", reason="Mất điện cả xã")
     assert (early.code, early.params["left"]) == ("leaderless_too_short", 15)
@@ -48,7 +48,7 @@ def test_the_secretary_may_end_it_after_a_quarter_of_an_hour():
     assert gone.isoformat()[:19] == m.state.leaderless_since[:19]
 
 
-def test_only_the_secretary_who_is_here_and_only_while_nobody_entitled_is():
+def test_ending_leaderless_session_needs_present_secretary_and_absent_leaders():
     m = alone().wait(15 * MINUTE)
     assert m.refused("p04", "end-leaderless", reason="Thôi").code == "not_secretary"
     m.connect("p02")
@@ -59,7 +59,7 @@ def test_only_the_secretary_who_is_here_and_only_while_nobody_entitled_is():
     assert m.refused("p03", "end-leaderless", reason="Thôi").code == "not_checked_in"
 
 
-def test_whoever_was_convened_to_preside_counts_though_the_chair_was_handed_on():
+def test_session_is_not_leaderless_while_original_chair_is_connected():
     m = at_vote().give("p01", "hand-chair", person="p04").drop("p04", "p02").wait(20 * MINUTE)
     assert m.refused("p03", "end-leaderless", reason="Thôi").code == "leader_is_here"
     m.drop("p01").wait(14 * MINUTE)
@@ -68,20 +68,20 @@ def test_whoever_was_convened_to_preside_counts_though_the_chair_was_handed_on()
     assert m.state.stage is Stage.ABANDONED
 
 
-def test_a_chair_whose_line_never_came_is_missed_from_the_summoned_hour():
-    """They opened it all the same: commands go another way than the line."""
+def test_leaderless_timer_starts_at_scheduled_time_if_chair_never_connects():
+    """The chair can still open the session, since commands use HTTP, not the socket."""
     m = Meeting(convened()).alive("p03").open()
     assert leaderless.leaderless_since(m.state) == max(m.state.waiting_at, START)
     assert m.wait(30 * MINUTE).view("p03").leaderless
 
 
-def test_a_deputy_who_was_removed_is_not_waited_for():
+def test_removed_deputy_does_not_prevent_ending_leaderless_session():
     m = at_vote().give("p01", "remove", person="p02", reason="Gây rối").drop("p01")
     m.wait(15 * MINUTE).give("p03", "end-leaderless", reason="Mất điện")
     assert m.state.stage is Stage.ABANDONED
 
 
-def test_a_cell_without_a_deputy_is_not_stuck():
+def test_leaderless_session_without_deputy_can_be_ended():
     first = replace(convened(), deputy=None)
     m = Meeting(first).gather().open().roll_call().to_items().drop("p01").wait(15 * MINUTE)
     assert "take-chair" not in m.view("p02").may
@@ -89,7 +89,7 @@ def test_a_cell_without_a_deputy_is_not_stuck():
     assert m.state.stage is Stage.ABANDONED
 
 
-def test_it_ends_itself_after_two_hours_though_members_sit_there():
+def test_leaderless_session_ends_automatically_after_two_hours():
     m = alone().wait(119 * MINUTE)
     assert lapse(m).state.stage is Stage.ITEMS
     lapse(m.wait(MINUTE))
@@ -98,7 +98,7 @@ def test_it_ends_itself_after_two_hours_though_members_sit_there():
     assert lapse(m).state.seq == m.state.seq
 
 
-def test_a_vote_that_was_open_is_void_and_ballots_are_still_taken_before():
+def test_open_vote_continues_while_leaderless_and_is_voided_at_timeout():
     m = at_vote().open_vote().cast("p02", "approve").drop("p01", "p02")
     shown = m.wait(15 * MINUTE).view("p03").next
     assert shown.act.command == "cast-ballot"
@@ -108,14 +108,14 @@ def test_a_vote_that_was_open_is_void_and_ballots_are_still_taken_before():
     assert m.state.motions["m1"].stage == "void"
 
 
-def test_a_turn_ends_with_the_session():
+def test_speaking_turn_ends_with_session():
     m = at_vote().give("p04", "ask-floor").give("p01", "give-floor", person="p04")
     m.drop("p01", "p02").wait(15 * MINUTE).give("p03", "end-leaderless", reason="Mất điện")
     assert m.state.floor is None
     assert m.state.turns[-1].ended_at == m.state.ended_at
 
 
-def test_in_a_recess_everybody_may_be_away_for_long():
+def test_leaderless_timeout_is_longer_during_recess():
     m = at_vote().give("p01", "recess").alive().wait(60 * MINUTE)
     m.connect("p03")
     assert m.refused("p03", "end-leaderless", reason="Thôi").code == "leaderless_too_short"
@@ -123,7 +123,7 @@ def test_in_a_recess_everybody_may_be_away_for_long():
     assert lapse(m.wait(480 * MINUTE)).state.stage is Stage.ABANDONED
 
 
-def test_a_waiting_room_that_no_chair_came_to_is_not_held():
+def test_waiting_room_without_chair_is_abandoned_after_twelve_hours():
     m = meeting().alive("p03", "p04")
     assert m.view("p04").leaderless == ""  # nobody is late yet
     m.wait(11 * MINUTE)
@@ -136,36 +136,36 @@ def test_a_waiting_room_that_no_chair_came_to_is_not_held():
     assert m.state.opened_at is None
 
 
-def test_a_session_that_nobody_came_to_waits_for_its_leaders():
+def test_session_that_nobody_joined_does_not_time_out():
     assert lapse(meeting().wait(600 * MINUTE)).state.stage is Stage.CONVENED
 
 
-def test_no_time_runs_while_nobody_could_have_come_in():
+def test_leaderless_timeout_excludes_server_downtime():
     m = alone().wait(300 * MINUTE)
     back = m.now - timedelta(minutes=119)
     assert leaderless.leaderless_timeout_events(m.state, back, m.now) == []
     assert leaderless.leaderless_timeout_events(m.state, back, m.now + timedelta(minutes=1))
 
 
-def test_screens_tell_who_may_end_it_and_when_it_ends_itself():
+def test_leaderless_banner_shows_manual_and_automatic_end_times():
     m = alone()
     at = m.now
-    told = m.view("p05").leaderless
+    banner = m.view("p05").leaderless
     for moment in (at + timedelta(minutes=15), at + timedelta(minutes=120)):
-        assert clock_vi(moment) in told
-    assert "thư ký" in told
-    assert len(told) < 80, "more than two lines of a phone, over everything else there is to see"
+        assert clock_vi(moment) in banner
+    assert "thư ký" in banner
+    assert len(banner) < 80, "more than two lines of a phone, over everything else there is to see"
     assert m.connect("p02").view("p05").leaderless == ""
 
 
-def test_another_day_is_named():
+def test_leaderless_banner_shows_date_if_timeout_is_next_day():
     m = at_vote().wait(180 * MINUTE).drop("p01", "p02")
     end = m.now + timedelta(minutes=120)
     assert end.astimezone(VIETNAM).day != m.now.astimezone(VIETNAM).day
     assert f"{clock_vi(end)} ngày {end.astimezone(VIETNAM):%d/%m/%Y}" in m.view("p05").leaderless
 
 
-def test_a_log_from_before_the_rule_knows_no_such_end():
+def test_session_under_older_rules_has_no_leaderless_timeout():
     first = convened()
     rules = RuleSet.from_data(first.rules)
     old = RuleSet.of("vn", (r for r in rules.entries if not r.key.startswith("leaderless.")))
@@ -176,7 +176,7 @@ def test_a_log_from_before_the_rule_knows_no_such_end():
     assert m.view("p03").leaderless == ""
 
 
-async def test_the_application_ends_it_and_tells_everybody_summoned(config: Config) -> None:
+async def test_leaderless_timeout_ends_session_and_notifies_members(config: Config) -> None:
     begun = now = datetime.now(UTC)
     services = build_services(config, clock=lambda: now)
     hub, log = services.session.hub, services.session.log
@@ -199,7 +199,7 @@ async def test_the_application_ends_it_and_tells_everybody_summoned(config: Conf
     await hub.reconcile_presence(SESSION)
     state = await log.state(SESSION)
     assert (state.stage, state.ended_by) == (Stage.ABANDONED, e.SYSTEM)
-    told = await services.database.read(lambda conn: conn.execute(notice.select()).all())
-    assert {row.code for row in told} == {"session_leaderless"}
-    assert len({row.account_id for row in told}) == len(told) == 6
+    notices = await services.database.read(lambda conn: conn.execute(notice.select()).all())
+    assert {row.code for row in notices} == {"session_leaderless"}
+    assert len({row.account_id for row in notices}) == len(notices) == 6
     services.database.close()

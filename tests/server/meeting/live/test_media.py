@@ -1,4 +1,4 @@
-"""The media rooms are held to the session: observed by participants at a running engine."""
+"""Media rooms follow the session's state, as seen by real clients of a running engine."""
 
 import asyncio
 import contextlib
@@ -52,7 +52,7 @@ async def settled(folder: Path, engine: EngineProcess) -> AsyncIterator[dict[str
 
 
 async def entered(person: Person) -> tuple[rtc.Room, asyncio.Event, str]:
-    """A member's LiveKit client in the room, what tells that it was put out, and its token."""
+    """Joins the media room; returns the LiveKit room, a disconnection event and the token."""
     answer = (await person.post("media-token", {})).json()
     room, out = rtc.Room(), asyncio.Event()
     room.on("disconnected", lambda *_: out.set())
@@ -61,7 +61,7 @@ async def entered(person: Person) -> tuple[rtc.Room, asyncio.Event, str]:
 
 
 async def connected(viewer: Person, n: int) -> None:
-    """Until the view shows that person's line."""
+    """Waits until the session view shows person `n` as connected."""
     async with asyncio.timeout(PATIENCE):
         while not (await viewer.view())["people"][n]["connected"]:  # noqa: ASYNC110
             await asyncio.sleep(0.05)
@@ -73,13 +73,13 @@ async def microphone(room: rtc.Room) -> rtc.LocalTrackPublication:
     return await room.local_participant.publish_track(track, options)
 
 
-async def test_a_muted_member_falls_silent_and_a_removed_one_is_put_out_and_kept_out(
+async def test_chair_mute_and_removal_are_enforced_in_media_room(
     town: dict[str, Person], engine: EngineProcess
 ) -> None:
     chair, other = town["p01"], town["p02"]
-    async with chair.live() as one, other.live() as two:
-        await heard(one, "snapshot")
-        await heard(two, "snapshot")
+    async with chair.live() as first, other.live() as second:
+        await heard(first, "snapshot")
+        await heard(second, "snapshot")
         room, out, token = await entered(other)
         muted = asyncio.Event()
         room.on("track_muted", lambda *_: muted.set())
@@ -97,7 +97,7 @@ async def test_a_muted_member_falls_silent_and_a_removed_one_is_put_out_and_kept
         await room.disconnect()
 
 
-async def test_a_sign_in_that_ends_takes_its_place_in_the_room_with_it(
+async def test_sign_out_disconnects_member_from_media_room(
     town: dict[str, Person], engine: EngineProcess
 ) -> None:
     """A lost phone whose sign-in was revoked must not go on hearing, or speak as its owner."""
@@ -112,26 +112,26 @@ async def test_a_sign_in_that_ends_takes_its_place_in_the_room_with_it(
         await rtc.Room().connect(engine.url, token)  # still within its minute
     assert await inside(engine) == {"p05"}
     assert not put_out.is_set()
-    for each in (room, stays):
-        await each.disconnect()
+    for client in (room, stays):
+        await client.disconnect()
 
 
 async def inside(engine: EngineProcess) -> set[str]:
-    """Who is in the session's room, by the engine's own word."""
+    """Returns the people in the session's media room, according to the media engine."""
     async with api.LiveKitAPI(engine.http, KEY, SECRET, failover=False) as service:
         listed = await service.room.list_participants(api.ListParticipantsRequest(room=SESSION))
-    return {person_of(one.identity) for one in listed.participants}
+    return {person_of(participant.identity) for participant in listed.participants}
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-async def test_a_removed_member_stays_out_of_an_engine_that_was_killed_and_knows_nobody(
+async def test_removed_member_stays_out_after_media_engine_restart(
     tmp_path: Path, workers: int
 ) -> None:
     with running_engine(CHIBO_MEDIA_WORKERS=str(workers)) as engine:
         async with settled(tmp_path, engine) as town:
             chair, removed, other = town["p01"], town["p02"], town["p03"]
-            async with chair.live() as one, removed.live() as two, other.live() as three:
-                for socket in (one, two, three):
+            async with chair.live() as first, removed.live() as second, other.live() as third:
+                for socket in (first, second, third):
                     await heard(socket, "snapshot")
                 room, out, token = await entered(removed)
                 await connected(chair, 1)
@@ -156,11 +156,11 @@ async def test_a_removed_member_stays_out_of_an_engine_that_was_killed_and_knows
                     await rtc.Room().connect(engine.url, token)
                 assert (await removed.post("media-token", {})).status_code == 403
                 assert not lost.is_set()
-                for each in (room, stays):
-                    await each.disconnect()
+                for client in (room, stays):
+                    await client.disconnect()
 
 
-async def test_an_ended_session_has_no_media_room(town: dict[str, Person]) -> None:
+async def test_ending_session_closes_media_room(town: dict[str, Person]) -> None:
     chair = town["p01"]
     async with chair.live() as socket:
         await heard(socket, "snapshot")
@@ -173,7 +173,7 @@ async def test_an_ended_session_has_no_media_room(town: dict[str, Person]) -> No
         await room.disconnect()
 
 
-async def test_the_session_goes_on_when_the_engine_is_down_and_says_so(
+async def test_media_engine_outage_is_shown_and_session_continues(
     town: dict[str, Person], engine: EngineProcess
 ) -> None:
     chair = town["p01"]
@@ -192,7 +192,7 @@ async def test_the_session_goes_on_when_the_engine_is_down_and_says_so(
 
 
 class Rooms:
-    """An engine's RoomService over HTTP, with a room that it lists and cannot delete."""
+    """A fake LiveKit RoomService that lists a room which it fails to delete."""
 
     def __init__(self) -> None:
         self.put_out: list[str] = []
@@ -206,10 +206,10 @@ class Rooms:
                 listed = [api.ParticipantInfo(identity=name) for name in ("p08.left", "p09.dead")]
                 return _proto(api.ListParticipantsResponse(participants=listed))
             case "RemoveParticipant":
-                asked = api.RoomParticipantIdentity.FromString(await request.read())
-                if asked.identity == "p08.left":
+                target = api.RoomParticipantIdentity.FromString(await request.read())
+                if target.identity == "p08.left":
                     return web.json_response({"code": "not_found", "msg": ""}, status=404)
-                self.put_out.append(asked.identity)
+                self.put_out.append(target.identity)
                 return _proto(api.RemoveParticipantResponse())
         return web.json_response({"code": "unavailable", "msg": ""}, status=503)
 
@@ -234,7 +234,7 @@ def keeper_of(url: str) -> MediaReconciler:
     )
 
 
-async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_unresponsive_media_engine_is_marked_down(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("server.meeting.live.media.ENGINE_TIMEOUT", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as hung:
         keeper = keeper_of(f"http://127.0.0.1:{hung.getsockname()[1]}")
@@ -247,7 +247,7 @@ async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPa
             await keeper.stop()
 
 
-async def test_a_room_that_the_engine_cannot_close_leaves_the_others_kept() -> None:
+async def test_failure_to_close_one_media_room_does_not_block_others() -> None:
     rooms, http = Rooms(), web.Application()
     http.router.add_post("/{path:.*}", rooms.answer)
     async with TestServer(http) as engine:
