@@ -1,4 +1,4 @@
-"""Coming, going, being counted, being vouched for; floor, chat, chair."""
+"""Tests attendance, vouching, the speaking queue, chat and changes of chair."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -30,14 +30,14 @@ def breaches(m: Meeting) -> list[Breach]:
     return list(find_breaches("s1", [entry.logged() for entry in m.entries]))
 
 
-def test_a_person_on_two_devices_counts_once_and_joins_once():
+def test_person_on_two_devices_is_logged_as_connected_once():
     m = meeting().alive("p01", "p01", "p02")
     joins = [x for x in m.entries if x.type == "connected"]
     assert len(joins) == 2
     assert m.alive("p01", "p02").state.seq == m.state.seq
 
 
-def test_a_drop_ends_the_interval_and_the_return_begins_another():
+def test_disconnection_splits_attendance_into_two_intervals():
     m = at_vote()
     before = quorum_now(m.state).present
     m.drop("p04")
@@ -54,7 +54,7 @@ def test_a_drop_ends_the_interval_and_the_return_begins_another():
     assert seconds_present(member, m.now) == total
 
 
-def test_an_absent_official_member_stays_in_the_base_and_an_exempt_one_does_not():
+def test_voting_base_includes_absent_members_unless_exempt():
     m = meeting(official=5, probationary=1, exempt=1)
     m.gather("p01", "p02", "p03").open().roll_call()
     assert base_now(m.state).size == 5
@@ -62,7 +62,7 @@ def test_an_absent_official_member_stays_in_the_base_and_an_exempt_one_does_not(
     assert base_now(m.state).size == 6
 
 
-def test_an_exempt_member_who_came_keeps_the_vote_when_the_line_breaks():
+def test_attending_exempt_member_keeps_vote_after_disconnection():
     m = at_vote(exempt=1).drop("p07").open_vote()
     assert "p07" in m.state.motions["m1"].base
     m.connect("p07").cast("p07", "approve").give("p01", "close-vote", motion="m1")
@@ -71,7 +71,7 @@ def test_an_exempt_member_who_came_keeps_the_vote_when_the_line_breaks():
     assert faults(m.entries) == []
 
 
-def test_the_chair_does_not_choose_who_counts_by_removing_an_exempt_member():
+def test_removing_exempt_member_does_not_shrink_voting_base():
     m = at_vote(exempt=1).give("p01", "remove", person="p07", reason="Gây rối")
     assert base_now(m.state).size == 6
     m.open_vote()
@@ -80,7 +80,7 @@ def test_the_chair_does_not_choose_who_counts_by_removing_an_exempt_member():
     assert base_now(left.state).size == 5
 
 
-def test_a_late_arrival_checks_in_and_an_early_leaver_is_gone():
+def test_member_can_check_in_late_leave_and_return():
     m = meeting().gather("p01", "p02", "p03").open().roll_call().to_items()
     m.connect("p04").check_in("p04")
     assert "p04" in present(m.state)
@@ -91,7 +91,7 @@ def test_a_late_arrival_checks_in_and_an_early_leaver_is_gone():
     assert m.state.members["p04"].present
 
 
-def test_the_chair_hands_over_before_leaving():
+def test_chair_must_hand_over_before_leaving():
     m = at_vote()
     assert m.refused("p01", "leave").code == "chair_may_not_leave"
     assert m.refused("p01", "hand-chair", person="p06").code == "chair_must_be_official"
@@ -99,7 +99,7 @@ def test_the_chair_hands_over_before_leaving():
     assert m.state.chair == "p02"
 
 
-def test_the_deputy_takes_the_chair_after_a_minute_without_the_chair():
+def test_deputy_can_take_over_after_chair_is_offline_one_minute():
     m = at_vote()
     assert m.refused("p02", "take-chair").code == "chair_is_here"
     m.drop("p01").wait(30)
@@ -113,7 +113,7 @@ def test_the_deputy_takes_the_chair_after_a_minute_without_the_chair():
     assert m.refused("p01", "open-vote", motion="m1").code == "not_chair"
 
 
-def test_the_secretary_of_the_cell_takes_the_chair_back_when_the_deputy_is_gone():
+def test_original_chair_can_take_back_role_when_deputy_disconnects():
     m = at_vote().open_vote().drop("p01").wait(61).give("p02", "take-chair")
     m.connect("p01")
     assert m.refused("p01", "take-chair").code == "chair_is_here"
@@ -124,21 +124,21 @@ def test_the_secretary_of_the_cell_takes_the_chair_back_when_the_deputy_is_gone(
     assert faults(m.entries) == []
 
 
-def test_a_chair_who_never_comes_is_replaced_a_minute_after_the_hour():
+def test_absent_chair_can_be_replaced_one_minute_after_start_time():
     m = meeting().alive("p02", "p03")
     assert m.refused("p02", "take-chair").code == "chair_away_too_short"
     m.wait(11 * 60).give("p02", "take-chair")
     m.give("p02", "open")
 
 
-def test_the_secretary_who_takes_the_chair_must_be_replaced():
+def test_session_secretary_who_becomes_chair_must_be_replaced():
     m = meeting().gather().give("p01", "open").give("p01", "name-secretary", person="p02")
     m.give("p01", "hand-chair", person="p02")
     assert m.state.secretary is None
     assert m.refused("p02", "start-roll-call").code == "no_secretary"
 
 
-def test_after_the_roll_only_who_answered_it_presides_or_writes():
+def test_becoming_chair_or_secretary_after_roll_call_needs_check_in():
     m = meeting().gather("p01", "p03", "p04").open().roll_call().to_items()
     m.connect("p02", "p05")
     assert m.refused("p01", "hand-chair", person="p05").code == "not_checked_in"
@@ -149,7 +149,7 @@ def test_after_the_roll_only_who_answered_it_presides_or_writes():
     assert m.state.chair == "p02"
 
 
-def test_the_chair_is_counted_as_here_before_the_roll_is_finished():
+def test_roll_call_cannot_finish_until_chair_checks_in():
     m = meeting().gather().open().give("p01", "start-roll-call")
     for person in ("p02", "p03", "p04", "p05", "p06"):
         m.check_in(person)
@@ -160,13 +160,13 @@ def test_the_chair_is_counted_as_here_before_the_roll_is_finished():
     m.connect("p01").check_in("p01").give("p01", "finish-roll-call")
 
 
-def test_a_secretary_who_left_writes_nothing_until_back():
+def test_departed_secretary_cannot_add_notes_until_checked_in_again():
     m = at_vote().give("p03", "leave")
     assert m.refused("p03", "note", text="Ghi").code == "not_checked_in"
     m.check_in("p03").give("p03", "note", text="Ghi")
 
 
-def test_the_chair_is_offered_to_name_another_secretary_once_nobody_writes():
+def test_chair_is_prompted_to_replace_departed_secretary():
     def offered(m: Meeting) -> bool:
         return "name_secretary" in [act.code for act in m.view(m.state.chair).next.others]
 
@@ -176,7 +176,7 @@ def test_the_chair_is_offered_to_name_another_secretary_once_nobody_writes():
     assert not offered(at_vote().give("p03", "leave").give("p01", "name-secretary", person="p04"))
 
 
-def test_minutes_are_read_while_their_secretary_is_here():
+def test_reading_minutes_requires_secretary_present():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
     m.give("p01", "conclude", text="").give("p01", "remove", person="p03", reason="Gây rối")
@@ -189,7 +189,7 @@ def test_minutes_are_read_while_their_secretary_is_here():
     assert "Thư ký: đồng chí Đảng viên 04." in m.state.minutes_text
 
 
-def test_the_chair_alone_cannot_vouch_in_place_of_the_second_factor():
+def test_chairs_vouching_alone_does_not_replace_second_factor():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.give("p01", "vouch", person="p04")
     m.factor_at = m.now - timedelta(minutes=61)
@@ -212,7 +212,7 @@ def test_check_in_needs_a_fresh_second_factor_and_a_certified_device():
     assert m.refused("p04", "check-in", **other).code == "device_not_certified"
 
 
-def test_a_check_in_from_before_the_roll_call_or_another_history_is_refused():
+def test_check_in_citing_early_or_forked_log_is_refused():
     m = meeting().gather().open()
     early = (m.state.seq, m.state.head)
     m.give("p01", "start-roll-call")
@@ -222,7 +222,7 @@ def test_a_check_in_from_before_the_roll_call_or_another_history_is_refused():
     assert m.refused("p04", "check-in", **forked).code == "history_differs"
 
 
-def test_the_room_code_checks_in_at_the_meeting_room():
+def test_room_code_checks_member_in_as_physically_present():
     m = meeting().gather().open().give("p01", "start-roll-call")
     assert m.refused("p04", "check-in-by-code", code="000000").code == "room_code_wrong"
     m.code_good = True
@@ -233,13 +233,13 @@ def test_the_room_code_checks_in_at_the_meeting_room():
 
 
 def gone_home(m: Meeting) -> Meeting:
-    """p04 was counted in the meeting room, and checks in over the line."""
+    """Checks p04 in at the meeting room, and remotely an hour later."""
     m.code_good = True
     m.give("p04", "check-in-by-code", code="123456").wait(3600)
     return m.check_in("p04")
 
 
-def test_who_goes_home_from_the_room_is_counted_over_the_line_from_then_on():
+def test_in_room_member_checking_in_online_becomes_remote():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.code_good = True
     m.give("p04", "check-in-by-code", code="123456").wait(3600)
@@ -256,7 +256,7 @@ def test_who_goes_home_from_the_room_is_counted_over_the_line_from_then_on():
     assert not m.state.members["p04"].present, "whose line is lost is not in the room any more"
 
 
-def test_the_minutes_tell_both_places_and_count_the_person_once():
+def test_minutes_record_move_between_room_and_online_without_double_count():
     m = gone_home(meeting().gather().open().give("p01", "start-roll-call"))
     at = time_vi(m.now)
     text = minutes_to_read_out(m.state)
@@ -269,7 +269,7 @@ def test_the_minutes_tell_both_places_and_count_the_person_once():
     assert count_attendance(m.state).attended == 1
 
 
-def test_who_walks_into_the_room_scans_its_code_or_is_called_there_with_the_phone_off():
+def test_moving_remote_member_into_room_needs_code_or_disconnection():
     m = meeting().gather().open().give("p01", "start-roll-call").check_in("p04").check_in("p05")
     assert "check-in-by-code" in m.view("p04").may
     m.code_good = True
@@ -281,7 +281,7 @@ def test_who_walks_into_the_room_scans_its_code_or_is_called_there_with_the_phon
     assert [move.place for move in m.state.members["p05"].moves] == [Place.IN_ROOM]
 
 
-def test_a_check_in_that_was_on_its_way_does_not_take_somebody_out_of_the_room():
+def test_delayed_remote_check_in_does_not_override_in_room_mark():
     m = meeting().gather().open().give("p01", "start-roll-call").certify("p04")
     before = {"seen_seq": m.state.seq, "seen_head": m.state.head}
     m.give("p01", "mark-in-room", person="p04")
@@ -291,7 +291,7 @@ def test_a_check_in_that_was_on_its_way_does_not_take_somebody_out_of_the_room()
     assert m.state.members["p04"].place is Place.IN_ROOM
 
 
-def test_minutes_that_were_read_are_read_again_when_somebody_has_moved_meanwhile():
+def test_minutes_must_be_reread_after_member_changes_location():
     m = at_vote(rules={"factor.fresh_minutes": 600})
     m.code_good = True
     m.give("p04", "check-in-by-code", code="123456")
@@ -305,7 +305,7 @@ def test_minutes_that_were_read_are_read_again_when_somebody_has_moved_meanwhile
     m.give("p04", "check-in-by-code", code="123456").give("p01", "close")
 
 
-def test_a_vouched_check_in_stays_told_after_another_one():
+def test_minutes_keep_vouching_after_later_check_in():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.give("p01", "vouch", person="p04").give("p03", "vouch", person="p04")
     m.code_good = True
@@ -313,7 +313,7 @@ def test_a_vouched_check_in_stays_told_after_another_one():
     assert f"{VOUCHED}: đồng chí Đảng viên 04" in minutes_to_read_out(m.state)
 
 
-def test_the_chair_recounts_the_room_when_a_vote_hangs_on_those_without_a_device():
+def test_chair_is_asked_to_recount_room_when_quorum_depends_on_it():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p02").check_in("p03")
     m.give("p03", "mark-in-room", person="p04").give("p03", "mark-in-room", person="p05")
@@ -337,7 +337,7 @@ def in_room_by_mistake() -> Meeting:
     return m.give("p03", "mark-in-room", person="p04")
 
 
-def test_who_was_entered_in_the_meeting_room_by_mistake_was_never_there():
+def test_striking_mistaken_check_in_removes_attendance():
     m = in_room_by_mistake()
     assert m.view("p03").quorum.present == 4
     m.give("p03", "strike-check-in", person="p04")
@@ -348,7 +348,7 @@ def test_who_was_entered_in_the_meeting_room_by_mistake_was_never_there():
     assert "p04" in count_attendance(m.state).absent
 
 
-def test_the_mistake_is_seen_after_the_roll_call_too():
+def test_mistaken_check_in_can_be_struck_after_roll_call():
     m = in_room_by_mistake().give("p01", "finish-roll-call").to_items()
     m.excuses = {"p04": "Trực biên giới"}
     m.give("p03", "strike-check-in", person="p04")
@@ -358,7 +358,7 @@ def test_the_mistake_is_seen_after_the_roll_call_too():
     assert m.refused("p03", "strike-check-in", person="p04").code == "not_entered_in_room"
 
 
-def test_only_an_entry_by_the_secretary_that_nothing_hangs_on_is_struck():
+def test_only_manual_check_in_without_votes_can_be_struck():
     m = in_room_by_mistake()
     assert m.refused("p03", "strike-check-in", person="p02").code == "not_entered_in_room"
     m.give("p01", "finish-roll-call").to_items().to_vote().open_vote()
@@ -366,7 +366,7 @@ def test_only_an_entry_by_the_secretary_that_nothing_hangs_on_is_struck():
     assert m.refused("p03", "strike-check-in", person="p04").code == "entered_and_voted"
 
 
-def test_no_session_rests_on_an_entry_that_is_struck_later():
+def test_check_in_needed_for_quorum_cannot_be_struck():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p02").drop("p03").give("p01", "mark-in-room", person="p04")
     m.give("p01", "finish-roll-call").to_items()
@@ -375,7 +375,7 @@ def test_no_session_rests_on_an_entry_that_is_struck_later():
     assert "2/5" in refusal.reason
 
 
-def test_the_minutes_tell_an_entry_that_was_struck_after_the_roll():
+def test_minutes_mention_check_in_struck_after_roll_call():
     m = in_room_by_mistake().give("p01", "finish-roll-call").to_items()
     m.give("p03", "strike-check-in", person="p04")
     assert "Đảng viên 04 đã được ghi nhầm là có mặt tại phòng họp từ" in minutes_to_read_out(
@@ -383,7 +383,7 @@ def test_the_minutes_tell_an_entry_that_was_struck_after_the_roll():
     )
 
 
-def test_who_was_cut_off_when_entered_by_mistake_is_cut_off_again():
+def test_striking_in_room_mark_restores_disconnected_status():
     m = in_room_by_mistake().drop("p02").give("p03", "mark-in-room", person="p02")
     m.give("p03", "strike-check-in", person="p02")
     assert m.state.members["p02"].attendance is Attendance.DROPPED
@@ -391,12 +391,12 @@ def test_who_was_cut_off_when_entered_by_mistake_is_cut_off_again():
     assert m.state.members["p02"].present
 
 
-def test_an_online_session_has_no_meeting_room():
+def test_online_session_refuses_in_room_check_in():
     m = meeting(mode="online").gather().open().give("p01", "start-roll-call")
     assert m.refused("p01", "mark-in-room", person="p04").code == "no_meeting_room"
 
 
-def test_two_who_vouch_stand_in_for_the_second_factor_and_the_minutes_say_so():
+def test_two_vouchers_check_member_in_and_minutes_record_it():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.give("p01", "vouch", person="p04")
     assert not m.state.members["p04"].checked_in
@@ -408,24 +408,24 @@ def test_two_who_vouch_stand_in_for_the_second_factor_and_the_minutes_say_so():
     assert f"{VOUCHED}: đồng chí Đảng viên 04" in m.view("p03").minutes_draft
 
 
-def test_nobody_is_vouched_for_unseen():
+def test_disconnected_member_cannot_be_vouched_for():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     assert m.refused("p01", "vouch", person="p04").code == "vouch_unseen"
 
 
-def test_who_answered_the_summons_with_a_reason_is_absent_with_it():
+def test_excuse_in_summons_reply_becomes_excused_absence():
     m = meeting().gather("p01", "p02", "p03").open()
     m.excuses = {"p02": "Về kịp", "p04": "Trực biên giới", "p05": "Đi nương"}
     m.give("p01", "start-roll-call").check_in("p01").check_in("p02").check_in("p03")
     m.give("p03", "mark-absent", person="p05", with_reason=False).give("p01", "finish-roll-call")
     assert m.state.members["p02"].present
-    told = {p: (m.state.members[p].attendance, m.state.members[p].reason) for p in ("p04", "p05")}
-    assert told["p04"] == (Attendance.ABSENT_REASON, "Trực biên giới")
-    assert told["p05"] == (Attendance.ABSENT, ""), "the secretary did not accept it"
+    status = {p: (m.state.members[p].attendance, m.state.members[p].reason) for p in ("p04", "p05")}
+    assert status["p04"] == (Attendance.ABSENT_REASON, "Trực biên giới")
+    assert status["p05"] == (Attendance.ABSENT, ""), "the secretary did not accept it"
     assert m.state.members["p06"].attendance is Attendance.ABSENT
 
 
-def test_who_was_called_absent_by_mistake_was_there_all_along():
+def test_mistaken_absence_can_be_corrected_to_present_from_start():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p02").check_in("p03")
     body = {"person": "p04", "all_along": True}
@@ -437,15 +437,15 @@ def test_who_was_called_absent_by_mistake_was_there_all_along():
     assert "Đảng viên 04 đến lúc" not in words
 
 
-def test_who_calls_the_roll_reads_the_reason_given_in_answer_to_the_summons():
+def test_secretary_sees_excuses_during_roll_call():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
-    around = ViewContext(excuses={"p04": "Đau chân", "p02": "Về kịp"})
+    context = ViewContext(excuses={"p04": "Đau chân", "p02": "Về kịp"})
     m.check_in("p02")
-    reasons = {one.id: one.reason for one in m.view("p03", around).people}
+    reasons = {row.id: row.reason for row in m.view("p03", context).people}
     assert (reasons["p04"], reasons["p02"]) == ("Đau chân", "")
 
 
-def test_absence_with_reason_needs_the_reason():
+def test_excused_absence_requires_reason():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     body = {"person": "p04", "with_reason": True}
     assert m.refused("p03", "mark-absent", **body).code == "absence_reason_missing"
@@ -456,7 +456,7 @@ def test_absence_with_reason_needs_the_reason():
     assert m.refused("p03", "mark-absent", **body).code == "is_present"
 
 
-def test_the_roll_is_not_finished_over_the_heads_of_people_in_the_waiting_room():
+def test_roll_call_cannot_finish_before_connected_members_check_in():
     m = meeting().gather("p01", "p02", "p03", "p04").open().give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03"):
         m.check_in(person)
@@ -465,7 +465,7 @@ def test_the_roll_is_not_finished_over_the_heads_of_people_in_the_waiting_room()
     assert "Đảng viên 04" in refusal.reason
 
 
-def test_many_who_are_missing_at_the_roll_are_counted_not_listed():
+def test_roll_call_refusal_shortens_long_list_of_names():
     everybody = [f"p{n:02d}" for n in range(1, 7)]
     m = meeting().gather(*everybody).open().give("p01", "start-roll-call")
     reason = m.refused("p01", "finish-roll-call").reason
@@ -473,7 +473,7 @@ def test_many_who_are_missing_at_the_roll_are_counted_not_listed():
     assert "Đảng viên 03 và 3 đồng chí khác" in reason
 
 
-def test_a_removed_secretary_takes_along_the_rooms_device_that_they_paired():
+def test_removing_secretary_revokes_room_device_they_paired():
     m = at_vote()
     known = AuthorisedDevices(frozenset(), {"theirs": "p03", "chairs": "p01", "older": None})
 
@@ -489,7 +489,7 @@ def test_a_removed_secretary_takes_along_the_rooms_device_that_they_paired():
     assert watching() == ["chairs", "older"]
 
 
-def test_a_removed_member_stays_removed_and_still_counts_in_the_base():
+def test_removed_member_cannot_rejoin_but_stays_in_voting_base():
     m = at_vote()
     m.give("p01", "remove", person="p05", reason="Gây rối")
     assert m.state.members["p05"].attendance is Attendance.REMOVED
@@ -503,7 +503,7 @@ def test_a_removed_member_stays_removed_and_still_counts_in_the_base():
     assert m.refused("p01", "remove", person="p01", reason="Tự ra").code == "chair_not_removable"
 
 
-def test_the_floor_is_asked_given_and_returned_in_order():
+def test_floor_is_requested_granted_and_released_in_order():
     m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor").give("p04", "ask-floor")
     assert m.view("p01").queue == ["p04", "p05"]
     m.give("p05", "withdraw-floor").give("p01", "give-floor", person="p04")
@@ -515,7 +515,7 @@ def test_the_floor_is_asked_given_and_returned_in_order():
     assert m.refused("p01", "end-floor").code == "floor_free"
 
 
-def test_the_chair_lowers_only_the_hand_of_a_member_who_is_cut_off():
+def test_chair_can_lower_only_disconnected_members_hand():
     m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor")
     assert "lower-hand" not in m.view("p01").may
     m.drop("p04")
@@ -527,10 +527,10 @@ def test_the_chair_lowers_only_the_hand_of_a_member_who_is_cut_off():
     assert m.connect("p04").give("p04", "ask-floor").view("p01").queue == ["p05", "p04"]
     assert faults(m.entries) == breaches(m) == []
     m.append([e.HandLowered("p05")], "p01", "forged-command")
-    assert [one.type for one in breaches(m)] == ["hand-lowered"]
+    assert [breach.type for breach in breaches(m)] == ["hand-lowered"]
 
 
-def test_a_muted_member_and_nobody_else_gets_the_last_order_for_each_source():
+def test_only_muted_member_sees_latest_mute_per_source():
     m = at_vote()
     for source in ("microphone", "camera", "microphone"):
         m.give("p01", "mute", person="p04", source=source)
@@ -539,15 +539,15 @@ def test_a_muted_member_and_nobody_else_gets_the_last_order_for_each_source():
     assert m.view("p05").my_mutes == {}
 
 
-def test_muting_all_spares_the_chair_the_speaker_and_the_room_that_she_speaks_from():
+def test_mute_all_spares_chair_speaker_and_speakers_room():
     m = at_vote()
 
     def spared() -> tuple[str, ...]:
         event = m.give("p01", "mute-all").entries[-1].logged().event
         assert isinstance(event, e.AllMuted)
-        told = m.view("p05").all_muted
-        assert told is not None
-        assert (told.seq, told.spared) == (m.entries[-1].seq, event.spared)
+        shown = m.view("p05").all_muted
+        assert shown is not None
+        assert (shown.seq, shown.spared) == (m.entries[-1].seq, event.spared)
         return event.spared
 
     assert "mute-all" in m.view("p01").may
@@ -561,16 +561,16 @@ def test_muting_all_spares_the_chair_the_speaker_and_the_room_that_she_speaks_fr
     assert spared() == ("p01", "p04", "room")
     assert faults(m.entries) == breaches(m) == []
     m.append([e.AllMuted(("p01",))], "p01", "forged-command")
-    assert [one.type for one in breaches(m)] == ["all-muted"]
+    assert [breach.type for breach in breaches(m)] == ["all-muted"]
 
 
-def test_a_speakers_time_is_a_rule_of_the_session():
+def test_speaking_time_limit_follows_session_rules():
     m = meeting(rules={"floor.seconds": 600}).gather().open().roll_call().to_items()
     m.give("p02", "ask-floor").give("p01", "give-floor", person="p02")
     assert m.view("p01").floor.limit_seconds == 600
 
 
-def test_the_waiting_room_opens_as_long_before_the_hour_as_the_rules_say():
+def test_waiting_room_opens_at_configured_time_before_start():
     m = meeting(rules={"waiting.opens_minutes": 15})
     m.now = m.state.starts_at - timedelta(minutes=16)
     m.connect("p01")
@@ -580,14 +580,14 @@ def test_the_waiting_room_opens_as_long_before_the_hour_as_the_rules_say():
     assert m.connect("p01").state.members["p01"].connected
 
 
-def test_a_speaker_who_drops_is_shown_and_one_who_leaves_gives_the_floor_back():
+def test_leaving_speaker_releases_floor():
     m = at_vote().give("p01", "give-floor", person="p04").give("p04", "leave")
     assert m.state.floor is None
     assert m.refused("p01", "give-floor", person="p04").code == "not_checked_in"
 
 
 @pytest.mark.parametrize("law", [1, 2])
-def test_chat_keeps_joined_emoji_from_law_2_on_and_the_minutes_never_do(law):
+def test_joined_emoji_survive_only_in_chat_from_law_version_2(law):
     farmer, family = "👨🏽\u200d🌾", "👨\u200d👩\u200d👧"
     flags = "🏳\ufe0f\u200d🌈 🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
     typed = f"\u200dNhất t\u200drí\u202e\U000e0041 {farmer} {family} {flags}"
@@ -607,7 +607,7 @@ def test_chat_is_closed_until_the_chair_allows_it():
     assert [c.text for c in m.view("p05").chat] == ["Chào các đồng chí"]
 
 
-def test_notes_are_the_secretarys_and_their_author_alone_sees_them():
+def test_secretarys_note_is_visible_to_quoted_member_but_not_others():
     m = at_vote()
     assert m.refused("p04", "note", text="Ghi").code == "not_chair_or_secretary"
     m.give("p03", "note", item="i2", person="p04", text="Nhất trí")
@@ -618,7 +618,7 @@ def test_notes_are_the_secretarys_and_their_author_alone_sees_them():
     assert m.view("p05").minutes_draft == ""
 
 
-def test_members_wait_for_a_named_thing():
+def test_members_view_says_what_they_are_waiting_for():
     m = meeting().gather()
     assert m.view("p04").next.blocked.reason == "Mời đồng chí chờ chủ trì khai mạc."
     m.open().give("p01", "start-roll-call")
@@ -629,7 +629,7 @@ def test_members_wait_for_a_named_thing():
 
 
 @pytest.mark.parametrize("why", ["suspended", "prosecuted"])
-def test_who_is_barred_from_attending_is_neither_checked_in_nor_counted(why: str):
+def test_suspended_or_prosecuted_member_cannot_check_in_or_count(why: str):
     first = convened(official=6)
     line = replace(first.roster[3], **{why: True})
     m = Meeting(replace(first, roster=(*first.roster[:3], line, *first.roster[4:])))

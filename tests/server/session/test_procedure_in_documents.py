@@ -1,4 +1,4 @@
-"""Minutes and report carry what a reader needs to judge whether a session was lawful."""
+"""Tests that minutes and report state the facts needed to judge a session's procedure."""
 
 from dataclasses import replace
 
@@ -36,7 +36,7 @@ def repeated_and_passed(m: Meeting) -> Meeting:
     return m.give("p01", "announce", motion=again).to_close()
 
 
-def test_a_lost_vote_that_was_voided_keeps_its_figures() -> None:
+def test_documents_keep_counts_of_failed_vote_that_was_voided() -> None:
     m = at_vote().open_vote().cast("p01", "approve").cast("p02", "approve")
     for person in ("p03", "p04", "p05"):
         m.cast(person, "disapprove")
@@ -46,25 +46,25 @@ def test_a_lost_vote_that_was_voided_keeps_its_figures() -> None:
         assert "không tán thành 3" in text
 
 
-def test_a_vote_voided_while_open_says_that_it_had_not_ended() -> None:
+def test_documents_say_vote_was_voided_before_it_ended() -> None:
     for text in both(repeated_and_passed(at_vote().open_vote().cast("p04", "disapprove"))):
         assert "chưa kết thúc; đã có: tán thành 0/5 (cần ít nhất 3), không tán thành 1" in text
 
 
-def test_a_vote_voided_before_any_ballot_has_no_figures() -> None:
+def test_documents_omit_counts_of_vote_voided_before_any_ballot() -> None:
     for text in both(repeated_and_passed(at_vote().open_vote())):
         assert "đã hủy, lý do: Lỗi đường truyền" in text
         assert "không tán thành 0, không có ý kiến 0." not in text
 
 
-def test_who_was_put_out_is_named_and_is_not_counted_as_declining_to_vote() -> None:
+def test_documents_list_removed_member_as_absent_from_vote() -> None:
     m = at_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự")
     minutes, report = both(m.voted(**THREE_OF_FIVE).to_close())
     for text in (minutes, report):
         assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in text
         assert "Gây mất trật tự" in text
     assert "không biểu quyết 1, không có mặt lúc biểu quyết 1;" in minutes
-    table = next(one for one in report_document(facts_of(m)).blocks if isinstance(one, Table))
+    table = next(block for block in report_document(facts_of(m)).blocks if isinstance(block, Table))
     assert table.rows[0][table.head.index("Không biểu quyết")] == "1 (vắng 1)"
 
 
@@ -78,7 +78,7 @@ def test_the_report_states_permit_eligibility_notice_and_quorum() -> None:
         assert "có mặt 5/5 đảng viên có quyền biểu quyết" in text
 
 
-def test_a_report_without_a_recorded_segment_does_not_say_that_it_was_recorded() -> None:
+def test_report_claims_recording_only_if_segments_exist() -> None:
     facts = facts_of(at_vote().voted(**THREE_OF_FIVE).to_close())
 
     def report(segments: int) -> str:
@@ -90,7 +90,7 @@ def test_a_report_without_a_recorded_segment_does_not_say_that_it_was_recorded()
     assert "chưa lưu được đoạn" in report(0)
 
 
-def test_the_paragraph_that_stays_with_the_signatures_is_more_than_a_hash() -> None:
+def test_minutes_last_paragraph_has_closing_time_and_hash() -> None:
     facts = facts_of(at_vote().voted(**THREE_OF_FIVE).to_close())
     last = words(minutes_document(facts)).splitlines()[-1]
     assert "Hội nghị kết thúc lúc" in last

@@ -39,7 +39,7 @@ def walked(kind: str, seed: int) -> Hall:
 
 
 def close(m: Hall) -> None:
-    """From wherever chance has led, and no step may be refused."""
+    """Closes the session from whatever state a random walk left it in."""
     chair = m.connect(*m.keys).state.chair
     if motion := m.state.pending:
         m.give(chair, "void-vote", motion=motion.id, reason="Hết giờ")
@@ -55,7 +55,7 @@ def close(m: Hall) -> None:
 @pytest.mark.parametrize("kind", get_args(SessionKind))
 @settings(max_examples=2 if settings().derandomize else 400, deadline=None)
 @given(seed=st.integers(0, 2**32))
-def test_whatever_is_pressed_the_log_holds_and_the_session_can_close(kind: str, seed: int) -> None:
+def test_random_commands_leave_valid_log_and_closable_session(kind: str, seed: int) -> None:
     m = walked(kind, seed)
     close(m)
     m.holds()
@@ -68,7 +68,7 @@ def test_whatever_is_pressed_the_log_holds_and_the_session_can_close(kind: str, 
 @pytest.mark.parametrize("mode", ["online", "hybrid"])
 @settings(max_examples=1 if settings().derandomize else 200, deadline=None)
 @given(seed=st.integers(0, 2**32))
-def test_the_same_where_secret_ballots_on_devices_are_allowed(mode: str, seed: int) -> None:
+def test_random_commands_with_device_ballots_leave_valid_log(mode: str, seed: int) -> None:
     chance = random.Random(seed)
     decision = chance.choice(["resolution", "elect_committee", "classify_member", "discipline"])
     m = online(decision, chance.choice([7, 9]), afar=("p05",), absent=("p07",), mode=mode)

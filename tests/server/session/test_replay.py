@@ -1,4 +1,4 @@
-"""What a changed server of the cell writes, live and witnessed, and the law would have refused."""
+"""Tests that replaying a log detects entries that the session's rules would have refused."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -15,7 +15,7 @@ FORGED = "command-forged"
 
 
 def absent_ballot() -> Meeting:
-    """Somebody who went home has a vote."""
+    """Forges a session in which a member who has left casts a ballot."""
     m = at_vote().open_vote().cast("p01", "approve").cast("p02", "approve")
     ballot = m.ballot("p04", "approve", "m1")
     m.give("p04", "leave")
@@ -25,17 +25,17 @@ def absent_ballot() -> Meeting:
 
 
 def suspended_ballot() -> Meeting:
-    """Somebody who was noted as suspended has a vote all the same."""
+    """Forges a session in which a suspended member casts a ballot."""
     m = at_vote()
-    told = {"standing": "suspended", "since": "2026-12-01", "document": "Quyết định 15-QĐ/ĐU"}
-    m.give("p01", "note-standing", person="p04", **told).open_vote()
+    standing = {"standing": "suspended", "since": "2026-12-01", "document": "Quyết định 15-QĐ/ĐU"}
+    m.give("p01", "note-standing", person="p04", **standing).open_vote()
     ballot = m.ballot("p04", "approve", "m1")
     m.append([e.BallotCast(ballot["ballot"], ballot["signature"], "0" * 64)], "p04", FORGED)
     return m
 
 
 def unannounced() -> Meeting:
-    """A vote that was lost is left out, and the conclusion says the contrary."""
+    """Forges a session in which a lost vote is not announced and is concluded as passed."""
     m = at_vote().open_vote()
     for person in ("p02", "p03", "p04"):
         m.cast(person, "disapprove")
@@ -45,7 +45,7 @@ def unannounced() -> Meeting:
 
 
 def struck_voter() -> Meeting:
-    """The hand of somebody entered in the room decides, and then they were never there."""
+    """Forges a session in which a member's check-in is struck after they voted by hand."""
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p02").check_in("p03").give("p03", "mark-in-room", person="p04")
     m.give("p01", "finish-roll-call").to_items().to_vote().open_vote()
@@ -55,7 +55,7 @@ def struck_voter() -> Meeting:
 
 
 def other_minutes() -> Meeting:
-    """What is read out says something else than the log."""
+    """Forges a session in which the minutes read out differ from the log."""
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2")
     m.give("p01", "postpone-item", item="i3", reason="Thiếu").give("p01", "conclude", text="Xong")
@@ -64,7 +64,7 @@ def other_minutes() -> Meeting:
 
 
 def too_few() -> Meeting:
-    """Two of five finish the roll."""
+    """Forges a session whose roll call ends with only two of five members present."""
     m = meeting().gather("p01", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p03")
     m.append([e.RollCallFinished(2, 5)], "p01", FORGED)
@@ -78,7 +78,7 @@ def by_no_command() -> Meeting:
 
 
 def broken_off() -> Meeting:
-    """The leaders may call a session off, but not once it is open and a vote is being lost."""
+    """Forges a session that is called off without a command while a vote is open."""
     m = at_vote().open_vote().cast("p02", "disapprove")
     m.append([e.Abandoned("Mất điện")], "p01")
     return m
@@ -97,7 +97,7 @@ def broken_off() -> Meeting:
         (broken_off, "abandoned", "không do một việc nào"),
     ],
 )
-def test_what_the_law_refuses_is_named_with_its_reason(
+def test_replay_reports_unlawful_entry_with_reason(
     forged: Callable[[], Meeting], kind: str, why: str
 ) -> None:
     m = forged()
@@ -108,13 +108,13 @@ def test_what_the_law_refuses_is_named_with_its_reason(
     assert why in sentence
 
 
-def test_a_lawful_session_is_lawful_when_it_is_judged_again() -> None:
+def test_replay_accepts_lawful_session() -> None:
     m = at_vote().voted(p01="approve", p02="approve", p03="disapprove").to_close()
     [(level, _)] = judged(m)
     assert level == "ok"
 
 
-def test_a_session_of_another_version_is_not_condemned() -> None:
+def test_breach_under_unversioned_law_is_reported_as_unchecked() -> None:
     m = Meeting(replace(convened(), law=0)).gather("p01", "p03").open()
     m.append([e.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     [(level, sentence)] = judged(m)
@@ -122,7 +122,7 @@ def test_a_session_of_another_version_is_not_condemned() -> None:
     assert "phiên bản khác" in sentence
 
 
-def test_a_cell_is_let_meet_online_by_the_numbers_of_its_roster() -> None:
+def test_replay_recomputes_online_eligibility_from_roster() -> None:
     first = convened()
     m = Meeting(replace(first, eligibility=replace(first.eligibility, cannot_meet=1, needed=1)))
     [(level, sentence)] = judged(m)
@@ -160,16 +160,16 @@ def late_paper(first: e.Convened) -> e.Convened:
         (late_paper, "“Dự thảo nghị quyết” gửi muộn"),
     ],
 )
-def test_the_convening_is_judged_as_well(
+def test_replay_detects_invalid_convening(
     change: Callable[[e.Convened], e.Convened], why: str
 ) -> None:
     m = Meeting(change(convened()))
-    sentence = next(told for level, told in judged(m) if level == "broken")
+    sentence = next(text for level, text in judged(m) if level == "broken")
     assert sentence.startswith("Dòng 1 (convened)")
     assert why in sentence
 
 
-def test_a_line_that_no_command_writes_hides_nothing_after_it() -> None:
+def test_replay_continues_after_first_unlawful_entry() -> None:
     m = meeting()
     m.append([e.WaitingOpened()], "p01", FORGED)
     m.gather().open()
@@ -179,8 +179,8 @@ def test_a_line_that_no_command_writes_hides_nothing_after_it() -> None:
     assert second[1].startswith(f"Dòng {m.state.seq} (secretary-named)")
 
 
-def test_a_session_that_claims_an_older_law_has_its_minutes_compared() -> None:
-    """They were worded otherwise then, and what was read out must be in those words."""
+def test_replay_checks_minutes_of_session_under_older_law() -> None:
+    """Older minutes are compared with the wording of their own version."""
 
     def read(words: str) -> Meeting:
         m = Meeting(replace(convened(), law=0)).gather().open().roll_call().to_items()
@@ -203,7 +203,7 @@ def test_a_session_that_claims_an_older_law_has_its_minutes_compared() -> None:
 
 
 @pytest.mark.parametrize("later", [{"law": e.LAW + 1}, {"wording": e.WORDING + 1}])
-def test_a_session_of_a_later_release_is_not_condemned(later: dict[str, int]) -> None:
+def test_session_from_newer_release_is_reported_as_unchecked(later: dict[str, int]) -> None:
     m = Meeting(replace(convened(), **later)).gather("p01", "p03").open()
     m.append([e.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     assert [level for level, _ in judged(m)] == ["unchecked"]

@@ -14,10 +14,10 @@ from tests.support.drafting import LABOUR, LEVY, TEXT
 MARKS = {"kept": "{}", "deleted": "[-{}-]", "inserted": "[+{}+]"}
 
 
-def test_points_are_counted_anew_in_each_section() -> None:
+def test_point_numbering_restarts_in_each_section() -> None:
     kinds = ["paragraph", "point", "section", "point", "paragraph", "point", *["section"] * 8]
     parts = [Part(str(n), kind, "x") for n, kind in enumerate([*kinds, "point"])]
-    assert " ".join(one or "-" for one in labels(parts).values()) == (
+    assert " ".join(label or "-" for label in labels(parts).values()) == (
         "- 1. I. 1. - 2. II. III. IV. V. VI. VII. VIII. IX. 1."
     )
     assert list(places(ResolutionText("", tuple(parts[:5]))).values()) == [
@@ -29,7 +29,7 @@ def test_points_are_counted_anew_in_each_section() -> None:
     ]
 
 
-def test_the_hash_is_of_the_documented_json() -> None:
+def test_draft_hash_matches_documented_json_encoding() -> None:
     text = ResolutionText("Nghị quyết", (Part("a", "point", "Một"),), TEXT.tasks[1:])
     written = (
         '{"parts":[{"id":"a","kind":"point","text":"Một"}],"tasks":[{"due":null,"id":"t-youth",'
@@ -53,11 +53,11 @@ def test_the_hash_is_of_the_documented_json() -> None:
         ),
     ],
 )
-def test_whole_words_are_struck_and_inserted(old: str, new: str, marked: str) -> None:
+def test_diff_marks_whole_words_as_deleted_or_inserted(old: str, new: str, marked: str) -> None:
     assert "".join(MARKS[run.kind].format(run.text) for run in word_runs(old, new)) == marked
 
 
-def test_the_runs_give_both_texts_back_exactly() -> None:
+def test_word_diff_reconstructs_both_texts_exactly() -> None:
     chance = random.Random(29)
     pieces = ["đồng", "chí", "bản", "500.000", ",", ".", " ", " ", " ", "\n", "\n\n", "-", "95%"]
     for _ in range(1000):
@@ -67,10 +67,10 @@ def test_the_runs_give_both_texts_back_exactly() -> None:
         assert "".join(run.text for run in runs if run.kind != "deleted") == new
 
 
-def test_parts_are_inserted_deleted_and_moved() -> None:
+def test_diff_detects_inserted_deleted_and_moved_parts() -> None:
     a, b, c, d, new = (Part(name, "point", name) for name in ("a", "b", "c", "d", "new"))
-    found = difference(ResolutionText("", (a, b, c, d)), ResolutionText("", (b, d, new, a)))
-    assert [(one.row.id, one.change, one.moved) for one in found.parts] == [
+    changes = difference(ResolutionText("", (a, b, c, d)), ResolutionText("", (b, d, new, a)))
+    assert [(part.row.id, part.change, part.moved) for part in changes.parts] == [
         ("b", "kept", False),
         ("c", "deleted", False),
         ("d", "kept", False),
@@ -79,7 +79,7 @@ def test_parts_are_inserted_deleted_and_moved() -> None:
     ]
 
 
-def test_a_task_has_changed_when_only_its_deadline_has() -> None:
+def test_diff_marks_task_changed_when_only_deadline_differs() -> None:
     later = replace(TEXT.tasks[0], due="2027-01-01")
     first, second = difference(TEXT, replace(TEXT, tasks=(later,))).tasks
     assert (first.change, first.old, second.change) == ("changed", TEXT.tasks[0], "deleted")

@@ -1,4 +1,4 @@
-"""Making screens leaves the process's time to what people do, however many sessions it serves."""
+"""Tests that rebuilding session views is throttled so that it cannot starve commands."""
 
 import asyncio
 import threading
@@ -13,7 +13,7 @@ from server.store.database import Database
 COST = 0.05  # seconds of making and sending one edition
 
 
-async def test_sessions_share_the_time_that_screens_may_take() -> None:
+async def test_sessions_share_one_time_budget_for_view_updates() -> None:
     version = 0
 
     async def made(_session: str, number: int) -> Any:
@@ -27,7 +27,7 @@ async def test_sessions_share_the_time_that_screens_may_take() -> None:
     assert time.monotonic() - begun > 4 * 4 * COST - 0.05, "as if it had the process for itself"
 
 
-async def test_a_crowd_is_served_before_screens_and_keeps_nothing_else_waiting(tmp_path) -> None:
+async def test_ballot_burst_precedes_view_updates_without_starving_other_reads(tmp_path) -> None:
     database, done, gate = Database(f"sqlite:///{tmp_path}/db"), [], threading.Event()
     version = 0
 

@@ -1,4 +1,4 @@
-"""The chair's red button, followed from the agenda to the close."""
+"""Tests the chair's suggested next step (the red button) from the agenda to the close."""
 
 from dataclasses import replace
 
@@ -13,7 +13,7 @@ from tests.support.working import full_marks
 
 
 def with_closing(*titles: str, law: int = e.LAW) -> Meeting:
-    """A report, then these items; the agenda is still to be approved."""
+    """Returns a session after roll call whose agenda is a report followed by these items."""
     lines = [
         e.AgendaLine(id=f"i{n}", number=n, kind="other", title=title, minutes=5)
         for n, title in enumerate(titles, 2)
@@ -28,13 +28,13 @@ def red(m: Meeting) -> Act:
 
 
 def press(m: Meeting, act: Act) -> None:
-    for one in (act, *act.then):
+    for step in (act, *act.then):
         typed = {"conclude": {"text": ""}, "claim-score": {"points": full_marks(m)}}
-        m.give("p01", one.command, **one.body, **typed.get(one.command, {}))
+        m.give("p01", step.command, **step.body, **typed.get(step.command, {}))
 
 
 def followed(m: Meeting) -> list[str]:
-    """Each press, with the item during which it was made."""
+    """Follows the chair's next steps to the close; returns each with its agenda item."""
     pressed = []
     while m.state.stage is not Stage.CLOSED:
         act = red(m)
@@ -59,26 +59,26 @@ def followed(m: Meeting) -> list[str]:
         (("Việc khác",), ["i2 finish_item", "claim_score", "agree_score", "read_minutes"]),
     ],
 )
-def test_the_red_button_scores_and_reads_the_minutes_under_their_items(titles, between):
+def test_next_step_scores_and_reads_minutes_in_matching_agenda_items(titles, between):
     m = with_closing(*titles)
     assert followed(m) == ["approve_agenda", "i1 finish_item", *between, "agree_minutes", "close"]
     assert m.state.work.score_agreed
     assert all(item.ended_at for item in m.state.items.values())
 
 
-def test_a_session_under_the_earlier_law_is_scored_after_the_conclusion():
+def test_law_version_1_allows_scoring_only_after_conclusion():
     m = with_closing("Chấm điểm", law=1).to_items().item("i1")
     press(m, red(m))
     assert m.refused("p01", "claim-score", points=full_marks(m)).code == "wrong_stage"
     assert followed(m)[:3] == ["i2 finish_item", "claim_score", "agree_score"]
 
 
-def test_nobody_scores_while_a_vote_is_still_to_come():
+def test_scoring_is_refused_while_vote_remains():
     m = at_vote()
     assert m.refused("p01", "claim-score", points=full_marks(m)).code == "wrong_stage"
 
 
-def test_a_score_that_the_log_has_overtaken_is_claimed_again():
+def test_outdated_score_must_be_entered_again():
     m = with_closing("Chấm điểm").to_items().item("i1")
     press(m, red(m))
     press(m, red(m))
@@ -86,7 +86,7 @@ def test_a_score_that_the_log_has_overtaken_is_claimed_again():
     assert red(m.wait(90 * 60)).code == "claim_score_again"
 
 
-def test_no_press_concludes_past_an_item_that_was_put_off():
+def test_next_step_names_postponed_item_before_concluding():
     m = with_closing("Chấm điểm", "Đọc biên bản").to_items()
     m.give("p01", "postpone-item", item="i1", reason="Chờ số liệu").item("i2")
     while red(m).code != "conclude":
@@ -94,14 +94,14 @@ def test_no_press_concludes_past_an_item_that_was_put_off():
     assert red(m).params["postponed"] == "1"
 
 
-def test_the_chairs_own_ballot_comes_before_ending_the_vote():
+def test_next_step_is_chairs_own_ballot_before_closing_vote():
     m = at_vote().open_vote()
     step = m.view("p01").next
     assert (step.first.code, step.act.code) == ("cast_ballot", "close_vote")
     assert red(m.cast("p01", "approve")).code == "close_vote"
 
 
-def test_who_asked_for_the_floor_is_heard_before_the_vote():
+def test_next_step_calls_queued_speakers_before_vote():
     m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor")
     for person in ("p04", "p05"):
         assert red(m).body == {"person": person}
@@ -112,7 +112,7 @@ def test_who_asked_for_the_floor_is_heard_before_the_vote():
 
 
 @pytest.mark.parametrize(("mode", "command"), [("hybrid", "check-in"), ("in_room", "mark-in-room")])
-def test_the_chair_answers_the_roll_first(mode, command):
+def test_first_roll_call_step_is_chairs_own_check_in(mode, command):
     m = meeting(mode=mode).gather().give("p01", "open")
     assert [act.command for act in red(m).then] == ["start-roll-call"]
     m.give("p01", "name-secretary", person="p03").give("p01", "start-roll-call")

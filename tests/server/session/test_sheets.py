@@ -1,4 +1,4 @@
-"""The sheet of names: a whole room's attendance or hands in one command."""
+"""Tests entering a whole room's attendance or raised hands in one command."""
 
 from dataclasses import replace
 
@@ -34,7 +34,7 @@ def breaches(m: Meeting) -> list:
     return list(find_breaches(m.state.session, [entry.logged() for entry in m.entries]))
 
 
-def test_each_name_gets_its_own_entry_and_the_committee_finds_no_fault():
+def test_bulk_hand_entry_logs_one_valid_entry_per_member():
     m = at_open_vote()
     m.give("p03", "enter-hands", **sheet(p04="approve", p05="approve", p06="abstain", p07=None))
     assert [entry.type for entry in m.entries[-3:]] == ["hand-entered"] * 3
@@ -49,7 +49,7 @@ def test_each_name_gets_its_own_entry_and_the_committee_finds_no_fault():
     assert breaches(m) == []
 
 
-def test_a_hand_entered_by_mistake_is_struck_in_every_count():
+def test_struck_hand_is_excluded_from_tally_and_recount():
     m = at_open_vote().give("p03", "enter-hands", **sheet(**dict.fromkeys(ROOM, "approve")))
     m.give("p03", "enter-hands", **sheet(p08=None))
     m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
@@ -60,7 +60,7 @@ def test_a_hand_entered_by_mistake_is_struck_in_every_count():
     assert breaches(m) == []
 
 
-def test_a_ballot_from_the_members_own_phone_is_neither_replaced_nor_struck():
+def test_hand_entry_cannot_override_members_device_ballot():
     m = at_open_vote().connect("p04").certify("p04").cast("p04", "disapprove")
     m.give("p03", "enter-hands", **sheet(p04="approve", p05="approve"))
     m.give("p03", "enter-hands", **sheet(p04=None))
@@ -68,7 +68,7 @@ def test_a_ballot_from_the_members_own_phone_is_neither_replaced_nor_struck():
     assert (shown.approve, shown.disapprove) == (1, 1)
 
 
-def test_somebody_who_checked_in_remotely_meanwhile_is_not_moved_into_the_room():
+def test_bulk_in_room_mark_skips_remotely_checked_in_member():
     m = at_roll().give("p03", "mark-all-in-room", people=["p02", "p04"])
     places = {p.id: p.place for p in m.view("p01").people}
     assert (places["p02"], places["p04"]) == ("remote", "in_room")
@@ -83,22 +83,22 @@ def test_somebody_who_checked_in_remotely_meanwhile_is_not_moved_into_the_room()
         ("p02", [("p04", "approve")], "not_chair_or_secretary"),
     ],
 )
-def test_one_refused_name_refuses_the_whole_sheet(actor, hands, code):
+def test_one_invalid_name_refuses_whole_bulk_hand_entry(actor, hands, code):
     m = at_open_vote()
     lines = [{"person": person, "choice": choice} for person, choice in hands]
     assert m.refused(actor, "enter-hands", motion="m1", hands=lines).code == code
     assert m.view("p01").motion.ballots == []
 
 
-def test_no_hand_is_struck_after_the_close():
+def test_hand_cannot_be_struck_after_vote_closes():
     m = at_open_vote().give("p03", "enter-hands", **sheet(p04="disapprove"))
     m.give("p01", "close-vote", motion="m1")
     assert m.refused("p03", "enter-hands", **sheet(p04=None)).code == "hand_motion_closed"
     m.append([e.HandStruck("m1", "p04")], "p03", "forged-command")
-    assert [one.type for one in breaches(m)] == ["hand-struck"]
+    assert [breach.type for breach in breaches(m)] == ["hand-struck"]
 
 
-def test_a_session_convened_by_an_earlier_release_takes_one_name_at_a_time():
+def test_bulk_attendance_is_refused_under_law_version_1():
     m = at_roll(first=replace(convened(official=8), law=1, wording=1))
     assert "mark-all-in-room" not in m.view("p03").may
     assert m.refused("p03", "mark-all-in-room", people=ROOM).code == "sheet_before_law"

@@ -1,4 +1,4 @@
-"""The chair shows an attachment to everybody."""
+"""Tests the chair's presenting of an attached document to everybody."""
 
 from dataclasses import replace
 from typing import Any
@@ -22,7 +22,7 @@ def at_items() -> Meeting:
     return Meeting(replace(convened(), documents=(paper,))).gather().open().roll_call().to_items()
 
 
-def test_an_items_paper_is_shown_from_its_start_to_its_end_and_the_player_knows_where() -> None:
+def test_items_document_is_presented_throughout_and_timed_for_playback() -> None:
     m = at_items()
     clock = RecordingClock(began := int(m.now.timestamp() * 1000), began + 3_600_000)
     assert m.item("i1").view("p04").shown.page == 1
@@ -50,12 +50,14 @@ def test_an_items_paper_is_shown_from_its_start_to_its_end_and_the_player_knows_
     ],
     ids=["of no item", "about people", "of a vote", "under the older law"],
 )
-def test_other_papers_are_not_shown_unasked(paper: e.DocumentLine, more: dict[str, Any]) -> None:
+def test_unrelated_or_sensitive_documents_are_not_presented_automatically(
+    paper: e.DocumentLine, more: dict[str, Any]
+) -> None:
     state = Meeting(replace(convened(), documents=(paper,), **more)).state
     assert showing.opening_paper(state, state.items["i1"].line) == []
 
 
-def test_only_the_chair_shows_and_only_what_there_is(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_chair_presents_and_only_existing_pages(monkeypatch: pytest.MonkeyPatch) -> None:
     m = at_items()
     m.refused("p04", "show-paper", **PLACE)
     assert m.refused("p01", "show-paper", document="d9").code == "shown_paper_unknown"
@@ -68,7 +70,7 @@ def test_only_the_chair_shows_and_only_what_there_is(monkeypatch: pytest.MonkeyP
     assert [level for level, _ in judged(m)] == ["broken"]
 
 
-def test_showing_leaves_the_minutes_as_they_are() -> None:
+def test_presenting_document_does_not_change_minutes() -> None:
     plain, shown = at_items(), at_items()
     shown.give("p01", "show-paper", **PLACE)
     assert shown.parts().minutes == plain.parts().minutes

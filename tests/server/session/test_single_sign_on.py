@@ -26,35 +26,35 @@ def called(m: Meeting, **ways: e.SingleSignOn | None) -> Meeting:
 
 
 def check_ins(m: Meeting) -> list[dict[str, object]]:
-    return [json.loads(one.body)["data"] for one in m.entries if one.type == "checked-in"]
+    return [json.loads(entry.body)["data"] for entry in m.entries if entry.type == "checked-in"]
 
 
-def test_the_way_is_logged_replayed_and_named_to_the_officer() -> None:
+def test_single_sign_on_check_in_is_logged_and_reported_by_verifier() -> None:
     m = called(meeting(), p01=None, p02=LOCAL, p03=PROVIDER)
     password, local, provider = check_ins(m)
     assert "sso" not in password
     assert local["sso"] == {"issuer": ISSUER, "factor": "local"}
     assert provider["sso"] == {"issuer": ISSUER, "factor": "provider"}
-    assert [one.level for one in replay_findings(lines(m.entries))] == ["ok"]
+    assert [finding.level for finding in replay_findings(lines(m.entries))] == ["ok"]
 
     findings = Findings()
     read_session(read_log(lines(m.entries).splitlines(), findings), findings)
     assert findings.intact
-    first, second, note = (one for one in findings.found if ISSUER in one.sentence)
+    first, second, note = (finding for finding in findings.found if ISSUER in finding.sentence)
     assert first.sentence.endswith(f"máy chủ của chi bộ kiểm tra: {m.state.name('p02')}.")
     assert second.sentence.endswith(f"do nơi đó kiểm tra: {m.state.name('p03')}.")
     assert (note.level, note.doubt) == ("note", False)
     assert note.sentence.startswith("1 đồng chí")
 
 
-def test_a_session_of_the_first_law_takes_only_a_factor_that_was_checked_here() -> None:
+def test_law_version_1_refuses_providers_second_factor() -> None:
     m = called(Meeting(replace(convened(), law=1)), p02=LOCAL)
     assert "sso" not in check_ins(m)[0]
     m.sso = PROVIDER
     assert m.refused("p03", "check-in", **m.check_in_of("p03")).code == "factor_stale"
 
 
-def test_the_field_is_a_fault_under_the_first_law() -> None:
+def test_sso_field_fails_verification_under_law_version_1() -> None:
     m = called(Meeting(replace(convened(), law=1)), p02=None)
 
     def change(entry: Entry, data: dict[str, Any]) -> bool:
@@ -63,4 +63,4 @@ def test_the_field_is_a_fault_under_the_first_law() -> None:
         return True
 
     assert faults(m.entries) == []
-    assert any("cách đăng nhập" in one for one in faults(forged(m.entries, change)))
+    assert any("cách đăng nhập" in fault for fault in faults(forged(m.entries, change)))

@@ -1,5 +1,7 @@
-"""A standing that changes between convening and vote: who is suspended, prosecuted or detained
-is outside the base (24-QĐ/TW §9.3.2 c and d), from the line on that says so."""
+"""Tests members who are suspended, prosecuted or detained after the convening.
+
+They leave the voting base (24-QĐ/TW §9.3.2 c and d) from the log entry that notes it.
+"""
 
 from dataclasses import replace
 
@@ -22,21 +24,21 @@ SINCE = "2026-12-01"
 
 
 def noted(m: Meeting, person: str, standing: str = "suspended", by: str = "p01") -> Meeting:
-    told = {"standing": standing, "since": SINCE, "document": DECISION}
-    return m.give(by, "note-standing", person=person, **told)
+    fields = {"standing": standing, "since": SINCE, "document": DECISION}
+    return m.give(by, "note-standing", person=person, **fields)
 
 
-def told(m: Meeting) -> list[str]:
+def verifier_notes(m: Meeting) -> list[str]:
     findings = Findings()
     read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
     assert findings.intact
-    assert {one.level for one in replayed(lines(m.entries))} == {"ok"}
-    return [one.sentence for one in findings.found if one.level == "note"]
+    assert {finding.level for finding in replayed(lines(m.entries))} == {"ok"}
+    return [finding.sentence for finding in findings.found if finding.level == "note"]
 
 
 @pytest.mark.parametrize("standing", ["suspended", "prosecuted"])
 @pytest.mark.parametrize("by", ["p01", "p03"])
-def test_who_is_suspended_since_the_roll_call_counts_no_more(standing: str, by: str) -> None:
+def test_member_suspended_after_roll_call_leaves_voting_base(standing: str, by: str) -> None:
     m = noted(at_vote(), "p05", standing, by)
     assert base_now(m.state).members == ("p01", "p02", "p03", "p04")
     assert not m.state.members["p05"].present
@@ -47,13 +49,13 @@ def test_who_is_suspended_since_the_roll_call_counts_no_more(standing: str, by: 
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     m.give("p01", "announce", motion="m1").to_close()
     assert m.state.motions["m1"].result.sentence_vi == "3/4, cần 3: thông qua"
-    [note] = told(m)
+    [note] = verifier_notes(m)
     assert "đồng chí Đảng viên 05 không dự và không được tính" in note
     assert "từ ngày 01/12/2026" in note
     assert DECISION in note
 
 
-def test_minutes_and_report_say_who_counts_no_more_since_when_and_by_which_document() -> None:
+def test_minutes_and_report_state_suspensions_date_and_decision() -> None:
     m = noted(at_vote(), "p05").voted(p01="approve", p02="approve", p03="approve").to_close()
     facts = fold_ended_log("s1", [entry.logged() for entry in m.entries]).ended
     documents = [
@@ -66,7 +68,7 @@ def test_minutes_and_report_say_who_counts_no_more_since_when_and_by_which_docum
         assert "Đảng viên 05 rời hội nghị" not in words
 
 
-def test_noted_before_the_opening_the_session_opens_and_they_are_excused() -> None:
+def test_member_suspended_before_opening_is_excused() -> None:
     m = noted(meeting().gather(), "p05").open()
     assert m.state.members["p05"].connected is False
     m.connect("p05")
@@ -75,11 +77,11 @@ def test_noted_before_the_opening_the_session_opens_and_they_are_excused() -> No
     m.to_close()
     assert m.state.roll == (4, 4)
     assert m.state.members["p05"].reason == "đang bị đình chỉ sinh hoạt"
-    told(m)
+    verifier_notes(m)
 
 
-def test_a_leader_who_was_suspended_before_the_convening_has_no_way_in_either() -> None:
-    """Nobody summons them, but whoever leads the cell reaches its sessions."""
+def test_deputy_suspended_before_convening_cannot_join_or_chair() -> None:
+    """A suspended leader is not summoned, but leaders have access to all the cell's sessions."""
     first = convened()
     roster = (replace(line, suspended=line.id == "p02") for line in first.roster)
     m = Meeting(replace(first, roster=tuple(roster))).gather()
@@ -87,10 +89,10 @@ def test_a_leader_who_was_suspended_before_the_convening_has_no_way_in_either() 
     assert m.refused("p02", "take-chair").code == "may_not_attend"
 
 
-def test_a_vote_keeps_the_base_it_was_opened_with() -> None:
+def test_suspension_cannot_be_noted_during_vote() -> None:
     m = at_vote().open_vote().cast("p05", "approve")
-    told = {"person": "p05", "standing": "suspended", "since": SINCE, "document": DECISION}
-    assert m.refused("p01", "note-standing", **told).code == "standing_during_vote"
+    fields = {"person": "p05", "standing": "suspended", "since": SINCE, "document": DECISION}
+    assert m.refused("p01", "note-standing", **fields).code == "standing_during_vote"
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     assert "note-standing" not in m.view("p01").may
     m.give("p01", "void-vote", motion="m1", reason="Người biểu quyết bị đình chỉ")
@@ -98,13 +100,13 @@ def test_a_vote_keeps_the_base_it_was_opened_with() -> None:
     assert m.state.motions["m2"].base.size == 4
 
 
-def test_ballots_that_counted_before_are_pointed_out() -> None:
+def test_verifier_notes_ballots_counted_before_suspension() -> None:
     m = at_vote().voted(p01="approve", p02="approve", p05="approve")
-    [note] = told(noted(m, "p05").to_close())
+    [note] = verifier_notes(noted(m, "p05").to_close())
     assert "Trước đó 1 phiếu của đồng chí ấy đã được tính." in note
 
 
-def test_a_wrong_note_is_taken_back_and_they_answer_the_roll_again() -> None:
+def test_mistaken_suspension_can_be_lifted_and_member_checks_in_again() -> None:
     m = noted(at_vote(), "p05")
     back = {"person": "p05", "standing": "as_convened", "document": "Ghi nhầm người"}
     m.give("p01", "note-standing", **back).connect("p05").check_in("p05")
@@ -116,31 +118,31 @@ def test_a_wrong_note_is_taken_back_and_they_answer_the_roll_again() -> None:
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     m.give("p01", "announce", motion="m1").to_close()
     assert "được tính lại như khi triệu tập, lý do: Ghi nhầm người." in m.state.minutes_text
-    assert len(told(m)) == 2
+    assert len(verifier_notes(m)) == 2
 
 
-def test_the_chair_first_hands_the_chair_on() -> None:
+def test_chair_must_hand_over_before_being_noted_as_suspended() -> None:
     m = at_vote()
-    told = {"person": "p01", "standing": "suspended", "since": SINCE, "document": DECISION}
-    assert m.refused("p03", "note-standing", **told).code == "standing_of_chair"
-    m.give("p01", "hand-chair", person="p02").give("p02", "note-standing", **told)
+    fields = {"person": "p01", "standing": "suspended", "since": SINCE, "document": DECISION}
+    assert m.refused("p03", "note-standing", **fields).code == "standing_of_chair"
+    m.give("p01", "hand-chair", person="p02").give("p02", "note-standing", **fields)
     assert m.refused("p01", "take-chair").code == "may_not_attend"
 
 
 @pytest.mark.parametrize("since", [None, "2026-12-04"])
-def test_it_holds_from_a_day_that_has_come(since: str | None) -> None:
-    told = {"person": "p05", "standing": "suspended", "since": since, "document": DECISION}
-    assert at_vote().refused("p01", "note-standing", **told).code == "standing_since_when"
+def test_suspension_with_missing_or_future_date_is_refused(since: str | None) -> None:
+    fields = {"person": "p05", "standing": "suspended", "since": since, "document": DECISION}
+    assert at_vote().refused("p01", "note-standing", **fields).code == "standing_since_when"
 
 
-def test_a_cell_that_becomes_too_small_decides_nothing_more() -> None:
+def test_vote_is_refused_when_suspension_leaves_cell_too_small() -> None:
     """A cell has at least three official members (Điều lệ art. 24.1)."""
     m = noted(at_vote(official=3), "p02")
     assert m.refused("p01", "open-vote", motion="m1").code == "cell_too_small"
 
 
-def test_a_cell_that_may_not_meet_online_any_more_does_not_open() -> None:
-    """More than half cannot come to one place (03-HD/TW II.1.1): three of five, not two of four."""
+def test_opening_is_refused_when_suspension_ends_online_eligibility() -> None:
+    """More than half must be unable to meet in one place (03-HD/TW II.1.1); 2 of 4 is too few."""
     first = convened(probationary=0)
     away = ("p03", "p04", "p05")
     roster = (
@@ -150,8 +152,8 @@ def test_a_cell_that_may_not_meet_online_any_more_does_not_open() -> None:
     assert m.refused("p01", "open").code == "not_eligible"
 
 
-def test_a_session_whose_note_was_left_out_is_broken() -> None:
+def test_omitting_suspension_entry_fails_verification() -> None:
     m = noted(at_vote(), "p05").voted(p01="approve", p02="approve", p03="approve").to_close()
     assert faults(m.entries) == []
     without = forged(m.entries, lambda old, _: old.type != "standing-noted")
-    assert any("Số được biểu quyết ghi ở dòng" in one for one in faults(without))
+    assert any("Số được biểu quyết ghi ở dòng" in fault for fault in faults(without))

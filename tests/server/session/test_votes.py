@@ -1,4 +1,4 @@
-"""Open votes: who, when, how many, and every ballot that must not count."""
+"""Tests open votes: quorum, voting base, counts and ballots that must be refused."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -13,7 +13,7 @@ from tests.support.meeting import at_vote, meeting
 from voting.signing import PrivateKey
 
 
-def test_the_screen_says_how_many_are_missing_for_two_thirds():
+def test_view_shows_shortfall_for_two_thirds_quorum():
     m = meeting(official=20)
     m.gather(*(f"p{n:02}" for n in range(1, 13))).open().roll_call().to_items()
     m.to_vote()
@@ -31,7 +31,7 @@ def test_the_screen_says_how_many_are_missing_for_two_thirds():
     assert "postpone_item" in [act.code for act in step.others]
 
 
-def test_the_screen_says_which_attendance_is_lacking():
+def test_vote_refusal_names_unmet_attendance_rule():
     here = [f"p{n:02}" for n in range(1, 16)]
     m = meeting(official=20, rules={"quorum.attendance_floor": "3/4"}).gather(*here).open()
     m.roll_call().to_items().to_vote().drop("p13", "p14", "p15")
@@ -44,18 +44,20 @@ def test_the_screen_says_which_attendance_is_lacking():
     assert (refusal.code, refusal.arithmetic) == ("vote_lacks_half", "Có 9, cần 11.")
 
 
-def test_the_vote_sheet_names_the_base_that_is_counted():
+def test_motion_view_names_its_voting_base():
     m = at_vote()
     m.give("p01", "propose-motion", item="i2", text="Bầu thư ký", decision="elect_presidium")
     (resolution, presidium) = m.parts().state.motions.values()
-    seen = [m.parts().motion(one, MotionVisibility.TEXT).rule for one in (resolution, presidium)]
+    seen = [
+        m.parts().motion(motion, MotionVisibility.TEXT).rule for motion in (resolution, presidium)
+    ]
     assert seen == [
         "Quá nửa tổng số đảng viên chính thức",
         "Quá nửa số đảng viên chính thức có mặt",
     ]
 
 
-def test_an_amended_text_is_put_first_and_the_one_it_amends_may_rest():
+def test_amended_motion_is_voted_first_and_original_becomes_optional():
     m = at_vote().give(
         "p01", "propose-motion", item="i2", text="Nghị quyết đã sửa", decision="resolution"
     )
@@ -72,7 +74,7 @@ def test_an_amended_text_is_put_first_and_the_one_it_amends_may_rest():
     m.give("p01", "finish-item", item="i2")
 
 
-def test_four_counts_make_up_the_base_and_the_outcome_is_arithmetic():
+def test_tally_counts_sum_to_voting_base_and_decide_outcome():
     m = at_vote(official=6).open_vote()
     m.cast("p01", "approve").cast("p02", "approve").cast("p03", "disapprove").cast("p04", "abstain")
     m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
@@ -82,7 +84,7 @@ def test_four_counts_make_up_the_base_and_the_outcome_is_arithmetic():
     assert m.view("p05").motion.arithmetic == "2/6, cần 4: không thông qua"
 
 
-def test_a_probationary_member_is_never_in_the_base():
+def test_probationary_member_is_not_in_voting_base():
     m = at_vote(official=5, probationary=1).open_vote()
     assert "p06" not in m.state.motions["m1"].base
     refused = m.ballot("p06", "approve")
@@ -90,7 +92,7 @@ def test_a_probationary_member_is_never_in_the_base():
     assert not next(p for p in m.view("p01").people if p.id == "p06").votes
 
 
-def test_a_ballot_changes_until_the_close_and_counts_once():
+def test_ballot_can_be_changed_until_close_and_counts_once():
     m = at_vote().open_vote().cast("p04", "approve").cast("p04", "disapprove")
     count = tally_of(m.state.motions["m1"])
     assert (count.approve, count.disapprove, count.not_voted) == (0, 1, 4)
@@ -115,13 +117,13 @@ def test_a_ballot_changes_until_the_close_and_counts_once():
         ({"member": "p03"}, "ballot_of_another"),
     ],
 )
-def test_a_signed_ballot_for_anything_else_is_refused(change, code):
+def test_signed_ballot_with_mismatched_field_is_refused(change, code):
     m = at_vote().open_vote()
     ballot = m.ballot("p04", "approve", **change)
     assert m.refused("p04", "cast-ballot", **ballot).code == code
 
 
-def test_a_replayed_older_choice_is_refused():
+def test_replayed_superseded_ballot_is_refused():
     m = at_vote().open_vote()
     older = m.ballot("p04", "approve")
     m.give("p04", "cast-ballot", **older)
@@ -129,7 +131,7 @@ def test_a_replayed_older_choice_is_refused():
     assert m.refused("p04", "cast-ballot", **older).code == "ballot_superseded"
 
 
-def test_the_same_ballot_sent_twice_adds_nothing():
+def test_duplicate_ballot_adds_no_log_entry():
     m = at_vote().open_vote()
     ballot = m.ballot("p04", "approve")
     seq = m.give("p04", "cast-ballot", **ballot).state.seq
@@ -154,7 +156,7 @@ def test_a_ballot_made_before_the_vote_opened_is_refused():
     assert m.refused("p04", "cast-ballot", **early).code == "ballot_motion_not_seen"
 
 
-def test_a_member_dropped_in_mid_vote_returns_and_votes_once():
+def test_member_reconnecting_during_vote_is_counted_once():
     m = at_vote().open_vote().cast("p01", "approve").drop("p04")
     assert m.view("p01").motion.disconnected == ["p04"]
     refusal = m.refused("p01", "close-vote", motion="m1")
@@ -168,7 +170,7 @@ def test_a_member_dropped_in_mid_vote_returns_and_votes_once():
     assert m.state.motions["m1"].stage is MotionStage.CLOSED
 
 
-def test_who_has_not_checked_in_does_not_vote():
+def test_voting_requires_check_in():
     m = meeting().gather("p01", "p02", "p03", "p04").open()
     m.roll_call().to_items().to_vote().open_vote().connect("p05").certify("p05")
     ballot = m.ballot("p05", "approve")
@@ -176,7 +178,7 @@ def test_who_has_not_checked_in_does_not_vote():
     m.check_in("p05").cast("p05", "approve")
 
 
-def test_hands_are_entered_by_name_for_people_in_the_room_only():
+def test_raised_hands_can_be_entered_only_for_in_room_members():
     m = meeting().gather("p01", "p02", "p03").open()
     m.give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03"):
@@ -192,7 +194,7 @@ def test_hands_are_entered_by_name_for_people_in_the_room_only():
     assert [(b.person, b.by_hand) for b in shown] == [("p04", True)]
 
 
-def test_an_open_vote_shows_its_counts_only_to_those_who_voted_and_names_after_the_close():
+def test_members_see_counts_after_voting_and_names_after_close():
     m = at_vote().open_vote().cast("p04", "approve")
     waiting, voted, chair = m.view("p05").motion, m.view("p04").motion, m.view("p01").motion
     assert (waiting.approve, waiting.ballots, waiting.cast) == (None, [], 1)
@@ -204,7 +206,7 @@ def test_an_open_vote_shows_its_counts_only_to_those_who_voted_and_names_after_t
     assert m.view("p05").motion.arithmetic == ""
 
 
-def test_the_result_waits_while_recording_is_stopped_but_ballots_are_taken():
+def test_recorder_outage_blocks_announcement_but_not_ballots():
     m = at_vote().open_vote()
     last_heard = m.now
     m.recorder_stops().cast("p04", "approve")
@@ -217,11 +219,11 @@ def test_the_result_waits_while_recording_is_stopped_but_ballots_are_taken():
     assert gaps[0].to == m.now - timedelta(seconds=1)
 
 
-def test_a_gap_counts_though_the_recorder_was_back_before_anybody_missed_it():
+def test_brief_gap_reported_by_recorder_is_shown_once():
     m = at_vote()
     ago = int((m.now - timedelta(seconds=3)).timestamp() * 1000)
 
-    def told(number: int, track: str = "") -> e.RecordingGap:
+    def gap_event(number: int, track: str = "") -> e.RecordingGap:
         return e.RecordingGap(
             number=number,
             track=track,
@@ -231,12 +233,12 @@ def test_a_gap_counts_though_the_recorder_was_back_before_anybody_missed_it():
             reason="recorder-restart",
         )
 
-    m.append([told(1), told(2, "TR_one")], e.RECORDER)
+    m.append([gap_event(1), gap_event(2, "TR_one")], e.RECORDER)
     (gap,) = m.view("p01").recorder.gaps
     assert gap.to - gap.from_ == timedelta(seconds=2.7)
     assert gap.reason == "máy ghi khởi động lại"
     m.recorder_stops()
-    m.append([replace(told(3), from_ms=ago + 4000, to_ms=ago + 20_000)], e.RECORDER)
+    m.append([replace(gap_event(3), from_ms=ago + 4000, to_ms=ago + 20_000)], e.RECORDER)
     m.recorder_returns()
     _, second = m.view("p01").recorder.gaps  # once, and as long as the recorder says
     assert second.to - second.from_ == timedelta(seconds=16)
@@ -249,7 +251,7 @@ def test_no_vote_opens_while_recording_is_stopped_or_somebody_speaks():
     assert m.refused("p01", "open-vote", motion="m1").code == "recorder_silent"
 
 
-def test_an_objection_comes_before_the_announcement_and_stands_in_the_minutes():
+def test_objection_is_accepted_only_before_announcement():
     m = at_vote().open_vote().cast("p04", "approve").give("p01", "close-vote", motion="m1")
     m.give("p05", "object", motion="m1", text="Tôi chưa kịp biểu quyết")
     assert m.view("p01").next.act.params["objections"] == 1
@@ -257,7 +259,7 @@ def test_an_objection_comes_before_the_announcement_and_stands_in_the_minutes():
     assert m.refused("p05", "object", motion="m1", text="Muộn").code == "objection_too_late"
 
 
-def test_a_void_vote_is_repeated_with_new_ballots():
+def test_voided_vote_is_repeated_with_new_ballots():
     m = at_vote().open_vote()
     first = m.ballot("p04", "approve")
     m.give("p04", "cast-ballot", **first)
@@ -276,7 +278,7 @@ def test_a_void_vote_is_repeated_with_new_ballots():
     )
 
 
-def test_discipline_and_secret_ballots_are_not_put_online():
+def test_discipline_motion_is_refused_online():
     m = at_vote()
     body = {"item": "i2", "text": "Khiển trách đồng chí X", "decision": "discipline"}
     refusal = m.refused("p01", "propose-motion", **body)
@@ -284,7 +286,7 @@ def test_discipline_and_secret_ballots_are_not_put_online():
     assert "kỷ luật" in refusal.reason
 
 
-def test_the_chair_and_the_recorder_see_each_vote_opened_and_closed():
+def test_opening_and_closing_vote_request_recorder_checkpoint():
     m = at_vote().open_vote()
     nonce = m.state.recorder.nonce
     assert nonce
@@ -293,7 +295,7 @@ def test_the_chair_and_the_recorder_see_each_vote_opened_and_closed():
     assert m.state.recorder.nonce != nonce
 
 
-def test_the_screen_offers_only_what_has_something_to_act_on():
+def test_view_offers_only_commands_valid_for_vote_stage():
     m = at_vote()
     assert "open-vote" in m.view("p01").may
     assert not {"close-vote", "announce", "void-vote", "enter-hand"} & set(m.view("p01").may)

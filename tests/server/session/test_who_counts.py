@@ -1,4 +1,4 @@
-"""Who counts where: one row for each standing, with the rule that says so."""
+"""Tests which counts include a member of each standing, citing the rule for each."""
 
 from dataclasses import dataclass, replace
 from datetime import date
@@ -15,7 +15,7 @@ from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 
 @dataclass(frozen=True)
 class Counts:
-    """Whether a fifth member adds to four official ones."""
+    """The counts and rights that include the member under test, beside four official members."""
 
     attends: bool
     base_here: bool
@@ -58,7 +58,7 @@ ROWS: dict[str, tuple[dict[str, Any], Counts]] = {
 
 def session(standing: dict[str, Any]) -> Meeting:
     first = convened(official=5, probationary=0)
-    roster = (replace(one, **standing) if one.id == "p05" else one for one in first.roster)
+    roster = (replace(line, **standing) if line.id == "p05" else line for line in first.roster)
     m = Meeting(replace(first, roster=tuple(roster))).gather().open()
     m.give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03", "p04"):
@@ -75,16 +75,17 @@ def allowed(m: Meeting, actor: str, command: str, **body: Any) -> bool:
 
 
 @pytest.mark.parametrize("row", ROWS)
-def test_who_counts_where(row: str) -> None:
+def test_each_standing_is_included_in_correct_counts(row: str) -> None:
     standing, wanted = ROWS[row]
     m = session(standing)
     away = "p05" in base_now(m.state)
     attends = allowed(m, "p05", "check-in", **m.check_in_of("p05"))
     people = [
-        MemberCircumstance(one.standing, Circumstance.ABROAD) for one in m.state.members.values()
+        MemberCircumstance(member.standing, Circumstance.ABROAD)
+        for member in m.state.members.values()
     ]
-    standings = [one.standing for one in m.state.members.values()]
-    found = Counts(
+    standings = [member.standing for member in m.state.members.values()]
+    actual = Counts(
         attends=attends,
         base_here="p05" in base_now(m.state),
         base_away=away,
@@ -93,4 +94,4 @@ def test_who_counts_where(row: str) -> None:
         roll=count_attendance(m.state).own.members == 5,
         presides=allowed(m, "p01", "hand-chair", person="p05"),
     )
-    assert found == wanted
+    assert actual == wanted

@@ -22,7 +22,7 @@ from tests.support.meeting import at_vote
 from tests.support.working import TASK, at_work, concluded, full_marks, worked
 
 
-def test_the_minutes_tell_what_became_of_tasks_and_what_follows() -> None:
+def test_minutes_include_task_reviews_new_tasks_petitions_and_score() -> None:
     m = worked()
     for words in (
         "Sửa mương (đồng chí Đảng viên 04, hạn 30/11/2026): Đã hoàn thành. Xong 200 m.",
@@ -44,7 +44,7 @@ def test_the_minutes_tell_what_became_of_tasks_and_what_follows() -> None:
 
 
 @pytest.mark.parametrize("left_out", ["", "Sửa cầu treo", "Vận động làm đường"])
-def test_the_verifier_misses_in_a_report_only_what_stands(left_out: str) -> None:
+def test_verifier_detects_task_or_petition_missing_from_report(left_out: str) -> None:
     m = worked()
     _, files = report_contents("s1", m.entries)
     files["report.html"] = files["report.html"].replace(left_out.encode(), b"")
@@ -68,24 +68,26 @@ def test_the_verifier_misses_in_a_report_only_what_stands(left_out: str) -> None
         ("reserve-opinion", {"item": "i2", "text": "Không"}, "item_not_current"),
     ],
 )
-def test_slips_are_refused(command: str, body: dict[str, Any], code: str) -> None:
+def test_invalid_task_and_item_commands_are_refused(
+    command: str, body: dict[str, Any], code: str
+) -> None:
     assert at_work().refused("p01", command, **body).code == code
 
 
-def test_a_lost_vote_gives_no_task_and_two_hands_give_one() -> None:
+def test_failed_vote_assigns_no_task_and_duplicate_tasks_merge() -> None:
     m = at_vote().voted(p01="approve")
     assert m.refused("p01", "give-task", **TASK, motion="m1").code == "task_without_decision"
     m.give("p01", "give-task", **TASK).give("p03", "give-task", **TASK)
     assert len(m.view("p05").work.tasks) == 1
 
 
-def test_nobody_rewords_the_opinion_that_a_member_reserved() -> None:
+def test_secretary_cannot_edit_members_reserved_opinion() -> None:
     m = concluded()
     assert [(note.id, note.item_id) for note in m.view("p05").notes] == [("n3", "i2")]
     assert m.refused("p03", "correct-note", note="n3", text="").code == "opinion_is_the_members"
 
 
-def test_a_note_names_its_moment_and_its_correction_is_read_again() -> None:
+def test_note_is_timestamped_and_correcting_it_requires_rereading_minutes() -> None:
     m = concluded().give("p01", "read-minutes")
     assert m.view("p03").notes[0].said_at == m.state.turns[0].began_at
     m.give("p03", "correct-note", note="n1", text="Chậm một ngày")
@@ -93,7 +95,7 @@ def test_a_note_names_its_moment_and_its_correction_is_read_again() -> None:
     assert refusal.code == "minutes_changed"
 
 
-def test_what_the_log_knows_cannot_be_claimed() -> None:
+def test_measured_score_criteria_cannot_be_entered_manually() -> None:
     m = concluded()
     points = full_marks(m)
     for wrong, code in (({"length": 5}, "score_is_measured"), ({"closing.1": 3}, "points_unfit")):
@@ -103,7 +105,7 @@ def test_what_the_log_knows_cannot_be_claimed() -> None:
     assert m.refused("p01", "agree-score", total=82).code == "score_changed"
 
 
-def test_a_score_that_flatters_is_named_by_law_and_verifier() -> None:
+def test_inflated_score_is_detected_by_replay_and_verifier() -> None:
     def longer(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "score-claimed":
             data["lines"][0].update(part=100, points=5)
