@@ -1,4 +1,4 @@
-"""Decodes recorded media in the confined runner: devices and other installations wrote it.
+"""Decodes recorded media in a sandbox, because devices and other installations wrote it.
 
 Each function blocks. It raises BadSegment for a file that cannot be decoded, and Unavailable if
 the machine is too busy.
@@ -15,7 +15,7 @@ LIMITS = Limits(memory=2048 * MB)  # for a few segments, however long the record
 
 
 def samples_of_each(files: Sequence[bytes]) -> list[bytes | None]:
-    """Mono 16-bit samples, or None for a bad file. Good files share one process."""
+    """Decodes audio files to mono 16-bit samples, with None for each undecodable file."""
     try:
         return [None if len(sound) % 2 else sound for sound in _run("samples", files, len(files))]
     except BadSegment:
@@ -23,13 +23,13 @@ def samples_of_each(files: Sequence[bytes]) -> list[bytes | None]:
 
 
 def excerpt(segments: Sequence[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
-    """A WAV file of that time, out of segments and when each begins."""
+    """Returns a WAV excerpt of a time range, from (start time, segment) pairs."""
     starts, files = [start for start, _ in segments], [file for _, file in segments]
     return _run("excerpt", files, 1, starts=starts, from_ms=from_ms, to_ms=to_ms)[0]
 
 
 def thumbnail(file: bytes, seek: float) -> bytes:
-    """A JPEG of what a segment shows at that second."""
+    """Returns a JPEG of a video segment's frame at `seek` seconds."""
     return _run("thumbnail", [file], 1, seek=seek)[0]
 
 
@@ -43,8 +43,8 @@ def late_piece_as_webm(
     return _run("late_webm", [file], 1, form=form, duration_ms=duration_ms, silenced=silenced)[0]
 
 
-def _run(task: str, files: Sequence[bytes], expected: int, **given: object) -> list[bytes]:
-    command = ["server.recordings.decoding_subprocess", task, json.dumps(given)]
+def _run(task: str, files: Sequence[bytes], expected: int, **params: object) -> list[bytes]:
+    command = ["server.recordings.decoding_subprocess", task, json.dumps(params)]
     results = unpack(decode_blocking(Job(command, LIMITS, pack(files), background=False)))
     if len(results) != expected:
         raise BadSegment(f"not decoded: {task}")

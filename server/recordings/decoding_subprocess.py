@@ -12,16 +12,16 @@ from server.base.confined.frames import pack, unpack
 
 
 def main() -> None:
-    task, given, files = sys.argv[1], json.loads(sys.argv[2]), unpack(sys.stdin.buffer.read())
+    task, args, files = sys.argv[1], json.loads(sys.argv[2]), unpack(sys.stdin.buffer.read())
     if task == "samples":
         results = [audio.decoded(file) for file in files]
     elif task == "excerpt":
-        results = [audio.excerpt(zip(given.pop("starts"), files, strict=True), **given)]
+        results = [audio.excerpt(zip(args.pop("starts"), files, strict=True), **args)]
     elif task == "thumbnail":
         from recording.thumbnail import thumbnail
 
-        results = [thumbnail(files[0], **given)]
+        results = [thumbnail(files[0], **args)]
     else:
-        samples = late_audio.read_samples(files[0], given["form"], given["duration_ms"])
-        results = [late_audio.to_webm(samples, given["silenced"]) if task == "late_webm" else b""]
+        samples = late_audio.read_samples(files[0], args["form"], args["duration_ms"])
+        results = [late_audio.to_webm(samples, args["silenced"]) if task == "late_webm" else b""]
     sys.stdout.buffer.write(pack(results))

@@ -25,8 +25,10 @@ SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
 def cut_off(
     holes: Sequence[Span], recorded: Sequence[Span], closed: Mapping[float, str]
 ) -> list[Span]:
-    """The holes that began while the microphone was open. `closed`: why each segment ended, by
-    the time of its end."""
+    """Returns the audio gaps that began while the microphone was on.
+
+    `closed` maps each segment's end time to the reason why it ended.
+    """
     begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
     return [
         (begin, end)
@@ -38,7 +40,7 @@ def cut_off(
 
 
 def until_muted(drops: Iterable[Span], state: State, person: str) -> list[Span]:
-    """Ends each drop where the chair muted its speaker: from then on, no sound was due."""
+    """Ends each audio dropout at the moment when the chair muted its speaker."""
     mutes = [epoch_ms(at) for who, at in state.microphone_mutes if who == person]
     cut = ((a, min([b, *(at for at in mutes if at >= a - MUTE_DELAY_MS)])) for a, b in drops)
     return [(begin, end) for begin, end in cut if begin < end]
@@ -49,7 +51,7 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
     for track in filter(is_late_track, timeline.tracks):
         person = person_of(track.participant)
         live = merge_spans(
-            (one.start_ms + a, one.start_ms + b) for one in track.segments for a, b in one.silenced
+            (seg.start_ms + a, seg.start_ms + b) for seg in track.segments for a, b in seg.silenced
         )
         audible = subtract_spans(_spans(track.segments), live)
         for begin, end in merge_spans(audible, MAX_PIECE_GAP_MS):
@@ -89,8 +91,8 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 def late_speech_deadline(
     timeline: Timeline, state: State, lost: Iterable[TimelineMark]
 ) -> datetime | None:
-    """None while the session runs, and if nothing that is lost may be sent."""
-    sendable = (not _follows_mute(state, one.person, timeline.start_ms + one.at_ms) for one in lost)
+    """Returns the deadline for uploading lost speech; None before the end or if none may be."""
+    sendable = (not _follows_mute(state, gap.person, timeline.start_ms + gap.at_ms) for gap in lost)
     if state.ended_at is None or not any(sendable):
         return None
     return state.ended_at + timedelta(milliseconds=AFTER_CLOSE_MS)
@@ -106,29 +108,29 @@ def _follows_mute(state: State, person: str | None, at_ms: int) -> bool:
 def _unfilled_drops(
     timeline: Timeline, state: State, person: str, turns: Sequence[Span]
 ) -> list[Span]:
-    """When an open microphone of that person sent nothing during these turns."""
+    """Returns the spans in a person's turns where their open microphone's audio is missing."""
     tracks = [
-        one
-        for one in timeline.tracks
-        if one.source == "microphone" and person_of(one.participant) == person
+        track
+        for track in timeline.tracks
+        if track.source == "microphone" and person_of(track.participant) == person
     ]
-    live = [one for track in tracks if not is_late_track(track) for one in track.segments]
+    live = [seg for track in tracks if not is_late_track(track) for seg in track.segments]
     recorded = _spans(live)
-    closed: dict[float, str] = {one.start_ms + one.duration_ms: one.closed for one in live}
+    closed: dict[float, str] = {seg.start_ms + seg.duration_ms: seg.closed for seg in live}
     if not timeline.ended and closed and closed[max(closed)] == "cut":
         turns = clip_spans(turns, 0, max(closed))  # the next segment is still being written
-    holes, names = subtract_spans(turns, recorded), {one.track for one in tracks}
+    holes, names = subtract_spans(turns, recorded), {track.track for track in tracks}
     # A gap of the manifest also covers a drop that began before the turn.
     gaps = (gap for gap in timeline.gaps if gap.track in names)
     stated = (part for gap in gaps for part in clip_spans(holes, gap.from_ms, gap.to_ms))
-    theirs = [hole for hole in holes if closed.get(hole[0]) not in CLOSED_BY_RECORDER]
-    drops = merge_spans([*cut_off(theirs, recorded, closed), *stated])
-    late = _spans(one for track in filter(is_late_track, tracks) for one in track.segments)
+    own_holes = [hole for hole in holes if closed.get(hole[0]) not in CLOSED_BY_RECORDER]
+    drops = merge_spans([*cut_off(own_holes, recorded, closed), *stated])
+    late = _spans(seg for track in filter(is_late_track, tracks) for seg in track.segments)
     return subtract_spans(until_muted(drops, state, person), late)
 
 
 def _spans(segments: Iterable[PlaybackSegment]) -> list[Span]:
-    return merge_spans((one.start_ms, one.start_ms + one.duration_ms) for one in segments)
+    return merge_spans((seg.start_ms, seg.start_ms + seg.duration_ms) for seg in segments)
 
 
 def is_late_track(track: PlaybackTrack) -> bool:
@@ -136,7 +138,7 @@ def is_late_track(track: PlaybackTrack) -> bool:
 
 
 def late_reason(state: State, from_ms: float, to_ms: float) -> str:
-    """While the recorder was down, nobody knows whether the cell heard the speaker."""
+    """Explains late speech as unrecorded if the recorder was mostly down, else as unheard."""
     down = sum(b - a for a, b in clip_spans(recorder_gaps(state), from_ms, to_ms))
     mostly = 2 * down > to_ms - from_ms
     return say("recordings.late.unrecorded" if mostly else "recordings.late.unheard")

@@ -1,4 +1,4 @@
-"""Cached index of a recording, from our copy of its manifest and the received log."""
+"""The committee's cached index of a received recording, and access to its verified segments."""
 
 import json
 from collections import OrderedDict

@@ -20,9 +20,9 @@ MAX_NAMED = 8  # tracks
 def explaining(
     restores: Sequence[Restore], written: datetime, supplied: Iterable[datetime] = ()
 ) -> Restore | None:
-    """The restore that lost a file written then. `supplied`: when the cell gave us the file."""
+    """Returns the restore that explains a file's loss, unless the cell `supplied` it later."""
     last = max(supplied, default=written)
-    return next((one for one in restores if one.covers(written) and last <= one.restored_at), None)
+    return next((row for row in restores if row.covers(written) and last <= row.restored_at), None)
 
 
 def written_at(record: Record) -> datetime:
@@ -30,10 +30,9 @@ def written_at(record: Record) -> datetime:
 
 
 def loss_finding(restore: Restore, lost: Sequence[tuple[Record, str]] | None) -> Finding:
-    """`lost`: the segments that neither side has, each with its track's name; None if not
-    even the manifest arrived.
+    """Builds the finding for segments lost in a restore. Lost audio counts as unchecked.
 
-    Lost sound leaves the recording unchecked, since it is what an officer listens to.
+    `lost` pairs each segment with its track's name, and is None if not even the manifest arrived.
     """
     backup = stamp_vi(restore.backup_at)
     if lost is None:

@@ -22,7 +22,7 @@ log = structlog.get_logger()
 async def load_verified_segment(
     services: CoreServices, row: ReceivedReport, record: Record
 ) -> bytes:
-    """The segment as the recorder made it: ours, or the cell's, which is then stored.
+    """Returns a verified segment from our replica, or else fetches and stores the cell's.
 
     Raises Unavailable, NotFound or Conflict.
     """

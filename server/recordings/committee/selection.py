@@ -28,12 +28,12 @@ class SpeakerInterval(NamedTuple):
 
 def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
     """Return who presided or had the floor when. The last intervals have no end."""
-    found, since = list[SpeakerInterval](), dict[str, int]()
+    ended, since = list[SpeakerInterval](), dict[str, int]()
     for at, people in _on_stage(log):
         for person in since.keys() - people:
-            found.append(SpeakerInterval(person, since.pop(person), at))
+            ended.append(SpeakerInterval(person, since.pop(person), at))
         since |= dict.fromkeys(people - since.keys(), at)
-    return found + [SpeakerInterval(person, begin, 2**53) for person, begin in since.items()]
+    return ended + [SpeakerInterval(person, begin, 2**53) for person, begin in since.items()]
 
 
 def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
@@ -56,7 +56,7 @@ def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
 
 
 def select_segments(
-    segments: Sequence[Record], seen: Sequence[SpeakerInterval], everything: bool
+    segments: Sequence[Record], spans: Sequence[SpeakerInterval], everything: bool
 ) -> list[Record]:
     """Return the wanted segments in order of priority: audio, screens, then cameras."""
 
@@ -64,11 +64,11 @@ def select_segments(
         camera = 1 if record["source"] != "camera" else 2
         return 0 if record["kind"] == "audio" else camera, record["start_utc_ms"]
 
-    wanted = [one for one in segments if everything or turn(one)[0] < 2 or in_view(one, seen)]
+    wanted = [row for row in segments if everything or turn(row)[0] < 2 or in_view(row, spans)]
     return sorted(wanted, key=turn)
 
 
-def in_view(segment: Record, seen: Sequence[SpeakerInterval]) -> bool:
+def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:
     begin = segment["start_utc_ms"]
     end, person = begin + segment["duration_ms"], person_of(segment)
-    return any(one.person == person and one.begin < end and begin < one.end for one in seen)
+    return any(span.person == person and span.begin < end and begin < span.end for span in spans)

@@ -1,4 +1,4 @@
-"""HTTP handlers for films, shared by the cell's leaders and the committee's officers."""
+"""HTTP handlers and the render queue for films, at the cell and at the committee."""
 
 import json
 from functools import partial
@@ -61,22 +61,22 @@ async def request_film(call: Call) -> Films:
 
 
 async def stop_film(call: Call) -> Films:
-    """The parts rendered so far are kept."""
+    """Stops rendering a session's film, keeping the parts rendered so far."""
     if row := await _row(call, "making"):
         await call.services.database.write(store.change, row, {"state": "stopped"})
     return await list_films(call)
 
 
 async def read_film(call: Call) -> Response:
-    """The film, in the ranges that a player asks for. The access record names it by its hash."""
+    """Serves a rendered film with range support, and logs the access with the film's hash."""
     assert isinstance(call.request, Request)
     row = await _done(call)
     session_id, kind = row.session_id, row.kind
     await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
-    named = {"Content-Disposition": f'inline; filename="{await _download_name(call, row)}"'}
+    headers = {"Content-Disposition": f'inline; filename="{await _download_name(call, row)}"'}
     pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
     try:
-        return await range_response(call.request, pieces, f"{kind}/mp4", named)
+        return await range_response(call.request, pieces, f"{kind}/mp4", headers)
     except BlobMissing:
         gone = NotFound("film_damaged")
         lost = {**store.ANEW, "state": "stopped", "why": gone.message}
@@ -87,8 +87,8 @@ async def read_film(call: Call) -> Response:
 async def read_provenance(call: Call) -> Response:
     row = await _done(call)
     name = f"{await _download_name(call, row)}.json"
-    named = {"Content-Disposition": f'attachment; filename="{name}"'}
-    return Response(row.parentage, headers=named, media_type="application/json")
+    headers = {"Content-Disposition": f'attachment; filename="{name}"'}
+    return Response(row.parentage, headers=headers, media_type="application/json")
 
 
 async def _download_name(call: Call, row: FilmRow) -> str:
@@ -100,7 +100,7 @@ async def _purpose(call: Call) -> dict[str, str]:
 
 
 async def _rows(call: Call) -> dict[str, FilmRow]:
-    """An officer's access to them is written to the access log."""
+    """Returns the session's film rows by kind, and logs an officer's access."""
     if not session_keys.is_cell(call.services):
         await access_dossier(call)
     return await call.services.database.read(store.films_by_kind, call.path["session_id"])
@@ -120,13 +120,13 @@ async def _done(call: Call) -> FilmRow:
 
 
 def _film(row: FilmRow) -> Film:
-    made = json.loads(row.parentage)["record"] if row.parentage else {}
+    record = json.loads(row.parentage)["record"] if row.parentage else {}
     return Film(
         kind=row.kind,
         state=row.state,
-        percent=100 if made else 95 * row.parts_done // max(row.parts, 1),
+        percent=100 if record else 95 * row.parts_done // max(row.parts, 1),
         why=row.why,
         left_out=len(row.left_out),
-        bytes=made.get("bytes", 0),
-        sha256=made.get("sha256", ""),
+        bytes=record.get("bytes", 0),
+        sha256=record.get("sha256", ""),
     )

@@ -59,8 +59,8 @@ class FilmRenderJob:
             done, self.left_out = self.row.parts_done, set(self.row.left_out)
         for number in range(done, parts):
             await self._part(footage, number)
-            far = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}
-            if not await self._update_row({"source": source, **far}):
+            state = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}
+            if not await self._update_row({"source": source, **state}):
                 return
         film = await self._joined(footage)
         await derived.put_file(self.services, self.session, film_file_name(self.kind), film)
@@ -74,7 +74,7 @@ class FilmRenderJob:
         part = await in_thread_pool(footage.script.part, number)
         if self.kind == "audio":
             part = replace(part, shots=())
-        wanted = {one.file for one in (*part.voices, *(s.picture for s in part.shots)) if one}
+        wanted = {clip.file for clip in (*part.voices, *(s.picture for s in part.shots)) if clip}
         scale = 2 if footage.script.screens else 1  # so that a shared page can be read
         data, used = await render.render_part(part, await footage.files(wanted), scale, self.folder)
         self.left_out |= wanted - used

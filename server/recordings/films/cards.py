@@ -1,7 +1,4 @@
-"""Draws the title card around a film's picture.
-
-It is drawn here so that no user-supplied text becomes part of an ffmpeg command.
-"""
+"""Draws the title card around a film's picture."""
 
 from pathlib import Path
 
@@ -14,7 +11,10 @@ WIDTH, HEIGHT, BAND = 640, 360, 56  # of a camera's picture, and the words above
 
 
 def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
-    """Draw the card for a shot. A `warning` replaces the line that names the vote or item."""
+    """Draws a shot's title card with Pillow, so that no user text enters an ffmpeg command.
+
+    A `warning` replaces the line that names the vote or item.
+    """
     card = Image.new("RGB", (WIDTH * scale, (BAND + HEIGHT) * scale), "black")
     pen = ImageDraw.Draw(card)
     pen.rectangle((0, 0, card.width, BAND * scale - 1), "#26262b")

@@ -20,7 +20,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
     if row is None:
         return None
     from server.recordings.films.assembly import (
-        FilmRenderJob,  # which a worker need not wait for as it starts
+        FilmRenderJob,  # imported late, to keep the worker's start-up fast
     )
 
     work = spawn(FilmRenderJob(services, row).run())

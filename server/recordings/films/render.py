@@ -40,7 +40,7 @@ log = structlog.get_logger()
 async def render_part(
     planned: Part, files: Mapping[str, bytes], scale: int, folder: Path
 ) -> tuple[bytes, set[str]]:
-    """The part as Matroska, and which of `files` are in it: all that can be decoded.
+    """Renders one part of a film as Matroska, and returns it with the decodable files' names.
 
     Without shots it is sound only. Raises Conflict or Unavailable.
     """
@@ -58,7 +58,7 @@ async def render_part(
 
 
 async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
-    """The film, of the parts `0.mkv`, `1.mkv`, … in the folder. Raises Conflict or Unavailable."""
+    """Joins the folder's parts `0.mkv`, `1.mkv`, … into an MP4. Raises Conflict or Unavailable."""
     listed = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
     votes = script.subtitles() if pictures else ""
     for name, text in (("parts", listed), ("chapters", script.chapters()), ("votes", votes)):
@@ -82,12 +82,14 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
         return ffmpeg.input(name, **_READ_AS[kind])[f"{kind}:0"]
 
     audible = [clip for clip in planned.voices if clip.file in files]
-    voices = [_voice(read(one, "a", n), one.start - planned.start) for n, one in enumerate(audible)]
+    voices = [
+        _voice(read(clip, "a", n), clip.start - planned.start) for n, clip in enumerate(audible)
+    ]
     sound = _mix_audio(voices, planned.end - planned.start)
-    how = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
+    codec = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
     if not planned.shots:
-        return ffmpeg.output(sound, "part.mkv", **how)
-    unheard = ", ".join(dict.fromkeys(one.who for one in planned.voices if one not in audible))
+        return ffmpeg.output(sound, "part.mkv", **codec)
+    unheard = ", ".join(dict.fromkeys(clip.who for clip in planned.voices if clip not in audible))
     warning, shots = unheard and say("film.unheard", names=unheard), []
     for n, shot in enumerate(planned.shots):
         if shot.picture and shot.picture.file not in files:
@@ -100,11 +102,11 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
             shown = shown.overlay(picture, x="(W-w)/2", y=f"(H+{cards.BAND * scale}-h)/2")
         shots.append(shown.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
     video = ffmpeg.concat(*shots).filter("settb", f"1/{FPS}").setpts("N")
-    return ffmpeg.output(video, sound, "part.mkv", **how, **_H264)
+    return ffmpeg.output(video, sound, "part.mkv", **codec, **_H264)
 
 
 def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
-    """From the shot's start on. The last picture stands: a page that does not move sends none."""
+    """Aligns and scales a video for a shot. Holds the last frame, as static screens send none."""
     phase = clip.start % FRAME_MS
     size = cards.WIDTH * scale, cards.HEIGHT * scale
     return (
@@ -119,7 +121,7 @@ def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
 
 
 def _voice(stream: Any, after: int) -> Any:
-    """At its place in the part. Where older recordings have no packets, there is silence."""
+    """Shifts an audio stream to its position in the part, filling missing packets with silence."""
     filled = {"async": 1, "first_pts": 0, "min_hard_comp": 0.01}
     stream = stream.filter("aresample", RATE, **filled).filter("aformat", channel_layouts="mono")
     if after < 0:
@@ -163,7 +165,7 @@ async def _run(graph: Any, folder: Path) -> None:
 
 
 def _job(graph: Any, folder: Path) -> Job:
-    """The limits grow with the inputs: each has its own threads, and a film copies its parts."""
+    """Builds the sandboxed ffmpeg job, with limits that grow with the inputs' count and size."""
     if (program := shutil.which("ffmpeg")) is None:
         raise Unavailable("film_no_ffmpeg")
     options = ["-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
@@ -185,7 +187,7 @@ class _Progress:
         self._changed = time.monotonic()
 
     def watch(self, reports: bytearray) -> bytes:
-        """Reads ffmpeg's reports. Raises LimitExceeded if their figures stand still."""
+        """Parses ffmpeg's progress output. Raises LimitExceeded if it has stalled."""
         end = reports.rfind(b"\n") + 1
         for line in bytes(reports[:end]).splitlines():
             name, _, value = line.partition(b"=")

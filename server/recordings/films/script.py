@@ -18,14 +18,14 @@ from server.recordings.models import Recording, SegmentListed, TimelineMark, Tra
 
 FRAME_MS = 50
 PART_MS = 30_000  # rendered and stored in one step: an interruption loses no more
-MIN_SPEECH_MS = 2000  # whoever is heard for less, without the floor, is not cut to
-SEGMENT_GAP_MS = 500  # between two files of a camera, its last picture stands
-RESULT_MS = 8000  # for which the result of a vote is read
+MIN_SPEECH_MS = 2000  # no cut to a speaker without the floor who speaks for less
+SEGMENT_GAP_MS = 500  # the last frame is held this long between two segments
+RESULT_MS = 8000  # how long a vote's result is shown
 
 
 @dataclass(frozen=True, slots=True)
 class Clip:
-    """A file of the recording, by the name under which it is played."""
+    """One segment of the recording, with its playback name, start time and participant."""
 
     file: str
     start: int
@@ -81,11 +81,11 @@ class EditList:
                 shot = replace(shots.pop(), end=ends)
             shots.append(shot)
         voices = [
-            _clip(track, one)
+            _clip(track, segment)
             for track in self.recording.tracks
             if track.kind == "audio"
-            for one in track.segments
-            if one.start_ms < end and start < one.start_ms + one.duration_ms
+            for segment in track.segments
+            if segment.start_ms < end and start < segment.start_ms + segment.duration_ms
         ]
         return Part(start, end, tuple(shots), tuple(voices))
 
@@ -118,7 +118,7 @@ class EditList:
                 yield closed, min(closed + RESULT_MS, limit), vote.detail
 
     def _changes(self, start: int) -> Iterator[int]:
-        """Every moment at which something else may have to be shown."""
+        """Yields every time at which the film may have to cut to another shot."""
         for mark in (*self._floors, *self._speeches, *self._items):
             yield from (mark.at_ms, self._end(mark))
         for begins, ends, _ in self._votes:
@@ -126,8 +126,8 @@ class EditList:
         for gap in self.recording.gaps:
             yield from (gap.from_ms, gap.to_ms)
         for track in (*self.screens, *self._cameras):
-            for one in track.segments:
-                yield from (one.start_ms, one.start_ms + one.duration_ms + SEGMENT_GAP_MS)
+            for seg in track.segments:
+                yield from (seg.start_ms, seg.start_ms + seg.duration_ms + SEGMENT_GAP_MS)
         yield start + -(round(self.recording.started_at.timestamp() * 1000) + start) % 60_000
 
     def _shot(self, at: int, end: int) -> Shot:
@@ -160,11 +160,11 @@ class EditList:
         return max(begun, key=claim, default=None)
 
     def _cameras_of(self, speaker: TimelineMark | None) -> list[TrackListed]:
-        """Whoever sent nothing of their own sits in the meeting room."""
+        """Returns the speaker's camera tracks, or the room's if they sent no media of their own."""
         if speaker is None:
             return self._cameras
         sends = any(track.person == speaker.person for track in self.recording.tracks)
-        return [one for one in self._cameras if one.person == (speaker.person if sends else None)]
+        return [cam for cam in self._cameras if cam.person == (speaker.person if sends else None)]
 
     def _marks(self, kind: str) -> list[TimelineMark]:
         return [mark for mark in self.recording.marks if mark.kind == kind]
@@ -175,7 +175,7 @@ class EditList:
 
 def _first(tracks: list[TrackListed], at: int) -> Clip | None:
     for track in tracks:
-        if begun := bisect_right(track.segments, at, key=lambda one: one.start_ms):
+        if begun := bisect_right(track.segments, at, key=lambda segment: segment.start_ms):
             last = track.segments[begun - 1]
             if at < last.start_ms + last.duration_ms + SEGMENT_GAP_MS:
                 return _clip(track, last)
@@ -195,7 +195,7 @@ def _stamp(ms: int) -> str:
 
 
 def _line(text: str, most: int) -> str:
-    """ffmpeg has no escape for a backslash that holds in subtitles or at the end of a line."""
+    """Shortens text to one line and replaces backslashes, which ffmpeg cannot always escape."""
     return shorten(" ".join(text.replace("\\", "＼").split()), most)
 
 
@@ -204,5 +204,5 @@ def _metadata(text: str) -> str:
 
 
 def _cue(text: str) -> str:
-    """In subtitles, text between braces is read as styling."""
+    """Escapes text for a subtitle cue, including braces, which would be read as styling."""
     return html.escape(_line(text, 400), quote=False).replace("{", "｛").replace("}", "｝")

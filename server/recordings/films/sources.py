@@ -37,7 +37,7 @@ class Footage:
 
     @property
     def manifest_line(self) -> dict[str, Any]:
-        """The last that lists a file: its hash covers the hashes of all."""
+        """The seq and hash of the manifest's last segment record, which covers all earlier ones."""
         live = (record for record in self.reader.records.values() if not is_late(record))
         last = max(live, key=lambda record: record["seq"])
         return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
@@ -48,36 +48,36 @@ class Footage:
         Raises Refused for failures that affect every file, such as a missing key or a store
         that is down.
         """
-        found = {}
+        plaintexts = {}
         for name in names:
             try:
                 if name in self.within_reach:
-                    found[name] = await self.reader.read_plaintext(*self.within_reach[name])
+                    plaintexts[name] = await self.reader.read_plaintext(*self.within_reach[name])
             except (NotFound, Conflict, Unavailable) as refusal:
                 if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
                     for other in self.at_the_cell:
                         self.within_reach.pop(other, None)
                 elif refusal.code not in _DAMAGE_CODES:
                     raise
-        return found
+        return plaintexts
 
 
 async def load_footage(services: CoreServices, session_id: str) -> Footage:
-    """Raises NotFound, Conflict or Unavailable."""
+    """Loads a finished recording and its edit list. Raises NotFound, Conflict or Unavailable."""
     reader, read = await open_recording(services, session_id), services.database.read
     row = await read(peers.received, session_id)
     state: State | None
-    if row and (ours := await load_recording_index(services, row)):
+    if row and (index := await load_recording_index(services, row)):
         handed = await read(received_files.list_files, row.peer_id, session_id)
-        handed_over = {one.name for one in handed if one.kept_at}
+        handed_over = {file.name for file in handed if file.kept_at}
         state, elsewhere = (
-            ours.state,
-            {ours.files[name] for name in ours.files.keys() - handed_over},
+            index.state,
+            {index.files[name] for name in index.files.keys() - handed_over},
         )
     else:
         entries = await read(events.entries_after, session_id, 0)
         state, elsewhere = (
-            await in_thread_pool(fold, session_id, (one.logged() for one in entries)),
+            await in_thread_pool(fold, session_id, (entry.logged() for entry in entries)),
             set(),
         )
     live = _without_late_speech(reader.timeline)
@@ -93,11 +93,11 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
 
 
 def _without_late_speech(timeline: Timeline) -> Timeline:
-    """A film holds what was recorded live, and is the same whenever a supplement arrives."""
+    """Removes speech uploaded later from the timeline, so a film never depends on its arrival."""
     tracks = tuple(track for track in timeline.tracks if not is_late_track(track))
-    segments = [one for track in tracks for one in track.segments]
-    start = min((one.start_ms for one in segments), default=0)
-    end = max((one.start_ms + one.duration_ms for one in segments), default=0)
+    segments = [segment for track in tracks for segment in track.segments]
+    start = min((segment.start_ms for segment in segments), default=0)
+    end = max((segment.start_ms + segment.duration_ms for segment in segments), default=0)
     return replace(timeline, tracks=tracks, start_ms=start, end_ms=end)
 
 

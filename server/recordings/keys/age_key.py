@@ -22,7 +22,7 @@ _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 
 
 def identities(services: CoreServices) -> list[str]:
-    """Every private key that is here, today's first."""
+    """Returns all of the installation's private age keys, the current one first."""
     config, first = services.config, _first(services.keys)
     return [
         *_read_identities(config.keys_dir / FILE),
@@ -32,7 +32,7 @@ def identities(services: CoreServices) -> list[str]:
 
 
 def recipient(services: CoreServices) -> str:
-    """The public half of today's key."""
+    """Returns the installation's current public age key."""
     return recipient_of_identity(identities(services)[0])
 
 
@@ -63,17 +63,17 @@ def preserve_derived_key(folder: Path) -> None:
 
 
 def parse_identities(text: bytes) -> list[str]:
-    """The keys of an age identity file; a damaged line opens nothing and is left out."""
-    found = []
+    """Returns the private keys in an age identity file, skipping damaged lines."""
+    keys = []
     for line in text.decode("ascii", "replace").splitlines():
         if line.startswith(PREFIX):
             with suppress(IdentityError):
-                found.append(str(x25519.Identity.from_str(line.strip())))
-    return found
+                keys.append(str(x25519.Identity.from_str(line.strip())))
+    return keys
 
 
 def encode_identity(secret: bytes) -> str:
-    """32 bytes as age writes a private key: in Bech32 (BIP 173), which is all that it reads."""
+    """Encodes a 32-byte secret as an age private key, in Bech32 (BIP 173)."""
     padded = int.from_bytes(secret) << 4
     groups = [padded >> shift & 31 for shift in range(255, -1, -5)]
     prefix, check = PREFIX.lower().encode(), 1

@@ -13,10 +13,10 @@ class RecipientCache:
     """
 
     def __init__(self) -> None:
-        self._told: dict[str, tuple[str, str]] = {}  # by session: which recorder, what
+        self._told: dict[str, tuple[str, str]] = {}  # session id -> (recorder, public key)
 
     async def recipient_of(self, services: CoreServices, session_id: str, recorder: str) -> str:
-        """A recorder without a name may be a new one each time."""
+        """Returns the session's public encryption key. Not cached for an unnamed recorder."""
         to, recipient = self._told.get(session_id, ("", ""))
         if not recorder or to != recorder:
             recipient = await recipient_for(services, session_id)

@@ -1,8 +1,4 @@
-"""`chibo rotate-recording-key`: creates a new age key and rewraps each session's key.
-
-No segment is touched, and the server may keep running. If the command is interrupted,
-everything can still be decrypted.
-"""
+"""`chibo rotate-recording-key`: creates a new age key and rewraps each session's key."""
 
 import asyncio
 
@@ -14,11 +10,14 @@ from server.store.recordings import retention
 
 
 async def rotate(services: CoreServices) -> str:
-    """What was done, and what is left to people."""
+    """Creates a new age key, rewraps each session's key and returns a summary.
+
+    No segment is touched and the server may keep running. An interruption loses nothing.
+    """
     database, folder = services.database, services.config.keys_dir
     await asyncio.to_thread(age_key.rotate_archive_key, folder)
     await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
-    done, closed = 0, list[str]()
+    done, failed = 0, list[str]()
     for session_id in await database.read(retention.all_sessions):
         for which in (session_keys.OWN_KEY_FILE, session_keys.ESCROWED_KEY_FILE):
             data = await session_keys.read_key_file(services, session_id, which)
@@ -26,6 +25,6 @@ async def rotate(services: CoreServices) -> str:
                 await session_keys.store_key(services, key, which)
                 done += 1
             elif data:
-                closed.append(session_id)
-    left = f" {say('vault.not_rotated', sessions=', '.join(closed))}" if closed else ""
+                failed.append(session_id)
+    left = f" {say('vault.not_rotated', sessions=', '.join(failed))}" if failed else ""
     return say("vault.rotated", count=done, file=folder / age_key.FILE) + left

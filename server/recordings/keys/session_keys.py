@@ -43,12 +43,12 @@ class SessionKey:
         return encryptor(self.recipient)(data)
 
     def decrypt(self, data: bytes) -> bytes:
-        """Raises Conflict."""
+        """Decrypts data with the session's keys. Raises Conflict if none fits."""
         return decrypt_with(data, self.identities)
 
     def wrap_for(self, *recipients: str) -> bytes:
         """Return an identity file for `age -i`, encrypted to `recipients`."""
-        lines = "".join(f"{one}\n" for one in self.identities).encode()
+        lines = "".join(f"{identity}\n" for identity in self.identities).encode()
         return encryptor(*recipients)(_heading(self.session_id) + lines)
 
 
@@ -70,8 +70,8 @@ def unwrap_key(services: CoreServices, session_id: str, data: bytes) -> SessionK
         text = decrypt_with(data, age_key.identities(services))
     except Conflict:
         return None
-    found = tuple(age_key.parse_identities(text)) if text.startswith(_heading(session_id)) else ()
-    return SessionKey(session_id, found) if found else None
+    keys = tuple(age_key.parse_identities(text)) if text.startswith(_heading(session_id)) else ()
+    return SessionKey(session_id, keys) if keys else None
 
 
 async def session_key(services: CoreServices, session_id: str) -> SessionKey:
@@ -98,8 +98,8 @@ async def recipient_for(services: CoreServices, session_id: str) -> str:
     If the session's key is unavailable, recording goes on, encrypted to the archive key.
     """
     try:
-        named = services.config.recording_recipient
-        return named or (await session_key(services, session_id)).recipient
+        configured = services.config.recording_recipient
+        return configured or (await session_key(services, session_id)).recipient
     except (Conflict, Unavailable) as refusal:
         _warn(session_id, refusal.code)
         return age_key.recipient(services)
@@ -107,20 +107,20 @@ async def recipient_for(services: CoreServices, session_id: str) -> str:
 
 @lru_cache(maxsize=256)
 def _warn(session_id: str, reason: str) -> None:
-    """Warn only once, because the recorder polls every second."""
+    """Logs a missing session key only once, because the recorder polls every second."""
     log.warning("no_session_key", session=session_id, reason=reason)
 
 
 async def segment_key(services: CoreServices, session_id: str) -> SessionKey | None:
-    """The key that the recorder was given, if it is here and ours opens it."""
+    """Returns the key of the session's recording, or None if it is missing or undecryptable."""
     which = OWN_KEY_FILE if is_cell(services) else ESCROWED_KEY_FILE
     return unwrap_key(services, session_id, await read_key_file(services, session_id, which))
 
 
 async def has_key(services: CoreServices, session_id: str) -> bool:
     """Return whether we have the session's key, or a configured key for all sessions."""
-    given = services.config.recording_identity_file.is_file()
-    return given or await segment_key(services, session_id) is not None
+    configured = services.config.recording_identity_file.is_file()
+    return configured or await segment_key(services, session_id) is not None
 
 
 async def decryption_identities(services: CoreServices, session_id: str) -> list[str]:
@@ -159,7 +159,7 @@ async def destroy_keys(services: CoreServices, session_id: str) -> None:
 
 
 async def require_not_destroyed(services: CoreServices, session_id: str) -> None:
-    """Raises Conflict once this installation has signed for its destruction."""
+    """Raises Conflict if this installation has certified the recording's destruction."""
     if await services.database.read(retention.destroyed, session_id):
         raise Conflict("recording_destroyed")
 
@@ -169,7 +169,7 @@ def is_cell(services: CoreServices) -> bool:
 
 
 async def _key_recipients(services: CoreServices, session_id: str) -> list[str]:
-    """Our key, and the audit key of the session's own committee."""
+    """Returns the public keys that wrap a session's key: ours and its committee's audit key."""
     read, today = services.database.read, vietnam_day(services.clock())
     committee = await read(routing.committee_of_session, session_id, today)
     audit = await read(key_values.get, AUDIT + committee.id) if committee else None

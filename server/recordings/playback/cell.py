@@ -23,7 +23,7 @@ _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nos
 
 
 async def build_recording(services: Services, session_id: str, base: str = "") -> Recording:
-    """The session's recording as players take it, its files under `base`.
+    """Returns the recording's tracks and timeline for the player, with file URLs under `base`.
 
     Raises NotFound when nothing of it is on disk, or it is encrypted and no key is here; Conflict
     when the key here does not open it.
@@ -36,10 +36,7 @@ async def build_recording(services: Services, session_id: str, base: str = "") -
 
 
 async def open_recording_file(services: Services, session_id: str, file: str) -> Response:
-    """One file that `build_recording` names, in whole or in the ranges that the request asks for.
-
-    The response reads the Range header itself. Raises NotFound for any other name.
-    """
+    """Serves a decrypted segment, with range support, or the thumbnail. Raises NotFound."""
     reader = await open_recording(services, session_id)
     if file == THUMBNAIL:
         return await thumbnail_of(reader, reader.records)
@@ -54,8 +51,7 @@ def media_response(data: bytes, kind: str) -> Response:
 
 
 async def open_evidence(services: Services, session_id: str, file: str) -> Response:
-    """The manifest, or a segment under its name there, as the recorder left it: hashes hold of
-    these bytes, also where a segment is encrypted. Raises NotFound for any other name."""
+    """Serves the manifest or a segment undecrypted, so that its hash matches. Raises NotFound."""
     data = await read_raw(services, session_id, file)
     kind = "text/plain" if file == MANIFEST else "application/octet-stream"
     return RangeResponse(data, headers=_HEADERS, media_type=kind)
@@ -63,10 +59,10 @@ async def open_evidence(services: Services, session_id: str, file: str) -> Respo
 
 async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]]) -> Response:
     """Render a thumbnail of an ended recording on each request; it is never stored."""
-    found = moment(reader.timeline, among) if reader.timeline.ended else None
-    if found is None:
+    frame = moment(reader.timeline, among) if reader.timeline.ended else None
+    if frame is None:
         raise NotFound()
-    track, index, second = found
+    track, index, second = frame
     try:
         picture = await in_thread_pool(thumbnail, await reader.read_plaintext(track, index), second)
     except (RecordingError, Conflict):
@@ -75,9 +71,8 @@ async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]
 
 
 async def _require_key(services: Services, reader: RecordingReader) -> None:
-    """Before a player lists encrypted segments: does a key here decrypt the first? What else is
-    wrong with that one shows when it is played."""
-    first = next((place for place, one in reader.records.items() if is_encrypted(one)), None)
+    """Raises if no local key decrypts the recording's first encrypted segment."""
+    first = next((place for place, record in reader.records.items() if is_encrypted(record)), None)
     if first is None:
         return
     try:

@@ -48,37 +48,37 @@ async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording
     """
     services, cell_unreachable = call.services, False
     await session_keys.require_not_destroyed(services, row.session_id)
-    ours, here = await load_recording_index(services, row), await _stored_file_names(services, row)
+    index, here = await load_recording_index(services, row), await _stored_file_names(services, row)
     gone = await services.database.read(retention.certificates, row.session_id)  # at the cell
-    if ours is None or not ours.whole:
+    if index is None or not index.whole:
         async with PeerClient(services.keys, services.clock) as client:
             cell_unreachable = await refresh_manifest(services, client, row) == "away"
-        ours = await load_recording_index(services, row)
-    elif not gone and not ours.files.keys() <= here:
+        index = await load_recording_index(services, row)
+    elif not gone and not index.files.keys() <= here:
         cell_unreachable = not await _probe_cell(services, row)
     base = f"/api/officer/sessions/{row.session_id}/recording"
-    if ours is None or (
-        ours.encrypted and not await session_keys.has_key(services, row.session_id)
+    if index is None or (
+        index.encrypted and not await session_keys.has_key(services, row.session_id)
     ):
         description = await _fetch_from_cell(
             services, row
         )  # only the cell can decrypt the files, so it must be reachable
-        if ours is None:
+        if index is None:
             return _recording_view(rebase_urls(description, base))
-    found = _recording_view(await in_thread_pool(recording_of, ours.state, ours.timeline, base))
+    view = _recording_view(await in_thread_pool(recording_of, index.state, index.timeline, base))
     if gone:
-        return _only_local_files(found, ours, here).model_copy(update={"elsewhere": ()})
-    return _only_local_files(found, ours, here) if cell_unreachable else found
+        return _only_local_files(view, index, here).model_copy(update={"elsewhere": ()})
+    return _only_local_files(view, index, here) if cell_unreachable else view
 
 
-def _recording_view(found: Recording) -> HandedRecording:
-    return HandedRecording(**dict(found))
+def _recording_view(recording: Recording) -> HandedRecording:
+    return HandedRecording(**dict(recording))
 
 
 async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str]:
     """Names of the files in our own store."""
     files = await services.database.read(store.list_files, row.peer_id, row.session_id)
-    return {one.name for one in files if one.kept_at}
+    return {file.name for file in files if file.kept_at}
 
 
 async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
@@ -96,7 +96,7 @@ async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
 
 
 async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording:
-    """As the cell describes it. Raises Unavailable or NotFound."""
+    """Fetches the cell's own description of a recording. Raises Unavailable or NotFound."""
     path = f"/api/peer/sessions/{row.session_id}/recording"
     async with PeerClient(services.keys, services.clock) as client:
         try:
@@ -108,22 +108,22 @@ async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording
 
 
 def _only_local_files(
-    found: HandedRecording, ours: RecordingIndex, here: Collection[str]
+    recording: HandedRecording, index: RecordingIndex, here: Collection[str]
 ) -> HandedRecording:
-    """Without the files that are only at the cell, and with the names of those whom they show."""
-    playable = {ours.files[name] for name in ours.files.keys() & here}
+    """Drops segments stored only at the cell, and lists the participants who are affected."""
+    playable = {index.files[name] for name in index.files.keys() & here}
     tracks, elsewhere = [], list[str]()
-    for track in found.tracks:
-        left = [one for one in track.segments if one.url.rpartition("/")[2] in playable]
+    for track in recording.tracks:
+        left = [seg for seg in track.segments if seg.url.rpartition("/")[2] in playable]
         if len(left) < len(track.segments):
             elsewhere.append(track.name)
         if left:
             tracks.append(track.model_copy(update={"segments": left}))
     names = tuple(dict.fromkeys(elsewhere))
-    return found.model_copy(update={"tracks": tracks, "thumbnail": None, "elsewhere": names})
+    return recording.model_copy(update={"tracks": tracks, "thumbnail": None, "elsewhere": names})
 
 
-def rebase_urls(found: Recording, base: str) -> Recording:
+def rebase_urls(recording: Recording, base: str) -> Recording:
     """Move every URL under `base`; only the last path segment of the cell's is trusted."""
 
     def own(url: str) -> str:
@@ -133,18 +133,18 @@ def rebase_urls(found: Recording, base: str) -> Recording:
         track.model_copy(
             update={"segments": [s.model_copy(update={"url": own(s.url)}) for s in track.segments]}
         )
-        for track in found.tracks
+        for track in recording.tracks
     ]
-    thumbnail = own(found.thumbnail) if found.thumbnail else None
-    return found.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
+    thumbnail = own(recording.thumbnail) if recording.thumbnail else None
+    return recording.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
 
 
 async def serve_recording_file(call: Call, row: ReceivedReport) -> Response:
-    """One file, or the range of it that the player asks for."""
+    """Serves a recording file to an officer, from our copy or else through the cell."""
     await session_keys.require_not_destroyed(call.services, row.session_id)
-    ours = await load_recording_index(call.services, row)
-    record = ours.records.get(call.path["file"]) if ours else None
-    if ours and record is None and call.path["file"] != THUMBNAIL:
+    index = await load_recording_index(call.services, row)
+    record = index.records.get(call.path["file"]) if index else None
+    if index and record is None and call.path["file"] != THUMBNAIL:
         raise NotFound("no_recording")  # the recorder wrote no such file
     if record is None:
         with suppress(NotFound):
@@ -166,14 +166,14 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row.session_id}/recording/{file}"
     to = PeerAddress(row.peer_id, row.url)
-    asked = call.request.headers.get("range")
+    byte_range = call.request.headers.get("range")
     async with AsyncExitStack() as stack:
         client = await stack.enter_async_context(
             PeerClient(call.services.keys, call.services.clock)
         )
         try:
             response = await stack.enter_async_context(
-                client.stream(to, path, {"range": asked} if asked else {})
+                client.stream(to, path, {"range": byte_range} if byte_range else {})
             )
         except PeerUnavailable:
             raise Unavailable("cell_away") from None
@@ -186,10 +186,10 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
             name: response.headers[name] for name in PROXIED_HEADERS if name in response.headers
         }
         headers["Cache-Control"] = "private, no-store"
-        held = stack.pop_all()
+        resources = stack.pop_all()
 
         async def body() -> AsyncIterator[bytes]:
-            async with held:
+            async with resources:
                 async for chunk in response.aiter_raw():
                     yield chunk
 
@@ -218,5 +218,5 @@ async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
         await open_recording(services, row.session_id),
         await _stored_file_names(services, row),
     )
-    held = {place for place, one in reader.records.items() if segment_basename(one) in here}
-    return await thumbnail_of(reader, held)
+    stored = {place for place, record in reader.records.items() if segment_basename(record) in here}
+    return await thumbnail_of(reader, stored)

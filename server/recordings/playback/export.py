@@ -43,7 +43,7 @@ from voting.signing import canonical_bytes
 async def recording_files(
     services: CoreServices, session_id: str, with_segments: bool
 ) -> AsyncIterator[tuple[str, bytes]]:
-    """Manifest and supplement, and those of their files that are here. Raises Unavailable."""
+    """Yields the name and bytes of each locally stored recording file, for an export."""
     read = services.database.read
     row = await _report(services, session_id)
     lines = await manifest_of(services, session_id)
@@ -76,13 +76,13 @@ async def recording_files(
 
 
 async def _report(services: CoreServices, session_id: str) -> ReceivedReport | None:
-    """None at a cell."""
+    """Returns the session's received report at a committee, or None at a cell."""
     read = services.database.read
     return None if session_keys.is_cell(services) else await read(peers.received, session_id)
 
 
 async def manifest_of(services: CoreServices, session_id: str) -> bytes:
-    """The recorder's, or the copy that a committee believes; empty when there is none."""
+    """Returns the recording's manifest, at a committee its trusted copy; empty if none."""
     row = await _report(services, session_id)
     if row is None:
         with suppress(NotFound):

@@ -43,7 +43,7 @@ class RecordingReader:
 
 
 async def open_recording(services: CoreServices, session_id: str) -> RecordingReader:
-    """Asks for no permission. Raises NotFound, or Conflict for one that was destroyed."""
+    """Opens a recording without checking access. Raises NotFound, or Conflict if destroyed."""
     await session_keys.require_not_destroyed(services, session_id)
     if session_keys.is_cell(services):
         try:
@@ -65,12 +65,12 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
             await session_keys.decryption_identities(services, session_id),
         )
     row = await services.database.read(peers.received, session_id)
-    ours = await load_recording_index(services, row) if row else None
-    if row is None or ours is None:
+    index = await load_recording_index(services, row) if row else None
+    if row is None or index is None:
         raise NotFound("no_recording")
     return RecordingReader(
-        ours.timeline,
-        {(one["track"], one["index"]): one for one in ours.records.values()},
+        index.timeline,
+        {(record["track"], record["index"]): record for record in index.records.values()},
         lambda record: segments.load_verified_segment(services, row, record),
         await session_keys.decryption_identities(services, session_id),
     )

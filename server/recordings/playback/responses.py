@@ -8,14 +8,14 @@ from server.http.ranges import parse_range
 
 
 class RangeResponse(Response):
-    """Media in memory, in whole or in the one range that the request asks for (RFC 9110 §14)."""
+    """Serves media from memory, so no plaintext reaches a disk, with ranges (RFC 9110 §14)."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         data, size = bytes(self.body), len(self.body)
         self.headers["Accept-Ranges"] = "bytes"
-        asked = parse_range(Headers(scope=scope).get("range", ""))
-        if asked is not None:
-            first, last = asked
+        byte_range = parse_range(Headers(scope=scope).get("range", ""))
+        if byte_range is not None:
+            first, last = byte_range
             if first is None:
                 first, last = max(0, size - (last or 0)), size - 1
             last = size - 1 if last is None else min(last, size - 1)

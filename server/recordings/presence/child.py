@@ -1,4 +1,4 @@
-"""The confined process that decodes a sample: its files come from another installation.
+"""The sandboxed process that decodes a sample of another installation's recording.
 
 It reads the files `N.audio` and `N.video` of its folder and prints the result as JSON.
 """
@@ -29,8 +29,8 @@ def measure_folder(folder: Path) -> dict[str, Any]:
             if trace is not None:
                 traces[int(path.stem)] = trace
         numbers = list(traces)
-        found = measures.find_repeats(list(traces.values()), like)
-        repeats += [(numbers[first], numbers[second], lag) for first, second, lag in found]
+        matches = measures.find_repeats(list(traces.values()), like)
+        repeats += [(numbers[first], numbers[second], lag) for first, second, lag in matches]
     return {"contents": contents, "repeats": repeats}
 
 

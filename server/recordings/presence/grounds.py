@@ -31,41 +31,41 @@ async def recorded_presence(
     log: Sequence[VerifiedEntry],
     recording: RecordingEvidence,
 ) -> Outside:
-    found = await services.database.read(samples.results, row.peer_id, row.session_id)
+    results = await services.database.read(samples.results, row.peer_id, row.session_id)
     try:
-        return await in_thread_pool(_from_evidence, log, recording, found)
+        return await in_thread_pool(_from_evidence, log, recording, results)
     except MALFORMED_DATA_ERRORS:  # the checks of log and manifest say so
         return Outside()
 
 
 def _from_evidence(
-    log: Sequence[VerifiedEntry], recording: RecordingEvidence, found: Found | None
+    log: Sequence[VerifiedEntry], recording: RecordingEvidence, results: Found | None
 ) -> Outside:
     copy = trusted_manifest(log, recording)
     manifest = read_manifest(copy.lines) if copy else 0
     if isinstance(manifest, int):
         return Outside()
-    if found is None and recording.destroyed:
+    if results is None and recording.destroyed:
         return Outside(presence=presence_of(log, manifest.segments, {}))
-    grounds = list(sample_grounds(found)) if manifest.segments else []
-    cameras = {person_of(one) for one in manifest.segments if one.get("source") == "camera"}
-    if found and (unseen := cameras - found.get("camera", {}).keys()):
+    grounds = list(sample_grounds(results)) if manifest.segments else []
+    cameras = {person_of(row) for row in manifest.segments if row.get("source") == "camera"}
+    if results and (unseen := cameras - results.get("camera", {}).keys()):
         grounds.append(Ground("info", "sample_left", say("presence.left", count=len(unseen))))
-    return Outside(witnesses=grounds, presence=presence_of(log, manifest.segments, found or {}))
+    return Outside(witnesses=grounds, presence=presence_of(log, manifest.segments, results or {}))
 
 
 def presence_of(
-    log: Sequence[VerifiedEntry], segments: Sequence[Record], found: Found
+    log: Sequence[VerifiedEntry], segments: Sequence[Record], results: Found
 ) -> dict[str, Presence]:
-    """Without a track a person is neither seen nor heard; with one, only a sample can tell."""
-    sent = {(one.get("source"), person_of(one)) for one in segments}
-    check_ins = (one.data for one in log if one.type == "checked-in" and one.data)
+    """Returns whether each person is seen and heard, from their tracks and the sampled media."""
+    sent = {(segment.get("source"), person_of(segment)) for segment in segments}
+    check_ins = (entry.data for entry in log if entry.type == "checked-in" and entry.data)
     in_room = {data.get("person") for data in check_ins if data.get("place") == "in_room"}
 
     def known(source: str, person: str) -> bool | None:
         if (source, person) not in sent:
             return False
-        return _KNOWN.get(found.get(source, {}).get(person, ""))
+        return _KNOWN.get(results.get(source, {}).get(person, ""))
 
     def of(source: str, person: str) -> bool | None:
         own = known(source, person)
@@ -75,22 +75,22 @@ def presence_of(
         return own
 
     people = [*names_of(log), ROOM]
-    return {one: Presence(of("camera", one), of("microphone", one)) for one in people}
+    return {person: Presence(of("camera", person), of("microphone", person)) for person in people}
 
 
-def sample_grounds(found: Found | None) -> Iterator[Ground]:
-    if not found or not any(found.values()):
-        state = "pending" if found is None else "failed"
+def sample_grounds(sampled: Found | None) -> Iterator[Ground]:
+    if not sampled or not any(sampled.values()):
+        state = "pending" if sampled is None else "failed"
         yield Ground("info", f"sample_{state}", say(f"presence.{state}"))
         return
-    for source, named in _NAMED.items():
-        results: Collection[str] = found.get(source, {}).values()
+    for source, reported in _NAMED.items():
+        results: Collection[str] = sampled.get(source, {}).values()
         if not results:
             continue
         counts = Counter(results)
         parts = [
             say(f"presence.{source}.{result}", count=counts[result])
-            for result in named
+            for result in reported
             if counts[result]
         ]
         total = say(f"presence.{source}.total", real=counts["real"], total=len(results))

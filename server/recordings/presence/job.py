@@ -67,28 +67,28 @@ async def _examine(services: CoreServices, row: ReceivedReport) -> Results:
     if index is None:
         return {}
     files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
-    here = {one.name for one in files if one.kept_at}
-    live = (one for one in index.records.values() if not is_late(one))
+    here = {file.name for file in files if file.kept_at}
+    live = (record for record in index.records.values() if not is_late(record))
     sample = await in_thread_pool(
         choose_sample,
-        [one for one in live if segment_basename(one) in here],
+        [record for record in live if segment_basename(record) in here],
         index.shown,
-        lambda one: services.keys.mac("presence", one["sha256"].encode()),
+        lambda record: services.keys.mac("presence", record["sha256"].encode()),
     )
     with scratch_folder(services.config.data_dir) as folder:
-        await _lay_out(services, row, sample, folder)
+        await _write_sample(services, row, sample, folder)
         return sum_up(sample, await measure_confined(folder) if sample else Measured({}, ()))
 
 
-async def _lay_out(
+async def _write_sample(
     services: CoreServices, row: ReceivedReport, sample: Sequence[Record], folder: Path
 ) -> None:
-    """Writes the sample in the clear. A file that is left out counts as unread."""
+    """Writes the sampled segments, decrypted, into the folder. Skipped ones count as unread."""
     identities = await session_keys.decryption_identities(services, row.session_id)
     written = locked = 0
-    for number, one in enumerate(sample):
-        name = segment_basename(one)
-        data = await committee_copies.read_replica(services, row, name, one["sha256"])
+    for number, record in enumerate(sample):
+        name = segment_basename(record)
+        data = await committee_copies.read_replica(services, row, name, record["sha256"])
         if data is None:
             continue
         if name.endswith(".age"):
@@ -97,7 +97,7 @@ async def _lay_out(
             except Conflict:
                 locked += 1
                 continue
-        kind = "video" if one["source"] == "camera" else "audio"
+        kind = "video" if record["source"] == "camera" else "audio"
         await in_thread_pool((folder / f"{number}.{kind}").write_bytes, data)
         written += 1
     if locked and not written:
@@ -105,6 +105,6 @@ async def _lay_out(
 
 
 async def measure_confined(folder: Path) -> Measured:
-    """Raises NoIsolation, LimitExceeded, and ValidationError if the process gave no result."""
+    """Analyses the media in a sandbox. Raises NoIsolation, LimitExceeded or ValidationError."""
     job = runner.Job([_CHILD], LIMITS, folder=folder, isolation="required")
     return _MEASURED.validate_json((await runner.run(job)).output)
