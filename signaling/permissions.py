@@ -1,4 +1,4 @@
-"""Token revocations and permission changes, which apply on rejoining. Pure and bounded."""
+"""Token revocations, permission changes and room snapshots, which apply on rejoining. Pure."""
 
 from __future__ import annotations
 

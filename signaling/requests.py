@@ -85,11 +85,11 @@ def dispatch(connection: Connection, data: bytes, now_ms: int) -> bool:
 
 
 def _trickle(connection: Connection, message: TrickleRequest) -> None:
-    """Of the client's candidates an ICE-lite server needs to know only which are relayed."""
-    found = RELAYED.search(message.candidateInit)
-    if found is not None:
+    """Notes a client's TURN relay candidate; an ICE-lite server ignores all others."""
+    relay = RELAYED.search(message.candidateInit)
+    if relay is not None:
         for peer in connection.peers:
-            peer.ice.note_relay(found[1], int(found[2]))
+            peer.ice.note_relay(relay[1], int(relay[2]))
 
 
 def _pong(connection: Connection, request: SignalRequest, now_ms: int) -> None:
@@ -109,7 +109,7 @@ def _sync(connection: Connection, sync: SyncState) -> None:
 
 
 def _simulate(connection: Connection, scenario: SimulateScenario) -> bool:
-    """Faults a client may ask for, to test its own recovery."""
+    """Simulates a failure at a client's request; returns False if the socket must close."""
     match scenario.WhichOneof("scenario"):
         case "node_failure" | "server_leave" | "leave_request_full_reconnect":
             connection.room.remove(

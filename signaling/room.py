@@ -49,14 +49,14 @@ from signaling.participant import Participant, Publication, State, TrackRules
 MAX_METADATA = 64_000  # bytes, LiveKit's limit for metadata and attributes together
 MAX_TRACKS = 32  # publications of one participant
 MAX_TEXT = 256  # characters of each text that describes a track
-# Others get it in their session descriptions, where a line feed would begin a line of its sender's.
+# A stream name is copied into others' SDP, where a line feed would inject a line.
 STREAM = re.compile(r"[A-Za-z0-9_.+-]*")
-MAX_LISTED = 16  # of each kind of thing that describes a track
+MAX_LISTED = 16  # layers, codecs or audio features of one track
 RELIABLE, LOSSY = "_reliable", "_lossy"
 
 
 class Room:
-    """Participants and their tracks. Every method returns what must now happen."""
+    """A room's participants and tracks. Each command returns the effects to execute."""
 
     def __init__(
         self,
@@ -86,7 +86,7 @@ class Room:
     # People
 
     def join(self, participant: Participant) -> list[Effect]:
-        """Adds a participant; one with the same identity has to go."""
+        """Adds a participant, and disconnects any other with the same identity."""
         effects: list[Effect] = []
         old = self.by_identity(participant.identity)
         if old is not None:
@@ -97,15 +97,15 @@ class Room:
         return effects + self._count()
 
     def described_to(self, participant: Participant) -> list[ParticipantInfo]:
-        """The other participants, as a newcomer must know them."""
+        """Returns the descriptions of all other visible participants."""
         return [other.info for other in self._visible() if other.sid != participant.sid]
 
     def enter(self, sid: str) -> list[Effect]:
-        """The newcomer has been told about the room: it takes the tracks that are there."""
+        """Subscribes a participant who has just joined to the existing tracks."""
         return self._subscribe_all(self.participants[sid])
 
     def activate(self, sid: str) -> list[Effect]:
-        """The participant's media connection stands: others may see it."""
+        """Marks a participant active and announces it, once its media connection is up."""
         participant = self.participants.get(sid)
         if participant is None or not participant.move(State.ACTIVE):
             return []
@@ -129,7 +129,7 @@ class Room:
         return effects + self._count()
 
     def _count(self) -> list[Effect]:
-        """Keeps the room's counters; tells everybody when recording begins or ends."""
+        """Updates the room's counters, and tells everybody when recording begins or ends."""
         visible = self._visible()
         self.info.num_participants = len(visible)
         self.info.num_publishers = sum(participant.info.is_publisher for participant in visible)
@@ -152,7 +152,7 @@ class Room:
         return [Send(participant.sid, message) for participant in receivers]
 
     def _announce(self, participant: Participant) -> list[Effect]:
-        """Tells everybody who may know it how the participant is now."""
+        """Sends a participant's state to everybody, or only to itself if it is hidden."""
         participant.refresh_info()
         receivers = [participant] if participant.hidden else list(self.participants.values())
         return self._update(receivers, [participant.info]) + self._count()
@@ -170,7 +170,7 @@ class Room:
         attributes: dict[str, str] | None = None,
         permission: ParticipantPermission | None = None,
     ) -> list[Effect]:
-        """Changes what is given. Lost rights end tracks and subscriptions at once."""
+        """Updates the given fields; lost permissions end tracks and subscriptions at once."""
         participant = self.participants[sid]
         info = participant.info
         if name:
@@ -206,7 +206,7 @@ class Room:
         return effects
 
     def own_metadata(self, sid: str, request: UpdateParticipantMetadata) -> list[Effect]:
-        """A participant changes its own name, metadata or attributes, if it may."""
+        """Applies a participant's change to its own name, metadata or attributes, if allowed."""
         participant = self.participants[sid]
         size = len(request.metadata.encode()) + sum(
             len(k.encode()) + len(v.encode()) for k, v in request.attributes.items()
@@ -236,7 +236,7 @@ class Room:
     # Tracks
 
     def add_track(self, sid: str, request: AddTrackRequest) -> list[Effect]:
-        """A participant wants to publish: it gets a track sid, or hears why not."""
+        """Answers a request to publish a track with a track sid, or with a refusal."""
         participant = self.participants[sid]
         if _too_long(request):  # not sent back with the answer either
             response = RequestResponse(
@@ -302,7 +302,7 @@ class Room:
         return "video/" + (fitting or self._video_codecs)[0].upper()
 
     def track_live(self, sid: str, track_sid: str, mid: str) -> list[Effect]:
-        """The track's section is negotiated: others see it and take it."""
+        """Announces a track whose SDP negotiation has finished, and subscribes the others."""
         participant = self.participants.get(sid)
         publication = participant.publications.get(track_sid) if participant else None
         if participant is None or publication is None or publication.live:
@@ -316,7 +316,7 @@ class Room:
         return effects
 
     def unpublish(self, sid: str, track_sid: str) -> list[Effect]:
-        """The publisher stopped a track by itself; no message to it, it knows."""
+        """Removes a track that its publisher has stopped, and announces the change."""
         participant = self.participants.get(sid)
         publication = participant.publications.get(track_sid) if participant else None
         if participant is None or publication is None:
@@ -399,7 +399,7 @@ class Room:
         track_sids: Iterable[str],
         participant_tracks: Iterable[ParticipantTracks] = (),
     ) -> list[Effect]:
-        """A participant takes or drops tracks by choice; repeating a choice changes nothing."""
+        """Subscribes to or unsubscribes from tracks at a participant's request. Idempotent."""
         participant = self.participants[sid]
         wanted = {*track_sids, *(t for group in participant_tracks for t in group.track_sids)}
         effects: list[Effect] = []
@@ -411,7 +411,7 @@ class Room:
         return effects
 
     def restrict(self, sid: str, rules: SubscriptionPermission) -> list[Effect]:
-        """A publisher says who may take its tracks."""
+        """Applies a publisher's rules on who may subscribe to its tracks."""
         publisher = self.participants[sid]
         publisher.track_rules = TrackRules(rules)
         effects: list[Effect] = []
@@ -423,7 +423,7 @@ class Room:
     # Data
 
     def data(self, sid: str, channel: str, packet: DataPacket) -> list[Effect]:
-        """A participant's data packet: stamped with its sender and passed on, if it may send."""
+        """Stamps a data packet with its sender and forwards it, if the sender may send data."""
         participant = self.participants.get(sid)
         if participant is None or not participant.permission.can_publish_data:
             return []
@@ -435,7 +435,7 @@ class Room:
         return self.deliver(channel, packet, exclude=sid)
 
     def deliver(self, channel: str, packet: DataPacket, exclude: str = "") -> list[Effect]:
-        """Sends a data packet to those it names, or to all."""
+        """Sends a data packet to its named recipients, or to everybody if it names none."""
         identities = {*packet.destination_identities, *packet.user.destination_identities}
         sids = set(packet.user.destination_sids)
         data = packet.SerializeToString()
@@ -448,7 +448,7 @@ class Room:
 
 
 def _too_long(request: AddTrackRequest) -> bool:
-    """Limits a track's description, which is sent to everybody again at each change."""
+    """Returns whether a track's description, which is broadcast often, exceeds the limits."""
     texts = (request.cid, request.name, request.stream)
     lists = (request.layers, request.simulcast_codecs, request.audio_features)
     return any(len(text) > MAX_TEXT for text in texts) or any(

@@ -13,7 +13,7 @@ from livekit.protocol.room import CreateRoomRequest
 
 @dataclass(frozen=True, slots=True)
 class RoomSnapshot:
-    """A part of a lost room: its settings, if RoomService created it, and changed permissions."""
+    """A room's settings and changed permissions, for restoring it after its worker is lost."""
 
     room: str
     created: CreateRoomRequest | None

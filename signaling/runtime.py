@@ -91,7 +91,7 @@ class RoomRuntime:
         return ""
 
     def execute(self, effects: Iterable[Effect]) -> None:
-        """Carries out what the room decided, in order."""
+        """Executes the room's effects on its connections, in order."""
         for effect in effects:
             connection = self.connections.get(effect.sid)
             if connection is None:
@@ -132,7 +132,7 @@ class RoomRuntime:
         reason: DisconnectReason,
         action: LeaveRequest.Action | None = None,
     ) -> None:
-        """Takes a participant out. With `action` it is told; without, it has gone by itself."""
+        """Removes a participant, and sends it a leave message if `action` is given."""
         if self.connections.get(connection.sid) is not connection:
             return
         effects = self.state.leave(connection.sid, reason)
@@ -161,22 +161,22 @@ class RoomRuntime:
             )
             self.remove(connection, reason, action)
 
-    async def _in_turn(self, those: list[Connection]) -> AsyncIterator[Connection]:
+    async def _in_turn(self, connections: list[Connection]) -> AsyncIterator[Connection]:
         """Yields the connections in batches; a hundred at once would hold media up for many ms.
         There are no pauses while load is being shed: shedding would take effect only after as many
         long iterations of the event loop."""
         shed_level, late, *_ = self._load_state
-        for number, connection in enumerate(those):
+        for number, connection in enumerate(connections):
             if number and number % BATCH == 0 and not (shed_level and late):
                 await asyncio.sleep(0)
             if self.connections.get(connection.sid) is connection:
                 yield connection
 
     async def tick(self, now: float, load_state: LoadState = NO_LOAD) -> None:
-        """Every 50 ms: media upkeep, timeouts, announcements that come with time."""
-        known, self._load_state = self._load_state, load_state
-        news = known != self._load_state
-        due = [each for each in self.connections.values() if news or not each.is_idle(now)]
+        """Runs media upkeep, timeouts and periodic announcements; call every 50 ms."""
+        previous, self._load_state = self._load_state, load_state
+        load_changed = previous != self._load_state
+        due = [conn for conn in self.connections.values() if load_changed or not conn.is_idle(now)]
         async for connection in self._in_turn(due):
             reason = connection.tick(now, load_state)
             if reason is not None:
@@ -191,7 +191,7 @@ class RoomRuntime:
         changed = self.speakers.changes(now)
         if changed:
             await self._announce_speakers(changed)
-        if now >= self._next_quality or load_state.shed_level != known.shed_level:
+        if now >= self._next_quality or load_state.shed_level != previous.shed_level:
             calm_crowd = load_state.crowded and load_state.shed_level < ShedLevel.NO_HIGH_LAYER
             self._next_quality = now + (
                 CROWDED_QUALITY_INTERVAL if calm_crowd else QUALITY_INTERVAL
@@ -211,7 +211,7 @@ class RoomRuntime:
             connection.downlink.speaking(tracks)
 
     def plan_quality(self) -> None:
-        """A subscriber's preference changed: runs dynacast at the next tick."""
+        """Schedules dynacast for the next tick, because a subscriber's preference changed."""
         self._next_quality = 0.0
 
     def _announce_wanted(self, now: float) -> None:
@@ -253,12 +253,12 @@ class RoomRuntime:
                     ConnectionQualityInfo(participant_sid=sid, quality=quality, score=score)
                 )
         for connection in self.connections.values():
-            mine = [
+            visible = [
                 info
                 for info in changed
                 if info.participant_sid == connection.sid
                 or not self.state.participants[info.participant_sid].hidden
             ]
-            if mine:
-                update = ConnectionQualityUpdate(updates=mine)
+            if visible:
+                update = ConnectionQualityUpdate(updates=visible)
                 connection.send(SignalResponse(connection_quality=update))

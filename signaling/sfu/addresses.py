@@ -13,7 +13,7 @@ HOST_UDP, HOST_TCP = 126, 90  # ICE type preferences: TCP only where UDP does no
 
 @dataclass(frozen=True, slots=True)
 class Addresses:
-    """Where to bind UDP, what ICE candidates name, and from where checks are taken.
+    """The addresses to bind UDP to, to announce as ICE candidates, and to accept checks from.
 
     TCP listens, and is announced, only on the configured host: `udp_only` lists the others.
     `admitted` is None when anybody may come. Otherwise it is this machine's own addresses: nobody
@@ -27,7 +27,7 @@ class Addresses:
     admitted: frozenset[str] | None = None
 
     def candidates(self, udp_port: int, tcp_port: int) -> list[str]:
-        """Host candidates for every address: UDP first, passive TCP as the fallback."""
+        """Returns ICE host candidates for every address: UDP first, then passive TCP."""
         lines: list[str] = []
         for index, address in enumerate((*self.announced, *self.udp_only)):
             low = 65535 - index << 8 | 255
@@ -40,7 +40,7 @@ class Addresses:
 
 
 def plan(host: str, node_ips: tuple[str, ...]) -> Addresses:
-    """What to do for an engine told to listen on `host` and to announce `node_ips` (or `host`).
+    """Chooses the addresses to bind and announce, from `host` and `node_ips`.
 
     An engine for this machine alone also announces the machine's address in its network, because
     Firefox sends no media to loopback addresses. Raises OSError for a name that does not resolve.
@@ -61,7 +61,7 @@ def _is_loopback(text: str) -> bool:
 
 
 def _resolve(text: str) -> list[str]:
-    """The address itself; for a wildcard, the addresses of the default routes."""
+    """Resolves a host to IP addresses; a wildcard gives the default routes' and loopback."""
     try:
         address = ipaddress.ip_address(text)
     except ValueError:
@@ -73,7 +73,7 @@ def _resolve(text: str) -> list[str]:
 
 
 def _own(version: int) -> Iterator[str]:
-    """This machine's address on its default route, if it has one."""
+    """Yields this machine's address on its default route, if it has one."""
     family, target = (
         (socket.AF_INET6, "2001:db8::1") if version == 6 else (socket.AF_INET, "192.0.2.1")
     )

@@ -1,5 +1,4 @@
-"""Bandwidth allocation: chooses each track's simulcast and temporal layer for a subscriber.
-Pure."""
+"""Bandwidth allocation: picks each track's simulcast and temporal layer for a client. Pure."""
 
 from __future__ import annotations
 
@@ -30,7 +29,7 @@ class LayerState:
 
 @dataclass(frozen=True, slots=True)
 class Option:
-    """Layer `layer` with temporal layers up to `temporal`, for `cost` bit/s on the link."""
+    """A choice of simulcast layer and highest temporal layer, which costs `cost` bit/s."""
 
     layer: int
     temporal: int
@@ -58,7 +57,7 @@ def options(
     temporal: int,
     guessed: bool = False,
 ) -> list[Option]:
-    """The options for a track, at most layer `wanted` with temporal layers up to `temporal`.
+    """Lists a video's quality options, up to layer `wanted` and temporal layer `temporal`.
 
     `shares` are the cumulated parts of a layer's bitrate that its temporal layers need; the last of
     them means ALL, in case there are more. Shares that are only `guessed` apply to the smallest
@@ -80,7 +79,7 @@ def options(
 
 
 def usable_layers(alive: Sequence[bool], wanted: int) -> list[int]:
-    """The layers that can serve a request for `wanted`, small to large; never empty."""
+    """Returns the layers that can serve a request for `wanted`, small to large; never empty."""
     top = min(wanted, len(alive) - 1)
     usable = [index for index in range(top + 1) if alive[index]]
     if usable:
@@ -95,8 +94,7 @@ def rate(layer: LayerState, index: int) -> float:
 def allocate(
     demands: Sequence[Demand], budget: float | None, audio: float = 0.0
 ) -> dict[str, int | None]:
-    """The index of an option for each track within `budget` bit/s (None: unlimited); None means
-    paused.
+    """Picks each video's option, or None to pause it, within `budget` bit/s (None: unlimited).
 
     `audio` bit/s are taken off first: audio is never paused. Then every video gets its cheapest
     option before any gets a better one; only videos of a higher priority get their full frame rate
@@ -115,17 +113,16 @@ def allocate(
             chosen[demand.track_sid] = 0 if fits else None
             left -= demand.options[0].cost if fits else 0
         if group is not groups[-1]:
-            left = _raise(group, chosen, left, fluent=True)
+            left = _upgrade(group, chosen, left, fluent=True)
     for group in groups:
-        left = _raise(group, chosen, left)
+        left = _upgrade(group, chosen, left)
     return chosen
 
 
-def _raise(
+def _upgrade(
     group: Sequence[Demand], chosen: dict[str, int | None], left: float, fluent: bool = False
 ) -> float:
-    """Takes steps up in turns as long as they fit; `fluent`: only to more frames, not to more
-    pixels. Returns what is left."""
+    """Upgrades videos in turn and returns the budget left; `fluent` raises only frame rates."""
     for demand, index in _steps(group, chosen):
         step, before = demand.options[index], demand.options[index - 1]
         if fluent and step.layer != before.layer:
@@ -137,13 +134,13 @@ def _raise(
 
 
 def _needed(demand: Demand, index: int) -> float:
-    """What must be left for an option: less to keep it than to begin with it."""
+    """Returns the bitrate that an option requires: less to keep it than to switch to it."""
     kept = demand.current is not None and index <= demand.current
     return demand.options[index].cost * (KEEP_FACTOR if kept else UPGRADE_FACTOR)
 
 
 def _steps(group: Sequence[Demand], chosen: dict[str, int | None]) -> Iterator[tuple[Demand, int]]:
-    """Each video's next better option in round robin, as long as its last one was chosen."""
+    """Yields each video's next upgrade in round robin, while its previous one was chosen."""
     rounds = max(len(demand.options) for demand in group)
     for index in range(1, rounds):
         for demand in group:

@@ -23,7 +23,7 @@ class Vp8Descriptor:
 
 
 def parse_vp8(payload: bytes) -> Vp8Descriptor | None:
-    """The descriptor at the front of a VP8 payload, or None if it is cut short."""
+    """Parses the descriptor at the start of a VP8 payload; None if it is truncated."""
     size = len(payload)
     if size < 2:
         return None
@@ -84,7 +84,7 @@ class Vp8Numbers:
             self._tl0_offset = self._last_tl0 + 1 - descriptor.tl0
 
     def drop(self, descriptor: Vp8Descriptor) -> None:
-        """A picture is left out: those after it take the numbers from its own on."""
+        """Notes a dropped picture, so that later picture ids close the gap."""
         if descriptor.picture_id is None:
             return
         picture = unwrap(descriptor.picture_id, self._newest, _bits(descriptor))
@@ -100,7 +100,7 @@ class Vp8Numbers:
         return self._picture_offsets[0][1]
 
     def rewrite(self, payload: bytes, descriptor: Vp8Descriptor) -> bytes:
-        """The descriptor bytes to send in place of the first `descriptor.size` of the payload."""
+        """Returns the VP8 descriptor with its picture id and TL0 index renumbered."""
         if descriptor.picture_id is None and descriptor.tl0 is None:
             return payload[: descriptor.size]
         out = bytearray(payload[: descriptor.size])
@@ -166,7 +166,7 @@ def _h264_keyframe(payload: bytes) -> bool:
 
 
 def _vp9_keyframe(payload: bytes) -> bool:
-    """Not inter-predicted, begins a frame, of the lowest spatial layer (RFC 9628 §4.2).
+    """Returns whether a VP9 payload starts a keyframe's lowest spatial layer (RFC 9628 §4.2).
 
     The higher layers of a key picture are not inter-predicted either, but build on the lowest.
     """

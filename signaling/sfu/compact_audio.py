@@ -26,7 +26,7 @@ PATIENCE = 0.1  # seconds that an unfinished packet waits for its next frame
 
 
 class CompactAudio:
-    """The compact streams of one subscriber. `requested`: the client has asked for them."""
+    """One subscriber's low-bitrate audio mode, used on request or on a slow link."""
 
     def __init__(self) -> None:
         self.requested = self.thin = False
@@ -40,7 +40,7 @@ class CompactAudio:
         return self.requested or self.thin
 
     def update(self, limit: float | None, loss: float, now: float) -> None:
-        """Takes the link's limit in bit/s, None if it has none, and its recent loss."""
+        """Adapts voice count and packet length to the link's limit (bit/s or None) and loss."""
         self.thin = limit is not None and limit < (WIDE if self.thin else THIN)
         if not self.on:
             return
@@ -74,7 +74,7 @@ class CompactStream:
 
     @property
     def rate(self) -> float:
-        """bit/s on the link while the source is sending."""
+        """This stream's bitrate on the link, in bit/s; 0 unless its voice is selected."""
         if self.voice not in self._link.loudest:
             return 0.0
         payload = self._source.layers[0].bitrate * (2 if self.redundant else 1)
@@ -112,7 +112,7 @@ class CompactStream:
         self._link.loudest.remove(self.voice)
 
     def _level(self, packet: Packet) -> int:
-        """Without a stated level, all but DTX counts as speech."""
+        """Returns a packet's audio level; if none is stated, anything but DTX counts as speech."""
         stated = packet.extensions.get(self._source.extension_ids.get(rtp.AUDIO_LEVEL, 0))
         if stated:
             return stated[0] & 0x7F

@@ -47,7 +47,7 @@ MAX_USELESS_CUTS = 3  # cuts without effect after which the delay counts as a lo
 
 @dataclass(frozen=True, slots=True)
 class _Trial:
-    """Sending less for a while, to tell loss by congestion from loss by radio."""
+    """A temporary rate reduction that tells congestion loss from radio loss."""
 
     loss: float
     before: float | None
@@ -55,7 +55,7 @@ class _Trial:
 
 
 class BandwidthEstimator:
-    """`limit` is the budget in bit/s with all headers, None while there is no sign of a limit."""
+    """Estimates a subscriber's bandwidth: `limit` in bit/s with headers, None if unlimited."""
 
     def __init__(self) -> None:
         self.limit: float | None = None
@@ -87,15 +87,14 @@ class BandwidthEstimator:
 
     @property
     def latest(self) -> float | None:
-        """The newest arrival, on the receiver's clock."""
+        """The latest packet arrival time, on the receiver's clock."""
         return self._stats.latest
 
     @property
     def budget(self) -> float | None:
-        """bit/s to divide now.
+        """The bitrate to allocate among the tracks now, in bit/s; None if unlimited.
 
-        Only audio is sent while nothing is heard from the client, and while a long queue runs
-        empty: it would go on losing packets, those of audio as well.
+        It is 0, leaving only audio, while feedback is missing or a long queue drains.
         """
         if self.stalled or (self._emptying and self._stats.queue() > LONG_QUEUE):
             return 0.0
@@ -103,33 +102,33 @@ class BandwidthEstimator:
 
     @property
     def loss(self) -> float:
-        """The part lost lately."""
+        """The fraction of packets lost recently."""
         return self._stats.loss() or 0.0
 
     @property
     def lossy(self) -> bool:
-        """Whether only the smallest pictures have a chance to arrive whole."""
+        """Whether the usual packet loss is so high that only the smallest video layer is usable."""
         return self.usual_loss > LOSSY
 
     def trusted(self, now: float) -> bool:
-        """Whether the client sends this kind of feedback."""
+        """Returns whether the estimate is usable, as the client sends transport-wide feedback."""
         return self._heard is not None and (self.stalled or now - self._heard < SILENCE)
 
     def stable_below(self, now: float) -> float | None:
-        """The delay up to which feedback without loss changes nothing; None while any may."""
+        """Returns the delay below which lossless feedback changes nothing; None if unstable."""
         wide = self.limit is None and not self.stalled and self.trusted(now)
         clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._stats.loss()
         least = self._stats.least
         return least + EMPTY if wide and clean and least != float("inf") else None
 
     def on_outcomes(self, outcomes: Sequence[PacketResult], now: float) -> None:
-        """Takes the packet results of one feedback packet."""
+        """Updates the estimate from the per-packet results of one feedback message."""
         if self.probe is not None:
             self.probe.add(outcomes)
         self.on_summary(summarize(outcomes, self._stats.latest), now)
 
     def on_summary(self, summary: FeedbackSummary, now: float) -> None:
-        """Takes the summary of a feedback packet, which is enough while there is no probe."""
+        """Updates the estimate from a feedback summary, which suffices outside probes."""
         if not summary.known:
             return
         self._heard, self._sent_since = now, 0
@@ -148,7 +147,7 @@ class BandwidthEstimator:
             self._check_queue(now)
 
     def _ends_outage(self, summary: FeedbackSummary) -> bool:
-        """Whether nothing arrived for a while. A congested link goes on delivering."""
+        """Returns whether this feedback follows a total outage, as opposed to congestion."""
         if summary.last is None or self.latest is None:
             return False
         return summary.last - self.latest > OUTAGE and 2 * summary.lost > summary.packets
@@ -178,7 +177,7 @@ class BandwidthEstimator:
             self._drained(now)
 
     def _is_standing(self, queue: float, now: float) -> bool:
-        """Whether a queue is more than a moment's jitter."""
+        """Returns whether queueing delay is long or lasting enough not to be jitter."""
         since = self._full_since
         return queue > LONG_QUEUE or (since is not None and now - since >= PERSIST)
 
@@ -200,7 +199,7 @@ class BandwidthEstimator:
         if self._draining is not None:
             self._draining = None
             self._stable_since = now
-            self._stats.forget_loss()  # the queue's, which ran over
+            self._stats.forget_loss()  # that loss came from the overflowing queue
 
     def _longer_route(self, queue: float, now: float) -> bool:
         """Whether a delay that appeared at once may be a longer route: it does not grow."""
@@ -274,7 +273,7 @@ class BandwidthEstimator:
                 self._quiet_until = now + self.round_trip + 0.3
 
     def tick(self, sent: int, now: float) -> None:
-        """To be called every round with the number of packets sent since the last one."""
+        """Detects stalls and finishes probes; `sent` counts packets since the last call."""
         self._sent_since += sent
         if sent:
             self._sent_at = now
@@ -299,7 +298,7 @@ class BandwidthEstimator:
     # Probes
 
     def probe_due(self, need: float, now: float) -> float | None:
-        """The rate to probe at now in bit/s; None if no probe is due.
+        """Returns the bitrate at which to probe the link now, or None if no probe is due.
 
         `need` is the rate of everything that the subscriber asked for.
         """

@@ -80,7 +80,7 @@ class Downlink:
         self.on_paused: Callable[[str, bool], None] = lambda track_sid, paused: None
 
     def begin(self, round_trip: float, now: float) -> None:
-        """The transport stands; its handshake took `round_trip` seconds."""
+        """Starts forwarding once the transport is up; `round_trip` is from its handshake."""
         self.ready = True
         self.round_trip = round_trip
         self._long_route = round_trip >= LONG_ROUTE and not self.unlimited
@@ -100,7 +100,7 @@ class Downlink:
         return down
 
     def _fresh_ssrc(self) -> int:
-        """One never used on this transport: its numbers begin anew under the same key."""
+        """Returns an SSRC never used on this transport; reuse would repeat SRTP indexes."""
         while True:
             ssrc = secrets.randbits(31) + 1
             if ssrc not in self._ssrcs:
@@ -145,7 +145,7 @@ class Downlink:
             self._next_choice = 0.0
 
     def _note_rate_limits(self) -> None:
-        """A limit on the rate of any audio track asks for compact audio."""
+        """Notes frame-rate limits in preferences; one on an audio track requests compact audio."""
         limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
         self._by_frames = "video" in limited
         self._compact.requested = "audio" in limited and not self.unlimited
@@ -156,7 +156,7 @@ class Downlink:
         self.idle_until = 0.0
 
     def speaking(self, track_sids: Set[str]) -> None:
-        """The tracks of those who speak: served before the others when bandwidth is short."""
+        """Sets the active speakers' tracks, which get priority when bandwidth is short."""
         if self._yields and track_sids != self._speaking:
             self.idle_until = 0.0
         self._speaking = track_sids
@@ -172,7 +172,7 @@ class Downlink:
             self._next_choice = 0.0
 
     def wanted(self, track_sid: str) -> int:
-        """The index of the requested layer, capped by load shedding; OFF if none.
+        """Returns the requested layer's index, capped by load shedding; OFF if none.
 
         A recorder needs its current layer until a keyframe of the smaller one has arrived.
         """
@@ -228,9 +228,9 @@ class Downlink:
         self._catch_up()
         estimator = self._estimator
         if self._reader is not None and estimator.probe is None:
-            told = self._reader.read(body, estimator.latest)
-            if told is not None:
-                estimator.on_summary(told, now)
+            summary = self._reader.read(body, estimator.latest)
+            if summary is not None:
+                estimator.on_summary(summary, now)
                 return
         feedback = twcc.decode(body)
         if feedback is not None:
@@ -277,8 +277,8 @@ class Downlink:
         self.worst_loss, self.round_trip = loss, round_trip or self.round_trip
 
     def _send_sender_reports(self, now: float) -> None:
-        told = (down.take_report(now) for down in self._pending_reports)
-        reports = [report for report in told if report is not None]
+        pending = (down.take_report(now) for down in self._pending_reports)
+        reports = [report for report in pending if report is not None]
         self._pending_reports.clear()
         for at in range(0, len(reports), REPORTS):
             self._send_rtcp(b"".join(reports[at : at + REPORTS]))
@@ -300,13 +300,13 @@ class Downlink:
                 missing -= down.pad(missing, now)
 
     def budget(self, now: float) -> float | None:
-        """bit/s to divide, None if nothing says that the link is narrow."""
+        """Returns the subscriber's bandwidth budget in bit/s, or None if no limit is known."""
         if self.unlimited:
             return None
         return self._estimator.budget if self._estimator.trusted(now) else self._remb.limit
 
     def choose(self, now: float) -> None:
-        """Aims every bound track at the layer it should now have."""
+        """Selects the layer to forward for each track, if any input has changed."""
         if not self.ready:
             return
         self._choose_audio(now)
@@ -362,7 +362,7 @@ class Downlink:
         """Sets all audio targets, stops unwanted video, and returns the other video tracks with the
         layer requested: always the smallest on a lossy link, the smallest at first on a long route,
         and less under load shedding."""
-        found = []
+        videos = []
         for track_sid, entry in self._entries.items():
             down = entry.down
             if not down.bound:
@@ -375,7 +375,7 @@ class Downlink:
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
-                found.append((track_sid, entry, self._yields.cap(entry.wanted)))
+                videos.append((track_sid, entry, self._yields.cap(entry.wanted)))
             elif self._yields >= ShedLevel.SPEAKERS_ONLY and not heard:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
@@ -383,8 +383,8 @@ class Downlink:
                 shed_level = self._yields > (ShedLevel.SMALL_LISTENERS if heard else ShedLevel.NONE)
                 small = self._estimator.lossy or shed_level or self._opening(entry, now)
                 small = small and not down.source.muted
-                found.append((track_sid, entry, 0 if small else entry.wanted))
-        return found
+                videos.append((track_sid, entry, 0 if small else entry.wanted))
+        return videos
 
     def _choose_unlimited(self, now: float) -> None:
         """Gives every track the requested layer."""
