@@ -116,7 +116,7 @@ class Database:
     def write_blocking(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
-        """Like `write`, but blocks the calling thread."""
+        """Runs `f` in a transaction and commits it, blocking the calling thread."""
         with self.translate_errors(writing=True), self._writing.begin() as conn:
             changes.begin(conn)
             result = f(conn, *args, **kwargs)
@@ -153,13 +153,13 @@ class Database:
         try:
             yield
         except (OperationalError, InterfaceError, InternalError, PoolTimeout) as error:
-            if (found := transient_error_code(error)) is None:
+            if (code := transient_error_code(error)) is None:
                 raise
-            if self.trouble != found:
-                log.error("database_trouble", trouble=found)
-            self.trouble = found
-            raise Unavailable(found) from error
-        except (DataError, OverflowError) as error:  # SQLite's driver says the latter of integers
+            if self.trouble != code:
+                log.error("database_trouble", trouble=code)
+            self.trouble = code
+            raise Unavailable(code) from error
+        except (DataError, OverflowError) as error:  # SQLite overflows on large integers
             log.warning("not_storable", exc_info=error)
             raise BadInput("not_storable") from error
         if self.trouble and (writing or self.trouble == AWAY):
@@ -179,8 +179,8 @@ def transient_error_code(error: Exception) -> str | None:
         name = getattr(original, "sqlite_errorname", "")
         if name == "SQLITE_FULL":
             return FULL
-        passing = ("SQLITE_BUSY", "SQLITE_LOCKED", "SQLITE_IOERR", "SQLITE_CANTOPEN")
-        return AWAY if name.startswith(passing) else None
+        transient = ("SQLITE_BUSY", "SQLITE_LOCKED", "SQLITE_IOERR", "SQLITE_CANTOPEN")
+        return AWAY if name.startswith(transient) else None
     state = getattr(original, "sqlstate", None)
     if state == "53100":  # disk_full
         return FULL
@@ -213,7 +213,7 @@ def postgres_engine(url: str) -> Engine:
     @event.listens_for(engine, "handle_error")
     def leave_standby(context: ExceptionContext) -> None:
         if getattr(context.original_exception, "sqlstate", None) == READ_ONLY:
-            context.is_disconnect = True  # all of the pool, whose pings would go on succeeding
+            context.is_disconnect = True  # discards the pool, whose pings would still succeed
 
     return engine
 

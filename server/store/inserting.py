@@ -9,7 +9,7 @@ from server.store.rows import Values
 
 
 def insert_if_absent(conn: Connection, table: Table, *rows: Values) -> bool:
-    """Skips a row whose key is taken, also by a concurrent transaction. True if any was new."""
+    """Inserts the rows, skipping those whose key exists. Returns True if any was inserted."""
     if not rows:
         return False
     statement = _statement(conn.dialect.name, table)

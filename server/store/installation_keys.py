@@ -11,7 +11,7 @@ from server.store.schema import current
 
 
 def open_keys(config: Config, database: Database) -> Keyring:
-    """The keys, made at the first start only. Raises KeysUnusable, or Unavailable."""
+    """Opens the keyring, created only at first start. Raises KeysUnusable or Unavailable."""
     if not any((config.keys_dir / name).exists() for name in FILES) and _database_may_exist(
         database
     ):
@@ -21,16 +21,16 @@ def open_keys(config: Config, database: Database) -> Keyring:
 
 def require_keys(conn: Connection, config: Config) -> None:
     """Raises KeysUnusable unless the keys of this database's installation are there."""
-    ours = accounts.installation_id(conn) if current(conn) else None
-    if ours is None:
+    expected = accounts.installation_id(conn) if current(conn) else None
+    if expected is None:
         return
-    params = {"folder": config.keys_dir, "ours": ours}
+    params = {"folder": config.keys_dir, "ours": expected}
     try:
-        found = (config.keys_dir / "installation.id").read_text("ascii").strip()
+        on_disk = (config.keys_dir / "installation.id").read_text("ascii").strip()
     except FileNotFoundError:
         raise KeysUnusable(say("keys.none", **params)) from None
-    if found != ours:
-        raise KeysUnusable(say("keys.of_another", found=found, **params))
+    if on_disk != expected:
+        raise KeysUnusable(say("keys.of_another", found=on_disk, **params))
 
 
 def _database_may_exist(database: Database) -> bool:

@@ -33,20 +33,20 @@ def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
 
 
 def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
-    """The value, and since when it stands."""
+    """Returns a key's value and the time it was stored, or None."""
     row = conn.execute(_GET, {"key": name}).first()
     return (row.value, row.at) if row else None
 
 
 def with_prefix(conn: Connection, prefix: str) -> dict[str, Any]:
-    """The values of the keys that begin so, by the rest of the key."""
+    """Returns the values of all keys with this prefix, keyed by the rest of the name."""
     rows = conn.execute(select(upkeep).where(upkeep.c.name.startswith(prefix, autoescape=True)))
     return {row.name.removeprefix(prefix): row.value for row in rows}
 
 
-def set_flag(conn: Connection, name: str, stands: bool, now: datetime) -> None:
+def set_flag(conn: Connection, name: str, enabled: bool, now: datetime) -> None:
     """Sets or clears a flag. A flag that stays set keeps its start time."""
-    if not stands:
+    if not enabled:
         forget(conn, name)
     elif get(conn, name) is None:
         put(conn, name, {}, now)
@@ -57,7 +57,7 @@ def forget(conn: Connection, name: str) -> None:
 
 
 def unsealed_since(conn: Connection) -> datetime | None:
-    """When the first session ended of which there is no report yet."""
+    """Returns the earliest end time among the sessions that have no report yet."""
     with_report = select(outbox.c.session_id).where(outbox.c.kind == "report")
     query = select(func.min(session.c.closed_at)).where(
         session.c.stage.in_([str(stage) for stage in ENDED]),

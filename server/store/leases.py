@@ -58,7 +58,7 @@ def _starting_with(prefix: str) -> str:
 
 
 def holders(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
-    """Holders by name, of the leases that begin so and hold for at least so many seconds."""
+    """Returns the holders, by name, of leases with this prefix valid for `lasting` seconds."""
     until = database_now(conn) + timedelta(seconds=lasting)
     rows = conn.execute(_HOLDERS, {"names": _starting_with(prefix), "until": until})
     return {row.name: row.holder for row in rows}

@@ -39,7 +39,7 @@ def drafts(conn: Connection, session_id: str) -> dict[str, IssuedDraftRow]:
 
 
 def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: Values) -> bool:
-    """False unless `after` is the revision that stands; 0 where there is none yet."""
+    """Saves a document draft. Returns False unless `after` is its current revision (0 if new)."""
     key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
     if after == 0:
         return insert_if_absent(conn, issued_draft, {**key, **values})
@@ -50,7 +50,7 @@ def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: V
 def number_of(
     conn: Connection, session_id: str, name: str, cell_id: str, years: range, kind: str
 ) -> int:
-    """The draft's number, taken from the register the first time."""
+    """Returns a draft's document number, allocating it from the register on first use."""
     key = {"session_id": session_id, "name": name}
     query = select(issued_draft.c.number).filter_by(**key).with_for_update()
     number = conn.execute(query).scalar() or register.take(conn, session_id, cell_id, years, kind)
@@ -66,7 +66,7 @@ def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[Issued
 def put(
     conn: Connection, old: IssuedDocumentRow | DeliveredDocument | None, values: Values
 ) -> bool:
-    """Adds a version, or changes `old`. False when its file has become another meanwhile."""
+    """Inserts a document version or updates `old`. Returns False on a concurrent change."""
     if old is None:
         return insert_if_absent(conn, document, values)
     same = {name: getattr(old, name) for name in (*KEY, "sha256")}
@@ -84,7 +84,7 @@ def unopened_with_documents(conn: Connection) -> Sequence[str]:
 
 
 def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
-    """Versions and drafts; the register keeps their numbers."""
+    """Deletes the named documents' versions and drafts. Their numbers stay in the register."""
     versions = delete(document).filter_by(peer_id=peer_id, session_id=session_id)
     conn.execute(versions.where(document.c.name.in_(names)))
     drafts = delete(issued_draft).filter_by(session_id=session_id)
@@ -92,7 +92,7 @@ def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) 
 
 
 def to_send(conn: Connection, peer_id: str) -> Sequence[IssuedDocumentRow]:
-    """Signed documents that are to go to that peer, which has their session's report."""
+    """Returns the signed documents waiting to go to a peer that has their session's report."""
     query = select(document).where(
         document.c.send_at.is_not(None), is_reported(peer_id, document.c.session_id)
     )
@@ -105,7 +105,7 @@ def next_due_for_check(conn: Connection, now: datetime) -> IssuedDocumentRow | N
 
 
 def delivered(conn: Connection, peer_id: str, to: str = "") -> Sequence[DeliveredDocument]:
-    """Key and SHA-256 of all that has arrived at a committee; at a cell, `to` says which."""
+    """Returns the keys and hashes of the documents that a committee (at a cell: `to`) has."""
     query = select(*document.c[(*KEY, "sha256")]).where(
         document.c.peer_id == peer_id,
         document.c.received_at.is_not(None),
@@ -145,7 +145,7 @@ def roster_of(conn: Connection, session_id: str) -> Sequence[RosterSigner]:
 
 
 def sessions_of(conn: Connection, member_id: str) -> list[tuple[str, str, int]]:
-    """Id, the member's pseudonym and the number of corrections; the newest session first."""
+    """Returns (id, member's pseudonym, corrections) of the member's sessions, newest first."""
     query = (
         select(session.c.id, summons.c.person, session.c.corrections)
         .join(summons, summons.c.session_id == session.c.id)
@@ -174,14 +174,14 @@ def key_of(conn: Connection, account_id: str) -> SigningKeyRow | None:
 
 
 def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes) -> None:
-    """The one before is destroyed."""
+    """Stores an account's personal signing key, replacing the previous one."""
     conn.execute(delete(signing_key).filter_by(account_id=account_id))
     values = {"account_id": account_id, "certificate": certificate, "locked": locked}
     insert_if_absent(conn, signing_key, values)
 
 
 def last_reminders(conn: Connection, since: datetime) -> list[tuple[str, str, datetime]]:
-    """Each session that ended since then, its cell, and its last reminder or else its end."""
+    """Returns (session, cell, last signing reminder or end) for sessions ended since then."""
     query = (
         select(*session.c["id", "cell_id", "closed_at"], signing_reminder.c.reminded_at)
         .outerjoin(signing_reminder, signing_reminder.c.session_id == session.c.id)
@@ -197,11 +197,11 @@ def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:
 
 def replace_notices(conn: Connection, ids: Sequence[str], notices: Sequence[Values]) -> None:
     conn.execute(delete(notice).where(notice.c.id.in_(ids)))
-    for one in notices:
-        insert_if_absent(conn, notice, one)
+    for row in notices:
+        insert_if_absent(conn, notice, row)
 
 
 def drop_messages(conn: Connection, session_id: str, but: Sequence[str]) -> None:
-    """Reminders to sign that have not gone out, `but` to these members."""
+    """Deletes a session's unsent signing reminders, except those to the members in `but`."""
     unsent = delete(message).filter_by(session_id=session_id, kind="sign", state="waiting")
     conn.execute(unsent.where(message.c.member_id.not_in(but)))

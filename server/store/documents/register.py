@@ -13,18 +13,17 @@ from server.store.tables.main import document_number as table
 def assign(
     conn: Connection, session_id: str, cell_id: str, years: range, kinds: Sequence[str]
 ) -> tuple[tuple[str, int], ...]:
-    """The session's numbers: those it has, or the next of each kind. Asked again, the same."""
+    """Returns a session's document number of each kind, allocating the missing ones."""
     _lock_register(conn, cell_id)
     query = select(table.c.kind, table.c.number).where(table.c.session_id == session_id)
-    had = {row.kind: row.number for row in conn.execute(query)}
+    known = {row.kind: row.number for row in conn.execute(query)}
     return tuple(
-        (kind, had.get(kind) or take(conn, session_id, cell_id, years, kind)) for kind in kinds
+        (kind, known.get(kind) or take(conn, session_id, cell_id, years, kind)) for kind in kinds
     )
 
 
 def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: str) -> int:
-    """The next number. `years` go from the register's first to this one: it goes on after the
-    numbers that were given year by year in that time.
+    """Allocates the cell's next document number of a kind, counting on across `years`.
 
     Raises Conflict while a restored installation does not know its last numbers.
     """
@@ -43,7 +42,7 @@ def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: st
 def keep(
     conn: Connection, session_id: str, cell_id: str, year: int, kind: str, number: int
 ) -> None:
-    """Enters a number that was given before a restore, unless the register has it."""
+    """Records a document number that was allocated before a restore, if it is missing."""
     _lock_register(conn, cell_id)
     values = {"cell_id": cell_id, "year": year, "kind": kind, "number": number}
     if conn.execute(select(table).filter_by(**values)).first() is None:
@@ -55,6 +54,6 @@ def cell_ids(conn: Connection) -> Sequence[str]:
 
 
 def _lock_register(conn: Connection, cell_id: str) -> None:
-    """Lock until commit. An empty register has no row to lock; SQLite has one writer."""
+    """Locks a cell's number register until commit, even if it has no rows yet."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext(f"register/{cell_id}"))))

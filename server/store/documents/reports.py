@@ -1,4 +1,4 @@
-"""Queries for the worker: sessions to report or witness, and their rendered files."""
+"""Queries for the worker: sessions to report or have countersigned, and report files."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -47,7 +47,7 @@ def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]
 def unwitnessed(
     conn: Connection, since: datetime, committee_id: str | None = None
 ) -> Sequence[str]:
-    """Sessions that ended lately and whose end the upper committee may not have countersigned.
+    """Returns the recently ended sessions, whose end may not be countersigned yet.
 
     Also those called off before they were opened, so that nobody waits for them.
     """
@@ -56,12 +56,12 @@ def unwitnessed(
 
 
 def put_review(conn: Connection, message_id: str, body: str) -> None:
-    """What the committee answered about a report: a ReportStatus as JSON."""
+    """Stores the committee's review of a sent report, a ReportStatus as JSON."""
     conn.execute(update(outbox).where(outbox.c.id == message_id).values(body=body))
 
 
 def version(conn: Connection, session_id: str) -> int:
-    """The number of the newest report: one, and one more for each correction."""
+    """Returns the version number of a session's latest report: 1 plus its corrections."""
     query = select(session.c.corrections).where(session.c.id == session_id)
     return int(conn.execute(query).scalar_one()) + 1
 
@@ -74,6 +74,6 @@ def file_row(conn: Connection, session_id: str, kind: str, form: str) -> ReportR
 
 
 def put_files(conn: Connection, session_id: str, rows: Sequence[Mapping[str, Any]]) -> None:
-    """The rendered files, in place of earlier ones: kind, form, sha256, size, blob, created_at."""
+    """Replaces the rows that describe a session's rendered report files."""
     conn.execute(delete(report).where(report.c.session_id == session_id))
     conn.execute(insert(report), [{"session_id": session_id, **row} for row in rows])

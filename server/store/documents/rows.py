@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for documents, reports and search."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -83,7 +83,7 @@ class PassageRow:
 
 @dataclass(frozen=True, slots=True)
 class FoundPassage(PassageRow):
-    """With the columns of its session's summary."""
+    """A search hit with its session's cell, title and figures."""
 
     peer_id: str
     cell_id: str
@@ -94,7 +94,7 @@ class FoundPassage(PassageRow):
 
 @dataclass(frozen=True, slots=True)
 class RosterSigner:
-    """Somebody who was summoned to a session, as the member list has them today."""
+    """A summoned person's current membership status, which decides whether they may sign."""
 
     person: str
     account_id: str | None

@@ -37,7 +37,7 @@ _CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
 
 @dataclass(frozen=True, slots=True)
 class SearchScope:
-    """What one reader may find."""
+    """The sessions that one user may search."""
 
     sight: AccessScope | None  # an officer's, over reported sessions
     leads: set[str]  # cells here: all of their sessions
@@ -45,33 +45,33 @@ class SearchScope:
     shut_out: set[str]
 
 
-def put(conn: Connection, session_id: str, found: Iterable[Passage]) -> None:
-    """Replaces the passages of the session's log."""
-    _replace(conn, session_id, found, passage.c.kind != "document")
+def put(conn: Connection, session_id: str, passages: Iterable[Passage]) -> None:
+    """Replaces the search index's passages from a session's log."""
+    _replace(conn, session_id, passages, passage.c.kind != "document")
 
 
 def put_documents(
-    conn: Connection, session_id: str, found: Iterable[Passage], title: str | None = None
+    conn: Connection, session_id: str, passages: Iterable[Passage], title: str | None = None
 ) -> None:
-    """Replaces the passages of the session's documents: of all, or of those with that title."""
+    """Replaces the indexed passages of a session's documents, or only of those with `title`."""
     titled = [passage.c.name == title] if title else []
-    _replace(conn, session_id, found, passage.c.kind == "document", *titled)
+    _replace(conn, session_id, passages, passage.c.kind == "document", *titled)
 
 
-def _replace(conn: Connection, session_id: str, found: Iterable[Passage], *which: Any) -> None:
-    of = {"session_id": session_id}
-    conn.execute(delete(passage).filter_by(**of).where(*which))
-    if rows := [of | row_of(one) for one in found]:
+def _replace(conn: Connection, session_id: str, passages: Iterable[Passage], *which: Any) -> None:
+    key = {"session_id": session_id}
+    conn.execute(delete(passage).filter_by(**key).where(*which))
+    if rows := [key | row_of(entry) for entry in passages]:
         conn.execute(insert(passage), rows)
 
 
-def row_of(one: Passage) -> dict[str, Any]:
-    name, body_text = (part[:LONGEST].replace("\0", " ") for part in (one.name, one.text))
+def row_of(entry: Passage) -> dict[str, Any]:
+    name, body_text = (part[:LONGEST].replace("\0", " ") for part in (entry.name, entry.text))
     words = index_terms(f"{name} {body_text}")
     return {
-        "kind": one.kind,
-        "told": one.told,
-        "at": one.at,
+        "kind": entry.kind,
+        "told": entry.told,
+        "at": entry.at,
         "name": name,
         "text": body_text,
         "words": words,
@@ -79,7 +79,7 @@ def row_of(one: Passage) -> dict[str, Any]:
 
 
 def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
-    """Sessions of the cells that the account is still in, with its pseudonym in each."""
+    """Maps the sessions that a current member was summoned to to their pseudonym in each."""
     query = (
         select(summons.c.session_id, summons.c.person)
         .join(member, member.c.id == summons.c.member_id)
@@ -91,44 +91,47 @@ def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
 def find(
     conn: Connection,
     phrases: Sequence[Phrase],
-    reach: SearchScope,
+    scope: SearchScope,
     kind: str | None,
     skip: int,
-    most: int,
+    limit: int,
 ) -> Sequence[FoundPassage]:
-    """The newest first. A session that has not ended has no summary, but may have a summons."""
+    """Searches the passages within the scope for all phrases, newest first.
+
+    A session that has not ended has no summary, but its summons may be indexed.
+    """
     if conn.dialect.name != "sqlite":
         conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
-    found: Any = passage
-    if (few := _few_sessions(conn, reach)) is None:
+    source: Any = passage
+    if (few := _few_sessions(conn, scope)) is None:
         wanted = [_match_clause(conn, phrases)]
     else:  # a step of its own, or the planner repeats it for every session
         within = passage.c.session_id.in_(few), _contains(conn, phrases, passage)
-        found, wanted = select(passage).where(*within).cte().prefix_with("MATERIALIZED"), []
-    wanted.append(found.c.kind == kind if kind else _is_no_quotation(conn, phrases, found))
+        source, wanted = select(passage).where(*within).cte().prefix_with("MATERIALIZED"), []
+    wanted.append(source.c.kind == kind if kind else _is_no_quotation(conn, phrases, source))
     query = (
-        select(found, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
+        select(source, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
         .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
         .add_columns(func.coalesce(summary.c.title, session.c.title).label("title"))
-        .select_from(found)
-        .outerjoin(summary, summary.c.session_id == found.c.session_id)
-        .outerjoin(session, session.c.id == found.c.session_id)
+        .select_from(source)
+        .outerjoin(summary, summary.c.session_id == source.c.session_id)
+        .outerjoin(session, session.c.id == source.c.session_id)
         .outerjoin(cell, cell.c.id == session.c.cell_id)
-        .where(_CELL.is_not(None), _access_filter(reach, found), *wanted)
-        .order_by(found.c.at.desc(), found.c.n)
+        .where(_CELL.is_not(None), _access_filter(scope, source), *wanted)
+        .order_by(source.c.at.desc(), source.c.n)
     )
-    return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
+    return fetch_all(conn, FoundPassage, query.offset(skip).limit(limit))
 
 
-def _few_sessions(conn: Connection, reach: SearchScope) -> set[str] | None:
-    """At least the sessions that the reader may search. None if the index is quicker."""
+def _few_sessions(conn: Connection, scope: SearchScope) -> set[str] | None:
+    """Returns a superset of the searchable sessions to scan, or None if the index is faster."""
     if conn.dialect.name == "sqlite":
         return None
-    parts = [select(session.c.id).where(session.c.cell_id.in_(reach.leads))]
-    if reach.sight:
-        parts.append(select(summary.c.session_id).where(scope_filter(reach.sight, summary)))
-    found = conn.scalars(union_all(*parts).limit(MAX_SCANNED_SESSIONS + 1)).all()
-    return {*found, *reach.summoned} if len(found) <= MAX_SCANNED_SESSIONS else None
+    parts = [select(session.c.id).where(session.c.cell_id.in_(scope.leads))]
+    if scope.sight:
+        parts.append(select(summary.c.session_id).where(scope_filter(scope.sight, summary)))
+    ids = conn.scalars(union_all(*parts).limit(MAX_SCANNED_SESSIONS + 1)).all()
+    return {*ids, *scope.summoned} if len(ids) <= MAX_SCANNED_SESSIONS else None
 
 
 def _position(conn: Connection, within: Any, part: Any) -> Any:
@@ -136,19 +139,19 @@ def _position(conn: Connection, within: Any, part: Any) -> Any:
 
 
 def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
-    """What `_match_clause` finds, without the index."""
+    """Returns an SQL condition that matches all phrases without the full-text index."""
     words = literal(" ") + table.c.words + " "
-    return and_(*(_position(conn, words, f" {' '.join(one)} ") > 0 for one in phrases))
+    return and_(*(_position(conn, words, f" {' '.join(phrase)} ") > 0 for phrase in phrases))
 
 
-def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], found: Any) -> Any:
-    """Documents quote the log. Where both match, the log's passage is shown: it has the time."""
+def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], source: Any) -> Any:
+    """Returns an SQL condition that hides document passages quoting a matching log passage."""
     logged = passage.alias("logged")
-    return (found.c.kind != "document") | ~exists().where(
-        logged.c.session_id == found.c.session_id,
+    return (source.c.kind != "document") | ~exists().where(
+        logged.c.session_id == source.c.session_id,
         logged.c.kind != "document",
-        logged.c.told | ~found.c.told,
-        _position(conn, found.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
+        logged.c.told | ~source.c.told,
+        _position(conn, source.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
         _contains(conn, phrases, logged),
     )
 
@@ -165,8 +168,8 @@ def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     return text(match).bindparams(asked=asked)
 
 
-def _access_filter(reach: SearchScope, found: Any) -> Any:
-    session_id, here = found.c.session_id, _PEER == ""
-    written = session_id.in_(reach.summoned) & found.c.told
-    own = here & (_CELL.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)
-    return own if reach.sight is None else own | (~here & scope_filter(reach.sight, summary))
+def _access_filter(scope: SearchScope, source: Any) -> Any:
+    session_id, local = source.c.session_id, _PEER == ""
+    written = session_id.in_(scope.summoned) & source.c.told
+    own = local & (_CELL.in_(scope.leads) | written) & session_id.not_in(scope.shut_out)
+    return own if scope.sight is None else own | (~local & scope_filter(scope.sight, summary))

@@ -24,12 +24,12 @@ def _devices(conn: Connection, where: ColumnElement[bool]) -> list[IssuedDevice]
 
 
 def of_members(conn: Connection, member_ids: Collection[str]) -> list[IssuedDevice]:
-    """The oldest first, including revoked ones."""
+    """Returns these members' enrolled devices, including revoked ones, oldest first."""
     return _devices(conn, member_device.c.member_id.in_(member_ids))
 
 
 def with_keys(conn: Connection, keys: Collection[str]) -> list[IssuedDevice]:
-    """Of any member of any cell, including revoked ones."""
+    """Returns the devices of any member that have these public keys, including revoked ones."""
     return _devices(conn, member_device.c.spki.in_(keys))
 
 
@@ -45,7 +45,7 @@ def change(conn: Connection, device_id: str, values: Values) -> None:
 
 
 def advance_counter(conn: Connection, device_id: str, counter: int) -> bool:
-    """False when a passkey that counts its uses did not move on: it exists twice."""
+    """Advances a passkey's counter. Returns False if it did not grow, which suggests a clone."""
     moved = member_device.c.counter < counter if counter else member_device.c.counter == 0
     query = update(member_device).where(member_device.c.id == device_id, moved)
     return conn.execute(query.values(counter=counter)).rowcount == 1

@@ -32,7 +32,7 @@ def open_for(
 
 
 def use(conn: Connection, invitation_id: str, now: datetime) -> bool:
-    """False unless it was still open, also in a race."""
+    """Consumes an enrolment invitation. Returns False if it is used, revoked or expired."""
     query = update(table).where(table.c.id == invitation_id, _is_open(now)).values(used_at=now)
     return conn.execute(query).rowcount == 1
 
@@ -40,7 +40,7 @@ def use(conn: Connection, invitation_id: str, now: datetime) -> bool:
 def revoke_open(
     conn: Connection, member_ids: Collection[str], now: datetime, way: str | None = None
 ) -> int:
-    """Returns how many were open."""
+    """Revokes these members' open enrolment invitations and returns their number."""
     query = update(table).where(table.c.member_id.in_(member_ids), _is_open(now))
     if way is not None:
         query = query.where(table.c.way == way)
@@ -53,6 +53,6 @@ def revoke(conn: Connection, invitation_id: str, now: datetime) -> None:
 
 
 def revoke_earlier(conn: Connection, member_id: str, kept_id: str, now: datetime) -> None:
-    """Not those issued after `now`, so that one of two simultaneous codes stays good."""
+    """Revokes a member's other invitations issued up to `now`, so a concurrent one survives."""
     earlier = table.c.member_id == member_id, table.c.id != kept_id, table.c.issued_at <= now
     conn.execute(update(table).where(*earlier, _is_open(now)).values(revoked_at=now))

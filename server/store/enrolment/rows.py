@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for device enrolment."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -43,7 +43,7 @@ class MemberDeviceRow:
 
 @dataclass(frozen=True, slots=True)
 class IssuedDevice(MemberDeviceRow):
-    """With the way and the issuer of its invitation."""
+    """An enrolled device with the delivery method and issuer of its invitation."""
 
     way: EnrolmentWay = "card"
     issued_by: str = ""

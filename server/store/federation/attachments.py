@@ -16,7 +16,7 @@ INTACT = ~exists().where(stored_file.c.name == received_paper.c.blob, stored_fil
 
 
 def reported(conn: Connection, sessions: Collection[str]) -> Sequence[ReportedAttachment]:
-    """The newest first, each with what its agenda item is about."""
+    """Returns these sessions' attachments with their agenda item's subject, newest first."""
     query = (
         select(
             document,
@@ -37,12 +37,12 @@ def add(conn: Connection, peer_id: str, session_id: str, sha256: str, blob: str)
 
 
 def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:
-    """Their names in the blob store, by SHA-256."""
+    """Returns the blob names of the attachments received for a session, by SHA-256."""
     query = select(received_paper).filter_by(peer_id=peer_id, session_id=session_id)
     return {row.sha256: row.blob for row in conn.execute(query)}
 
 
 def intact_attachments(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
-    """Session and SHA-256 of each, but for those that were found damaged: they are to come anew."""
+    """Returns (session id, SHA-256) of a peer's undamaged attachments, which need no resending."""
     query = select(received_paper).filter_by(peer_id=peer_id).where(INTACT)
     return [(row.session_id, row.sha256) for row in conn.execute(query)]

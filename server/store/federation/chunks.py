@@ -16,10 +16,10 @@ def put(
     conn: Connection, peer_id: str, sha256: str, place: int, data: bytes, now: datetime, most: int
 ) -> None:
     """Stores a chunk. If the sender has `most` chunks here, its oldest file is evicted."""
-    theirs = select(piece.c.sha256).filter_by(peer_id=peer_id).order_by(piece.c.received_at)
-    held = conn.execute(theirs).scalars().all()
-    if len(held) >= most:
-        drop(conn, peer_id, next(one for one in held if one != sha256))
+    query = select(piece.c.sha256).filter_by(peer_id=peer_id).order_by(piece.c.received_at)
+    stored = conn.execute(query).scalars().all()
+    if len(stored) >= most:
+        drop(conn, peer_id, next(digest for digest in stored if digest != sha256))
     key = {"peer_id": peer_id, "sha256": sha256, "place": place}
     conn.execute(delete(piece).filter_by(**key))
     conn.execute(insert(piece).values(**key, data=data, received_at=now))

@@ -16,7 +16,7 @@ PASSED_DOWN = ("paper", "notice", "reminder")  # the kinds that a lower committe
 
 
 def received(conn: Connection, since: datetime | None, **having: str) -> list[Envelope]:
-    """What committees above sent for passing on, the newest first."""
+    """Returns the dispatches that higher committees sent for forwarding, newest first."""
     above = select(peer.c.id).filter_by(kind="committee")
     query = select(*dispatch.c["body", "spki", "signature"]).filter_by(cell_id="", **having)
     query = query.where(dispatch.c.peer_id.in_(above), dispatch.c.kind.in_(PASSED_DOWN))
@@ -39,15 +39,15 @@ def count_undelivered(conn: Connection, peer_ids: Collection[str]) -> dict[str, 
 
 
 def forwarded_to(conn: Connection, dispatch_ids: Collection[str]) -> dict[str, set[Cell]]:
-    found: dict[str, set[Cell]] = {one: set() for one in dispatch_ids}
+    cells: dict[str, set[Cell]] = {dispatch_id: set() for dispatch_id in dispatch_ids}
     query = select(forwarded_dispatch).where(forwarded_dispatch.c.dispatch_id.in_(dispatch_ids))
     for row in conn.execute(query):
-        found[row.dispatch_id].add((row.peer_id, row.cell_id))
-    return found
+        cells[row.dispatch_id].add((row.peer_id, row.cell_id))
+    return cells
 
 
 def claim_forwarding(conn: Connection, dispatch_id: str, cells: Iterable[Cell]) -> list[Cell]:
-    """Notes that the dispatch goes on to these. Returns those that it had not gone to before."""
+    """Marks a dispatch as forwarded to these cells. Returns the cells not marked before."""
     names = forwarded_dispatch.c.keys()
     return [
         cell

@@ -22,26 +22,26 @@ class InvalidDispatch(Exception):
     """The dispatch has a bad signature, another addressee, or content we cannot accept."""
 
 
-def sign_dispatch(keys: Keyring, now: datetime, **said: Any) -> Envelope:
+def sign_dispatch(keys: Keyring, now: datetime, **fields: Any) -> Envelope:
     """Sign a dispatch. Its id is an idempotency key.
 
     The same content from the same person on the same day gets the same id, so a retry after
     a lost response sends nothing twice.
     """
     # A passkey signs the same words differently each time.
-    content = said | {"personal": True} if "personal" in said else said
+    content = fields | {"personal": True} if "personal" in fields else fields
     same = repr((now.astimezone(VIETNAM).date(), sorted(content.items())))
-    named = keys.mac("dispatch", same.encode())[:32]
-    one = Dispatch(id=named, sender=keys.installation_id, at=now, **said)
-    body, spki = one.model_dump_json(exclude_defaults=True), to_base64url(keys.seal.public.spki)
+    dispatch_id = keys.mac("dispatch", same.encode())[:32]
+    new = Dispatch(id=dispatch_id, sender=keys.installation_id, at=now, **fields)
+    body, spki = new.model_dump_json(exclude_defaults=True), to_base64url(keys.seal.public.spki)
     return Envelope(body=body, spki=spki, signature=keys.seal.sign(_statement(body)))
 
 
-def sign_reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
-    one = parse_dispatch(to)
-    same = {"receiver": one.sender, "cell_id": one.cell_id, "session_id": one.session_id}
+def sign_reply(keys: Keyring, now: datetime, to: Envelope, **fields: Any) -> Envelope:
+    parent = parse_dispatch(to)
+    same = {"receiver": parent.sender, "cell_id": parent.cell_id, "session_id": parent.session_id}
     return sign_dispatch(
-        keys, now, **same, about=one.id, rests_on={one.id: digest([to.body])}, **said
+        keys, now, **same, about=parent.id, rests_on={parent.id: digest([to.body])}, **fields
     )
 
 
@@ -60,12 +60,12 @@ def verify_dispatch(
     if envelope.spki not in keys or not has_valid_signature(envelope):
         raise InvalidDispatch("signature")
     try:
-        one = parse_dispatch(envelope)
+        dispatch = parse_dispatch(envelope)
     except ValidationError:
         raise InvalidDispatch("shape") from None
-    if (one.sender, one.receiver) != (sender, receiver):
+    if (dispatch.sender, dispatch.receiver) != (sender, receiver):
         raise InvalidDispatch("address")
-    return one
+    return dispatch
 
 
 def verify_own(envelope: Envelope, keys: Keyring, receiver: str) -> Dispatch:
@@ -82,21 +82,21 @@ def enclosure_blob(sha256: str) -> str:
 
 
 def build_threads(envelopes: Sequence[Envelope]) -> list[Thread]:
-    """The newest first."""
-    every = sorted(map(_dispatch_view, envelopes), key=lambda one: one.at)
-    settled = {name for one in every if one.kind == "conclusion" for name in one.rests_on}
+    """Groups dispatches with their receipts and answers into threads, newest first."""
+    views = sorted(map(_dispatch_view, envelopes), key=lambda view: view.at)
+    settled = {name for view in views if view.kind == "conclusion" for name in view.rests_on}
     replies = defaultdict[tuple[str, str], list[DispatchShown]](list)
-    for one in every:
-        replies[one.kind, one.about].append(one)
+    for view in views:
+        replies[view.kind, view.about].append(view)
     return [
         Thread(
-            dispatch=one,
-            received_at=next((receipt.at for receipt in replies["receipt", one.id]), None),
-            answers=replies["answer", one.id],
-            concluded=all(part.id in settled for part in (one, *replies["answer", one.id])),
+            dispatch=view,
+            received_at=next((receipt.at for receipt in replies["receipt", view.id]), None),
+            answers=replies["answer", view.id],
+            concluded=all(part.id in settled for part in (view, *replies["answer", view.id])),
         )
-        for one in reversed(every)
-        if one.kind not in REPLIES or one.kind == "explanation"
+        for view in reversed(views)
+        if view.kind not in REPLIES or view.kind == "explanation"
     ]
 
 
@@ -114,7 +114,7 @@ def has_valid_signature(envelope: Envelope) -> bool:
 
 def _dispatch_view(envelope: Envelope) -> DispatchShown:
     key_id = PublicKey.from_text(envelope.spki).key_id
-    one, intact = parse_dispatch(envelope), has_valid_signature(envelope)
+    dispatch, intact = parse_dispatch(envelope), has_valid_signature(envelope)
     return DispatchShown(
-        **dict(one), key_id=key_id, intact=intact, personal_key_id=personal_key_id(one)
+        **dict(dispatch), key_id=key_id, intact=intact, personal_key_id=personal_key_id(dispatch)
     )

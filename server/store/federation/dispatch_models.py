@@ -1,4 +1,4 @@
-"""API models of a dispatch: the signed body, its envelope, and the forms and views."""
+"""API models of a dispatch: its signed content, its envelope, and the forms and views."""
 
 from datetime import date, datetime
 from typing import Annotated, Any, Literal, get_args
@@ -39,7 +39,7 @@ class ReferralStep(Model):
 
 
 class Dispatch(Model):
-    """What is signed. `sender` and `receiver` are installations."""
+    """The signed content of a message between two installations, `sender` and `receiver`."""
 
     id: DispatchId
     kind: Literal[OnDossier, ToCells, OnNotice, Reply, "visit", "revocation"]

@@ -21,7 +21,7 @@ from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
-    """False when it is here already."""
+    """Stores a dispatch and marks it for comparison. Returns False if already stored."""
     row = _row(peer_id, envelope, now)
     comparisons.mark_changed(conn, peer_id, row["id"])
     return insert_if_absent(conn, dispatch, row)
@@ -30,7 +30,7 @@ def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bo
 def put_sent(
     conn: Connection, sent: Mapping[Cell, tuple[str, Envelope]], now: datetime
 ) -> list[Cell]:
-    """Stores each cell's dispatch with the body that issued it. Returns those that lacked it."""
+    """Stores each cell's dispatch and its issuing body. Returns the cells for which it is new."""
     rows = {
         cell: _row(cell[0], envelope, now) | {"body_id": body_id}
         for cell, (body_id, envelope) in sent.items()
@@ -44,20 +44,20 @@ def put_sent(
 
 
 def _row(peer_id: str, envelope: Envelope, now: datetime) -> dict[str, Any]:
-    one = parse_dispatch(envelope)
-    named = one.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
-    named["body_id"] = one.receiver if one.kind in REPLIES else one.sender
-    return {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
+    parsed = parse_dispatch(envelope)
+    values = parsed.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
+    values["body_id"] = parsed.receiver if parsed.kind in REPLIES else parsed.sender
+    return {**values, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
 
 
 def find(conn: Connection, /, **having: str) -> list[Envelope]:
-    """Those with these values in their columns, the oldest first."""
+    """Returns the dispatch envelopes with these column values, oldest first."""
     query = select(*dispatch.c["body", "spki", "signature"]).filter_by(**having)
     return [Envelope(**row) for row in conn.execute(query.order_by(dispatch.c.kept_at)).mappings()]
 
 
 def kinds(conn: Connection, peer_id: str) -> dict[str, str]:
-    """Of all that passed between us and that installation, by id; the oldest first."""
+    """Maps the id of each dispatch exchanged with a peer to its kind, oldest first."""
     query = select(dispatch.c.id, dispatch.c.kind).filter_by(peer_id=peer_id)
     return {row.id: row.kind for row in conn.execute(query.order_by(dispatch.c.kept_at))}
 
@@ -73,14 +73,14 @@ def reported_cells(conn: Connection, peer_id: str) -> dict[str, str]:
 
 def put_cells(conn: Connection, peer_id: str, cells: Mapping[str, str]) -> None:
     conn.execute(delete(told_cell).filter_by(peer_id=peer_id))
-    if rows := [{"peer_id": peer_id, "cell_id": one, "name": cells[one]} for one in cells]:
+    if rows := [{"peer_id": peer_id, "cell_id": id_, "name": cells[id_]} for id_ in cells]:
         conn.execute(insert(told_cell), rows)
 
 
 def answers_to_petitions(conn: Connection, cell_id: str) -> dict[tuple[str, str], str]:
-    """The committee's latest answer to each, by session and petition."""
-    found = map(parse_dispatch, find(conn, cell_id=cell_id, kind="petition_answer"))
-    return {(one.session_id, one.about): one.text for one in found}
+    """Returns the committee's latest answer to each petition, by (session id, petition id)."""
+    answers = map(parse_dispatch, find(conn, cell_id=cell_id, kind="petition_answer"))
+    return {(answer.session_id, answer.about): answer.text for answer in answers}
 
 
 def petitions(conn: Connection, session_id: str) -> dict[str, str]:
@@ -88,9 +88,8 @@ def petitions(conn: Connection, session_id: str) -> dict[str, str]:
     return {row.id: row.text for row in rows}
 
 
-def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered]:
-    """By session: answers and explanations that no conclusion rests on, and the petitions
-    that were neither answered nor passed up."""
+def awaiting_answer(conn: Connection, scope: AccessScope) -> Sequence[Unanswered]:
+    """Counts, per session, the cells' replies and petitions that still await an officer."""
     other = dispatch.alias()
     to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
     from_cell = ((dispatch.c.kind == "answer") & to_finding) | (dispatch.c.kind == "explanation")
@@ -109,13 +108,13 @@ def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered
     )
 
     def counted(kind: str, table: Any, *open_: Any) -> Sequence[Unanswered]:
-        named = summary.c["session_id", "cell_name", "starts_at"]
+        keys = summary.c["session_id", "cell_name", "starts_at"]
         query = (
-            select(*named, literal(kind).label("kind"), func.count().label("count"))
+            select(*keys, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
-            .where(*open_, summary.c.peer_id != "", work_filter(sight, summary))
+            .where(*open_, summary.c.peer_id != "", work_filter(scope, summary))
         )
-        return fetch_all(conn, Unanswered, query.group_by(*named).order_by(summary.c.starts_at))
+        return fetch_all(conn, Unanswered, query.group_by(*keys).order_by(summary.c.starts_at))
 
     return [
         *counted("answered", dispatch, from_cell, ~concluded),

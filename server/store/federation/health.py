@@ -39,9 +39,9 @@ def record_report(conn: Connection, peer_id: str, report: dict[str, Any], now: d
 
 
 def contacts(conn: Connection) -> Sequence[PeerContact]:
-    """Of the confirmed installations that report here."""
-    told = peer_health.c["seen_at", "reported_at", "report"]
-    query = select(*peer.c["id", "name", "confirmed_at"], *told).select_from(_JOINED)
+    """Returns the last contact and health report of each confirmed peer that reports here."""
+    health = peer_health.c["seen_at", "reported_at", "report"]
+    query = select(*peer.c["id", "name", "confirmed_at"], *health).select_from(_JOINED)
     return fetch_all(conn, PeerContact, query.where(_BELOW))
 
 

@@ -47,7 +47,7 @@ def _rows(
     *columns: str,
     where: Sequence[ColumnElement[bool]] = (),
 ) -> Sequence[Row[Any]]:
-    """The session's id and these columns."""
+    """Selects the session id and the given columns from a table, for these sessions."""
     query = select(*table.c[("session_id", *columns)]).where(one_of(table.c.session_id, sessions))
     return conn.execute(query.where(*where)).all()
 
@@ -57,7 +57,7 @@ def _each(sessions: Iterable[str], item: str) -> list[tuple[str, str]]:
 
 
 def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[SentReport]:
-    """Every version of the sessions' reports that was sent, the oldest first."""
+    """Returns all acknowledged versions of these sessions' reports, oldest first."""
     query = (
         select(outbox, peer.c.url, peer.c.spki)
         .join(peer, peer.c.id == outbox.c.peer_id)
@@ -70,9 +70,9 @@ def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[Sent
 def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
     """The state of each of the peer's reports, by its SHA-256."""
     former = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
-    found = dict.fromkeys(former, "returned")
+    returned = dict.fromkeys(former, "returned")
     newest = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
-    return found | {row.sha256: row.state for row in newest}
+    return returned | {row.sha256: row.state for row in newest}
 
 
 def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
@@ -114,9 +114,9 @@ def received_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str]) -> Held:
-    """Our own with all their signatures, except delivered ones that the committee has destroyed."""
-    of = issued_document.c
-    signed = of.peer_id == "", of.send_at.is_not(None) | of.received_at.is_not(None)
+    """Yields our fully signed documents, except delivered ones that the committee destroyed."""
+    col = issued_document.c
+    signed = col.peer_id == "", col.send_at.is_not(None) | col.received_at.is_not(None)
     destroyed = destroyed_by_peer(conn, sessions)
     for row in _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed):
         unwanted = row.name in disposable and (row.session_id, "committee-documents") in destroyed
@@ -125,15 +125,15 @@ def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str
 
 
 def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    theirs = [issued_document.c.peer_id == peer_id]
+    of_peer = [issued_document.c.peer_id == peer_id]
     return [
         (row.session_id, row.sha256)
-        for row in _rows(conn, issued_document, sessions, "sha256", where=theirs)
+        for row in _rows(conn, issued_document, sessions, "sha256", where=of_peer)
     ]
 
 
 def disposed(conn: Connection, sessions: Ids, kind: str) -> set[str]:
-    """The sessions of which that kind of thing was destroyed here."""
+    """Returns the sessions whose documents or attachments (`kind`) were destroyed here."""
     done = disposal.c.kind == kind, disposal.c.destroyed.is_not(None)
     return {row.session_id for row in _rows(conn, disposal, sessions, where=done)}
 
@@ -153,7 +153,7 @@ def own_attachments(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 
 def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    """Without those that the fixity check found damaged, so that they are sent again."""
+    """Lists the received attachments, omitting damaged ones so that they are sent again."""
     destroyed = disposed(conn, sessions, "papers")
     intact = received_paper.c.peer_id == peer_id, INTACT
     rows = _rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
@@ -161,13 +161,15 @@ def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    of = box_ballot.c
-    query = select(of.session_id, func.count()).where(one_of(of.session_id, sessions), of.counted)
-    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(of.session_id))]
+    col = box_ballot.c
+    query = select(col.session_id, func.count()).where(
+        one_of(col.session_id, sessions), col.counted
+    )
+    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(col.session_id))]
 
 
 def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    """Without those that were destroyed, or of which a restore left only the beginning."""
+    """Lists the finished recordings, except those destroyed or truncated by a restore."""
     finished = _rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
     lost = _rows(conn, recovered_session, sessions, where=[recovered_session.c.recording_lost])
     gone = destroyed_recordings(conn, sessions) | {row.session_id for row in lost}
@@ -176,8 +178,8 @@ def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """The recordings whose manifest has arrived. The handover requests their other files."""
-    destroyed, of = destroyed_recordings(conn, sessions), handed_file.c
-    manifests = of.peer_id == peer_id, of.name == MANIFEST
+    destroyed, col = destroyed_recordings(conn, sessions), handed_file.c
+    manifests = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.
     rows = _rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)
     stored = (row.session_id for row in rows if row.kept_at)
@@ -190,10 +192,10 @@ def deposited_keys(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 
 def finished_transcripts(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    """On either side. The item is the time of the last correction."""
+    """Yields each finished transcript's session with the time of its last correction."""
     yield from _each(destroyed_recordings(conn, sessions), EVERYTHING)
-    of = transcript.c
-    finished = of.stage.in_(("logged", "received")), of.revised_at.is_not(None)
+    col = transcript.c
+    finished = col.stage.in_(("logged", "received")), col.revised_at.is_not(None)
     for row in _rows(conn, transcript, sessions, "revised_at", where=finished):
         yield row.session_id, to_text(row.revised_at)
 
@@ -206,8 +208,8 @@ def held_access_heads(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 def last_access_entries(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     entries = select(access_line.c.hash).where(access_line.c.session_id == inbox.c.session_id)
     last = entries.order_by(access_line.c.seq.desc()).limit(1).scalar_subquery()
-    theirs = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
-    rows = conn.execute(select(inbox.c.session_id, last).where(*theirs))
+    of_peer = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
+    rows = conn.execute(select(inbox.c.session_id, last).where(*of_peer))
     return [(session_id, digest) for session_id, digest in rows if digest]
 
 

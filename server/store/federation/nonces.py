@@ -9,7 +9,7 @@ from server.store.tables.federation import peer_nonce
 
 
 def remember_nonce(conn: Connection, peer_id: str, nonce: str, now: datetime) -> bool:
-    """False when this nonce was already used."""
+    """Records a peer request's nonce. Returns False if it was already used."""
     return insert_if_absent(conn, peer_nonce, {"peer_id": peer_id, "nonce": nonce, "at": now})
 
 

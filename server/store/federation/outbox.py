@@ -50,7 +50,7 @@ def queue_differences(
     rows: Sequence[Values],
     now: datetime,
 ) -> None:
-    """Replaces the differences of the compared subjects. One that stays keeps its backoff."""
+    """Replaces the queued differences of the compared subjects, preserving existing backoffs."""
     stale = (
         one_of(outbox.c.subject, compared),
         ~one_of(outbox.c.id, [str(row["id"]) for row in rows]),
@@ -69,7 +69,7 @@ def get(conn: Connection, message_id: str) -> OutboxRow | None:
 
 
 def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
-    """The oldest first."""
+    """Returns the messages of one kind that wait to be sent to a peer, oldest first."""
     query = select(outbox).where(_WAITING).filter_by(peer_id=peer_id, kind=kind)
     return fetch_all(conn, OutboxRow, query.order_by(outbox.c.created_at))
 
@@ -86,12 +86,12 @@ def failing(conn: Connection) -> list[TitledMessage]:
 
 
 def is_reported(peer_id: str, session_id: ColumnElement[str]) -> ColumnElement[bool]:
-    """Whether that peer has the session's report. It reads no other session's rows."""
+    """Returns an SQL condition that the peer has received the session's report."""
     return REPORTED_SESSIONS.below(peer_id).where(outbox.c.session_id == session_id).exists()
 
 
 def errors(conn: Connection, kind: str, session_id: str | None = None) -> dict[str, str]:
-    """Why messages of that kind wait, by their key: those of one session, or all."""
+    """Returns the last error of each waiting message of a kind, by key, optionally per session."""
     query = select(outbox.c.sha256, outbox.c.error).where(_WAITING).filter_by(kind=kind)
     if session_id:
         query = query.filter_by(session_id=session_id)
@@ -118,7 +118,7 @@ def record_failure(
 
 
 def explain(conn: Connection, message_id: str, reason: str) -> None:
-    """Says why a message waits, without counting an attempt."""
+    """Stores the reason why a message waits, without counting an attempt."""
     conn.execute(update(outbox).filter_by(id=message_id).values(error=reason))
 
 
@@ -129,7 +129,7 @@ def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
 
 
 def acknowledge(conn: Connection, message_id: str, receipt: str | None = None) -> None:
-    """The peer has it. With a receipt it is `received` until `finish` is called."""
+    """Marks a message as delivered. With a receipt it stays `received` until `finish`."""
     state = "received" if receipt else "acknowledged"
     values: Mapping[str, object] = {"state": state, "error": "", "fault": False, "receipt": receipt}
     changed = update(outbox).filter_by(id=message_id)
@@ -138,19 +138,19 @@ def acknowledge(conn: Connection, message_id: str, receipt: str | None = None) -
 
 
 def finish(conn: Connection, message_id: str) -> None:
-    """The receipt is in the session's log."""
+    """Marks a report as acknowledged, once its receipt is in the session's log."""
     conn.execute(update(outbox).filter_by(id=message_id).values(state="acknowledged"))
     _compare_session(conn, message_id)
 
 
 def _compare_session(conn: Connection, message_id: str) -> None:
-    """All else of a session follows its report."""
+    """Marks a delivered report's session for comparison, so that its other data follows."""
     if (row := get(conn, message_id)) and row.kind == "report" and row.session_id:
         comparisons.mark_changed(conn, row.peer_id, row.session_id)
 
 
 def backoff(conn: Connection, peer_id: str) -> PeerBackoffRow | None:
-    """None while the peer is reachable."""
+    """Returns a peer's backoff state, or None while it is reachable."""
     return fetch_first(conn, PeerBackoffRow, select(peer_backoff).filter_by(peer_id=peer_id))
 
 
@@ -162,7 +162,7 @@ def set_backoff(conn: Connection, state: PeerBackoffRow) -> None:
 
 
 def end_backoff(conn: Connection, peer_id: str, now: datetime) -> None:
-    """The peer is reachable again, or has a new address: all that waits for it is due."""
+    """Clears a peer's backoff and makes all its waiting messages due now."""
     conn.execute(delete(peer_backoff).filter_by(peer_id=peer_id))
     postponed = update(outbox).where(_WAITING, outbox.c.next_try_at > now)
     conn.execute(postponed.filter_by(peer_id=peer_id).values(next_try_at=now))

@@ -25,10 +25,9 @@ def replace_key(
     rotation: str = "",
     acceptance: str = "",
 ) -> bool:
-    """Puts another key in the place of `old`'s; False if it changed meanwhile.
+    """Replaces a peer's key and archives the old one. Returns False on a concurrent change.
 
-    In JSON, `rotation` is the change as the old key signed for it, or `acceptance` our own word
-    for one that it did not sign.
+    The proof, as JSON, is either a `rotation` signed by the old key or our signed `acceptance`.
     """
     done = conn.execute(
         update(peer)
@@ -56,7 +55,7 @@ def is_key_known(conn: Connection, key_id: str) -> bool:
 
 
 def keys_of(conn: Connection, peer_id: str) -> list[str]:
-    """The SPKI of that installation's key, then those of the keys it had, the newest first."""
+    """Returns a peer's current and former public keys as SPKI, newest first."""
     now = select(peer.c.spki).where(peer.c.id == peer_id)
     before = select(former_key.c.spki).where(former_key.c.peer_id == peer_id)
     ended = before.order_by(former_key.c.ended_at.desc())
@@ -72,7 +71,7 @@ def rotations(conn: Connection, peer_id: str) -> Sequence[str]:
 
 
 def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
-    """Our signed words for changes that its key did not sign, in JSON, the oldest first."""
+    """Returns our signed acceptances of a peer's unsigned key changes as JSON, oldest first."""
     query = select(former_key.c.acceptance).where(
         former_key.c.peer_id == peer_id, former_key.c.acceptance != ""
     )
@@ -80,7 +79,7 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
 
 
 def of_sessions_committee(conn: Connection, session_id: str, day: date) -> Sequence[CommitteeKey]:
-    """Every key, also those given up, of the committee that the session reports to."""
+    """Returns the current and former keys of the committee that a session reports to."""
     if (committee := committee_of_session(conn, session_id, day)) is None:
         return []
     ours = peer.c.id == committee.id
@@ -95,7 +94,7 @@ def of_sessions_committee(conn: Connection, session_id: str, day: date) -> Seque
 
 
 def ids_of_other_committees(conn: Connection, peer_id: str) -> list[str]:
-    """The ids of all keys, also those given up, of the upper committees except this one."""
+    """Returns the ids of the current and former keys of all other upper committees."""
     others = (
         (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None) & (peer.c.id != peer_id)
     )
@@ -111,7 +110,7 @@ def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetim
 
 
 def proposals(conn: Connection) -> dict[str, ProposedKeyRow]:
-    """By installation."""
+    """Returns the proposed new keys that await an administrator, by peer id."""
     return {row.peer_id: row for row in fetch_all(conn, ProposedKeyRow, select(proposed_key))}
 
 
@@ -121,7 +120,7 @@ def drop_proposal(conn: Connection, peer_id: str) -> bool:
 
 
 def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[PeerRow]:
-    """Confirmed installations that are not known to have taken that key of ours."""
+    """Returns the confirmed peers that have not acknowledged this key of ours."""
     query = select(peer).where(
         peer.c.confirmed_at.is_not(None),
         or_(peer.c.told_key_id.is_(None), peer.c.told_key_id != key_id),

@@ -52,7 +52,7 @@ _SENDER = (
     peer.c.key_id.label("peer_key_id"),
 )
 A_YEAR = timedelta(days=365)
-# Run for every message of every running session, and dearer to build than to run.
+# Prebuilt: they run for every live status, and building them costs more than running them.
 _PEER = select(peer).where(peer.c.id == bindparam("peer"))
 _OF_SESSION: Values = {"peer_id": bindparam("peer"), "session_id": bindparam("session")}
 _LOCK_FOLLOWED = select(followed).filter_by(**_OF_SESSION).with_for_update()
@@ -80,18 +80,18 @@ def peer_by_id(conn: Connection, peer_id: str) -> PeerRow | None:
 
 
 def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
-    """Like `peer_by_id`; other changes of this peer wait for this transaction."""
+    """Returns a peer's row and locks it until the transaction ends."""
     return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id).with_for_update())
 
 
 def committees_above(conn: Connection) -> Sequence[PeerRow]:
-    """The confirmed installations that this one reports to, the first enrolled first."""
+    """Returns the confirmed installations that this one reports to, in order of pairing."""
     query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
     return fetch_all(conn, PeerRow, query.order_by(peer.c.enrolled_at))
 
 
 def committees(conn: Connection) -> Sequence[PeerRow]:
-    """The committees that witness this installation's sessions. A committee has none."""
+    """Returns the committees that countersign our sessions. Empty at a committee."""
     return [row for row in committees_above(conn) if row.witness]
 
 
@@ -101,7 +101,7 @@ def higher_committees(conn: Connection) -> Sequence[PeerRow]:
 
 
 def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
-    """Adds a peer, or replaces one that is not confirmed; False when a confirmed one is there."""
+    """Adds a peer or replaces an unconfirmed one. False if a confirmed or removed one differs."""
     old = peer_by_id(conn, values["id"])
     if old is None:
         conn.execute(insert(peer).values(**values))
@@ -113,7 +113,7 @@ def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
 
 
 def set_peer_url(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
-    """Sets the address, and makes due what was put off because nobody answered at the old one."""
+    """Changes a peer's address and retries its postponed messages at once."""
     conn.execute(update(peer).where(peer.c.id == peer_id).values(url=url))
     end_backoff(conn, peer_id, now)
 
@@ -141,7 +141,7 @@ def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
 
 
 def put_code(conn: Connection, code_hash: str, expires_at: datetime, body_id: str = "") -> None:
-    """The one code that is good now for this body; its earlier ones end."""
+    """Stores a pairing code for a body, invalidating the body's earlier unused codes."""
     conn.execute(delete(enrolment_code).filter_by(used_at=None, body_id=body_id))
     values = {"code_hash": code_hash, "expires_at": expires_at, "body_id": body_id}
     conn.execute(insert(enrolment_code).values(**values))
@@ -152,7 +152,7 @@ def body_of_code(conn: Connection, code_hash: str) -> str:
 
 
 def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
-    """Uses a code up; False when it is unknown, expired or used."""
+    """Consumes a pairing code. Returns False if it is unknown, expired or used."""
     done = conn.execute(
         update(enrolment_code)
         .where(
@@ -201,9 +201,12 @@ def put_followed(conn: Connection, values: Values) -> None:
         _insert(conn, followed, [values])
 
 
-def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[BoardSession]:
-    """Sessions in the officer's own bodies that begin since then, or still want something, and a
-    year's of those that are `seen`; with their reports."""
+def all_followed(conn: Connection, since: datetime, scope: AccessScope) -> Sequence[BoardSession]:
+    """Returns the sessions for an officer's board, with the state of their reports.
+
+    Within the officer's own bodies: those since `since`, those without an accepted report, and the
+    readable ones of the year before.
+    """
     query = (
         select(
             followed,
@@ -234,10 +237,10 @@ def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequen
                 followed.c.starts_at >= since,
                 inbox.c.state.is_(None),
                 inbox.c.state != "accepted",
-                (followed.c.starts_at >= since - A_YEAR) & scope_filter(seen, followed),
+                (followed.c.starts_at >= since - A_YEAR) & scope_filter(scope, followed),
             )
         )
-        .where(cell_filter(seen, followed, seen.in_own_body))
+        .where(cell_filter(scope, followed, scope.in_own_body))
         # Nothing more is waited for from an installation that was removed.
         .where(or_(peer.c.removed_at.is_(None), inbox.c.state.is_not(None)))
         .order_by(followed.c.starts_at, followed.c.session_id)
@@ -249,12 +252,12 @@ def hashes(
     conn: Connection, peer_id: str, session_id: str, first: int, last: int
 ) -> dict[int, str]:
     """The hashes of the entries we have countersigned, by seq."""
-    asked = {"peer": peer_id, "session": session_id, "first": first, "last": last}
-    return {row.seq: row.hash for row in conn.execute(_HASHES, asked)}
+    params = {"peer": peer_id, "session": session_id, "first": first, "last": last}
+    return {row.seq: row.hash for row in conn.execute(_HASHES, params)}
 
 
 def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datetime | None]:
-    """When each entry arrived, by seq; None where that was not recorded."""
+    """Returns when each log header was received, by seq, or None where that was not recorded."""
     query = select(followed_header.c.seq, followed_header.c.told_at).where(
         followed_header.c.peer_id == peer_id, followed_header.c.session_id == session_id
     )
@@ -262,7 +265,7 @@ def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datet
 
 
 def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
-    """Raises WriteConflict."""
+    """Stores received log headers. Raises WriteConflict if one exists already."""
     if rows:
         _insert(conn, followed_header, list(rows))
 
@@ -280,7 +283,7 @@ def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> li
 def opened_around(
     conn: Connection, peer_id: str, session_id: str, within: timedelta
 ) -> Sequence[FollowedRow]:
-    """Other sessions of the same cell that were opened and began so near to that one."""
+    """Returns the cell's other opened sessions that start within `within` of this one."""
     this = conn.execute(
         select(followed.c.cell_id, followed.c.starts_at).where(
             followed.c.peer_id == peer_id, followed.c.session_id == session_id
@@ -298,8 +301,8 @@ def opened_around(
     return [row for row in rows if row.status.get("opened")]
 
 
-def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) -> Sequence[str]:
-    """Where the reports lie of the same cell's sessions before that one, the last first."""
+def reported_before(conn: Connection, peer_id: str, session_id: str, limit: int) -> Sequence[str]:
+    """Returns the blob names of the reports of the cell's earlier sessions, newest first."""
     this = followed.alias()
     query = (
         select(inbox.c.blob)
@@ -320,13 +323,13 @@ def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) 
         )
         .order_by(followed.c.starts_at.desc())
     )
-    return conn.execute(query.limit(most)).scalars().all()
+    return conn.execute(query.limit(limit)).scalars().all()
 
 
 def inbox_row(
     conn: Connection, peer_id: str, session_id: str, lock: bool = False
 ) -> InboxRow | None:
-    """`lock` makes other changes of this row wait for this transaction (SQLite always does)."""
+    """Returns the report received from a peer for a session, optionally locking its row."""
     query = select(inbox).where(inbox.c.peer_id == peer_id, inbox.c.session_id == session_id)
     if lock:
         query = query.with_for_update()
@@ -339,7 +342,7 @@ def inbox_rows(conn: Connection, peer_id: str, sessions: Sequence[str]) -> Seque
 
 
 def received(conn: Connection, session_id: str) -> ReceivedReport | None:
-    """A report by its session alone, with its sender; ids of sessions are random and long."""
+    """Returns a session's received report with its sender, looked up by session id alone."""
     query = (
         select(inbox, *_SENDER)
         .join(peer, peer.c.id == inbox.c.peer_id)
@@ -351,18 +354,18 @@ def received(conn: Connection, session_id: str) -> ReceivedReport | None:
 
 def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:
     """Reports that came since then, with the sender's address and the session's status."""
-    of = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+    on = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     query = (
         select(inbox, *_SENDER, followed.c.status)
         .join(peer, peer.c.id == inbox.c.peer_id)
-        .join(followed, of)
+        .join(followed, on)
         .where(inbox.c.received_at >= since)
     )
     return fetch_all(conn, RecentReport, query.order_by(inbox.c.received_at))
 
 
 def lock_receipts(conn: Connection) -> None:
-    """Makes other receipts wait for this transaction (SQLite always does)."""
+    """Serialises the issuing of receipt numbers until the transaction ends."""
     if conn.dialect.name != "sqlite":
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("receipts"))))
 
@@ -374,7 +377,7 @@ def next_number(conn: Connection) -> int:
 
 
 def put_received(conn: Connection, values: Values) -> None:
-    """Raises WriteConflict when the number is, or the report."""
+    """Inserts a received report. Raises WriteConflict if it or its receipt number exists."""
     _insert(conn, inbox, [values])
 
 
@@ -386,7 +389,7 @@ def _insert(conn: Connection, table: Table, rows: Sequence[Values]) -> None:
 
 
 def save_returned_report(conn: Connection, row: InboxRow) -> None:
-    """The returned report as it was, before a corrected one takes its place in the inbox."""
+    """Archives a returned report before its correction replaces it in the inbox."""
     names = inbox_former.c.keys()
     conn.execute(insert(inbox_former).values(**{name: getattr(row, name) for name in names}))
 
@@ -400,7 +403,7 @@ def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequenc
 
 
 def correct_received(conn: Connection, values: Values) -> None:
-    """A corrected report takes the place of one that was returned."""
+    """Replaces a returned report in the inbox with its corrected version."""
     conn.execute(
         update(inbox)
         .where(inbox.c.peer_id == values["peer_id"], inbox.c.session_id == values["session_id"])
@@ -410,22 +413,22 @@ def correct_received(conn: Connection, values: Values) -> None:
 
 def review(
     conn: Connection,
-    of: InboxRow,
+    report: InboxRow,
     state: str,
     note: str,
     account_id: str,
     now: datetime,
 ) -> bool:
-    """False when meanwhile another report has come in place of `of`, or this one was accepted."""
+    """Records an officer's review. Returns False if the report was replaced or accepted."""
     done = conn.execute(
         update(inbox)
         .where(
-            inbox.c.peer_id == of.peer_id,
-            inbox.c.session_id == of.session_id,
-            inbox.c.sha256 == of.sha256,
+            inbox.c.peer_id == report.peer_id,
+            inbox.c.session_id == report.session_id,
+            inbox.c.sha256 == report.sha256,
             inbox.c.state != "accepted",
         )
         .values(state=state, review_note=note, reviewed_by=account_id, reviewed_at=now)
     )
-    comparisons.mark_changed(conn, of.peer_id, of.session_id)
+    comparisons.mark_changed(conn, report.peer_id, report.session_id)
     return done.rowcount == 1

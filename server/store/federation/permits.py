@@ -31,9 +31,9 @@ class Permit:
     revoked_by: str = ""
 
 
-def same_number(one: str, other: str) -> bool:
-    """Whatever the case, diacritics, punctuation and leading zeros."""
-    return _plain(one) == _plain(other)
+def same_number(first: str, other: str) -> bool:
+    """Compares two document numbers, ignoring case, diacritics, punctuation and leading zeros."""
+    return _plain(first) == _plain(other)
 
 
 def _plain(number: str) -> str:
@@ -41,8 +41,8 @@ def _plain(number: str) -> str:
 
 
 def revocation_of(conn: Connection, cell_id: str, number: str) -> Dispatch | None:
-    found = _find(conn, cell_id=cell_id, kind="revocation")
-    return next((one for one in found if same_number(one.number, number)), None)
+    revocations = _find(conn, cell_id=cell_id, kind="revocation")
+    return next((entry for entry in revocations if same_number(entry.number, number)), None)
 
 
 def require_unrevoked(conn: Connection, cell_id: str, number: str) -> None:
@@ -54,13 +54,13 @@ def require_unrevoked(conn: Connection, cell_id: str, number: str) -> None:
 def permit_on(
     conn: Connection, cell_id: str, day: date, revoked: bool = False
 ) -> AuthorisationRow | None:
-    """At a cell: the newest that covers the day and is in force, or else is `revoked`.
+    """Returns the cell's newest permit for the day: in force, or with `revoked` a revoked one.
 
     A permit that a former committee sent does not count after the cell's move.
     """
     committee = routing.committee_of_cell(conn, cell_id, day)
     sent = _find(conn, cell_id=cell_id, kind="permit") if committee else []
-    former = {one.id for one in sent if committee and one.sender != committee.id}
+    former = {permit.id for permit in sent if committee and permit.sender != committee.id}
     rows = [row for row in people.authorisations(conn, cell_id) if row.id not in former]
     covering = (row for row in rows if row.date <= day <= row.valid_until)
     return next(
@@ -69,7 +69,7 @@ def permit_on(
 
 
 def permits_of(conn: Connection, peer_id: str, cell_id: str) -> list[Permit]:
-    """Those that any body of this installation issued to the cell, the oldest first."""
+    """Returns the permits to meet online that we issued to a cell, oldest first."""
     return permits_by_cell(conn, [(peer_id, cell_id)]).get((peer_id, cell_id), [])
 
 
@@ -82,19 +82,19 @@ def permits_by_cell(conn: Connection, cells: Collection[Cell]) -> dict[Cell, lis
             yield (row.peer_id, row.cell_id), row.body_id, parse_dispatch(envelope)
 
     revoked: dict[tuple[Cell, str], tuple[Dispatch, str]] = {}
-    for cell, body_id, one in read(dispatch.c.kind == "revocation"):
-        revoked.setdefault((cell, _plain(one.number)), (one, body_id))
-    told: dict[str, datetime] = {}
-    about = one_of(dispatch.c.about, [one.id for one, _ in revoked.values()])
-    for _, _, one in read(dispatch.c.kind == "receipt", about):
-        told[one.about] = min(one.at, told.get(one.about, one.at))
-    found: dict[Cell, list[Permit]] = {}
+    for cell, body_id, entry in read(dispatch.c.kind == "revocation"):
+        revoked.setdefault((cell, _plain(entry.number)), (entry, body_id))
+    received: dict[str, datetime] = {}
+    about = one_of(dispatch.c.about, [entry.id for entry, _ in revoked.values()])
+    for _, _, entry in read(dispatch.c.kind == "receipt", about):
+        received[entry.about] = min(entry.at, received.get(entry.about, entry.at))
+    permits: dict[Cell, list[Permit]] = {}
     for cell, body_id, issued in read(dispatch.c.kind == "permit"):
         end, by = revoked.get((cell, _plain(issued.number)), (None, ""))
-        permit = Permit(issued, end, told.get(end.id) if end else None, body_id, by)
-        found.setdefault(cell, []).append(permit)
-    return found
+        permit = Permit(issued, end, received.get(end.id) if end else None, body_id, by)
+        permits.setdefault(cell, []).append(permit)
+    return permits
 
 
 def _find(conn: Connection, /, **having: str) -> list[Dispatch]:
-    return [parse_dispatch(one) for one in dispatches.find(conn, **having)]
+    return [parse_dispatch(envelope) for envelope in dispatches.find(conn, **having)]

@@ -14,17 +14,17 @@ from voting.signing import from_base64url, statement_hash
 SIGNED = ("kind", "sender", "cell_id", "by", "session_id", "report", "text", "rests_on")
 
 
-def personal_statement(said: Mapping[str, Any], at: datetime) -> dict[str, Any]:
+def personal_statement(fields: Mapping[str, Any], at: datetime) -> dict[str, Any]:
     day = at.astimezone(VIETNAM).date().isoformat()
-    return {"purpose": "personal-dispatch", "day": day} | {name: said[name] for name in SIGNED}
+    return {"purpose": "personal-dispatch", "day": day} | {name: fields[name] for name in SIGNED}
 
 
-def challenge_of(said: Mapping[str, Any], at: datetime) -> bytes:
-    return bytes.fromhex(statement_hash(personal_statement(said, at)))
+def challenge_of(fields: Mapping[str, Any], at: datetime) -> bytes:
+    return bytes.fromhex(statement_hash(personal_statement(fields, at)))
 
 
 def personal_key_id(dispatch: Dispatch) -> str:
-    """16 hex digits of the key that signed it. Empty without a personal signature that fits."""
+    """Returns the id of the passkey that signed a dispatch, or "" without a valid signature."""
     if (signed := dispatch.personal) is None:
         return ""
     try:

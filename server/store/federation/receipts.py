@@ -15,7 +15,7 @@ SERIES = "receipt_series"
 
 
 def begin_series(conn: Connection, lost_at: datetime, now: datetime) -> None:
-    """Unless one was begun after `lost_at`, when a receipt may have been given that is lost."""
+    """Starts a new series of receipt numbers, unless one was started after `lost_at`."""
     begun = key_values.get(conn, SERIES)
     if begun is None or begun[1] <= lost_at:
         key_values.put(conn, SERIES, {}, now)

@@ -31,12 +31,12 @@ class ReferralRow:
 
 
 def create(conn: Connection, row: ReferralRow) -> bool:
-    """False if it is here already."""
+    """Stores a referral. Returns False if it already exists."""
     return insert_if_absent(conn, referral, asdict(row))
 
 
 def lock(conn: Connection, referral_id: str) -> ReferralRow | None:
-    """The referral; other changes of it wait for this transaction."""
+    """Returns a referral and locks it until the transaction ends."""
     query = select(referral).filter_by(id=referral_id).with_for_update()
     return fetch_first(conn, ReferralRow, query)
 
@@ -46,13 +46,13 @@ def change(conn: Connection, referral_id: str, values: Values) -> None:
 
 
 def of_session(conn: Connection, session_id: str) -> dict[str, ReferralRow]:
-    """By petition."""
+    """Returns a session's referrals, by petition id."""
     rows = fetch_all(conn, ReferralRow, select(referral).filter_by(session_id=session_id))
     return {row.about: row for row in rows}
 
 
 def open_or_answered_since(conn: Connection, since: datetime) -> Sequence[ReferralRow]:
-    """The oldest first."""
+    """Returns the referrals that are unanswered or were answered since then, oldest first."""
     recent = referral.c.answered_at.is_(None) | (referral.c.answered_at >= since)
     query = select(referral).where(recent).order_by(*referral.c["passed_at", "id"])
     return fetch_all(conn, ReferralRow, query)

@@ -1,4 +1,4 @@
-"""What a restored installation holds back until its peers have returned its revocations."""
+"""Blocks sign-ins and roster uploads after a restore, until peers return our revocations."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -41,7 +41,10 @@ def allow_sign_in(conn: Connection) -> None:
 
 
 def sign_in_waits(conn: Connection, now: datetime) -> bool:
-    """Until all peers have answered, or one has and the others have had their time."""
+    """Returns whether sign-in is blocked after a restore.
+
+    The block ends when all peers have answered, or `PATIENCE` after the first answer.
+    """
     if not (silent := key_values.with_prefix(conn, AWAITED)):
         return False
     if (first := key_values.get(conn, FIRST_ANSWER)) and now - first[1] >= PATIENCE:
@@ -55,7 +58,7 @@ def require_sign_in_allowed(conn: Connection, now: datetime) -> None:
 
 
 def rosters_wait(conn: Connection, peer_id: str) -> bool:
-    """The backup's rosters would put departed members back into that committee's register."""
+    """Returns whether rosters are held back after a restore, as they may list former members."""
     return key_values.get(conn, ROSTERS_WAIT + peer_id) is not None
 
 

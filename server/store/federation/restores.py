@@ -27,7 +27,7 @@ SETTLING = timedelta(minutes=10)  # after its close, a session's log and recordi
 
 @dataclass(frozen=True, slots=True)
 class Restore:
-    """What was written between the two times is missing from the restored installation."""
+    """A restore from backup. Data written between the two times was lost."""
 
     backup_at: datetime
     restored_at: datetime
@@ -38,7 +38,7 @@ class Restore:
 
 @dataclass(frozen=True, slots=True)
 class RestoreAnswer:
-    """What came back from one committee. The sessions are named by their titles."""
+    """The outcome of recovering sessions from one committee, which names them by title."""
 
     complete: bool  # False: an older committee, which only showed that it has nothing newer
     recovered: int = 0
@@ -67,25 +67,25 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
 
 
 def own(conn: Connection, name: str = RESTORES) -> list[Restore]:
-    """All, or the `UNSETTLED` ones; the oldest first."""
-    found = key_values.get(conn, name)
-    return [Restore(*map(from_text, times)) for times in found[0]] if found else []
+    """Returns this installation's restores, or only the `UNSETTLED` ones, oldest first."""
+    stored = key_values.get(conn, name)
+    return [Restore(*map(from_text, times)) for times in stored[0]] if stored else []
 
 
 def answers(conn: Connection) -> dict[str, RestoreAnswer]:
-    """By committee: what it has answered about the unsettled restores."""
-    found = key_values.with_prefix(conn, ANSWER)
-    return {peer_id: RestoreAnswer(**value) for peer_id, value in found.items()}
+    """Returns each committee's answer about the unsettled restores, by peer id."""
+    stored = key_values.with_prefix(conn, ANSWER)
+    return {peer_id: RestoreAnswer(**value) for peer_id, value in stored.items()}
 
 
 def numbers_wait(conn: Connection, cell_id: str | None = None) -> bool:
-    """Whether any cell, or this one, has a committee that has not named its last numbers.
+    """Returns whether document numbering is blocked after a restore, for any cell or this one.
 
     A cell waits for the committees of its sessions, or for all if it has none.
     """
     if key_values.get(conn, NUMBERS_WAIT) is None:
         return False
-    silent = {one.id for one in peers.committees(conn)} - answers(conn).keys()
+    silent = {peer.id for peer in peers.committees(conn)} - answers(conn).keys()
     bound = select(session.c.committee_id).filter_by(cell_id=cell_id).distinct()
     own_committees = set(conn.scalars(bound)) - {""}
     return bool(silent & own_committees if own_committees else silent)
@@ -96,12 +96,12 @@ def session_numbers_wait(conn: Connection, session_id: str) -> bool:
 
 
 def record_answer(conn: Connection, peer_id: str, answer: RestoreAnswer, now: datetime) -> None:
-    """Releases the numbers of that committee's cells. The last answer settles the restore."""
+    """Stores a committee's answer after a restore, which unblocks its cells' numbering."""
     key_values.put(conn, ANSWER + peer_id, asdict(answer), now)
     changes.note(conn, session.name)  # wakes the job that prepares reports
     if not numbers_wait(conn):
         release_numbers(conn)
-    if {one.id for one in peers.committees(conn)} <= _settled(conn):
+    if {peer.id for peer in peers.committees(conn)} <= _settled(conn):
         key_values.forget(conn, UNSETTLED)
 
 
@@ -135,7 +135,7 @@ def is_recovered(conn: Connection, session_id: str) -> bool:
 
 
 def is_recording_lost(conn: Connection, session_id: str) -> bool:
-    """Whatever lies here of it is not the recording that the session's log names."""
+    """Returns whether a restore left the session's recording missing or incomplete."""
     query = select(recovered_session.c.recording_lost).filter_by(session_id=session_id)
     return bool(conn.execute(query).scalar())
 
@@ -160,7 +160,7 @@ def missing_files(conn: Connection, session_id: str) -> set[str]:
 
 
 def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
-    """Those that may have gone on after the backup, while their committee has not answered."""
+    """Returns the sessions that may have continued after the backup, pending the committee."""
     if not (unsettled := own(conn, UNSETTLED)):
         return set()
     first, last, of = unsettled[0].backup_at - SETTLING, unsettled[-1].restored_at, session.c
@@ -170,7 +170,7 @@ def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
 
 
 def not_to_witness(conn: Connection, session_ids: Sequence[str]) -> set[str]:
-    """The committee holds, or may hold, the hashes of entries that the restore lost."""
+    """Returns the sessions not to send for countersigning, as a restore may have lost entries."""
     query = select(recovered_session.c.session_id)
     recovered = conn.execute(query.where(recovered_session.c.session_id.in_(session_ids)))
     return {*recovered.scalars(), *in_doubt(conn, session_ids)}
@@ -184,12 +184,12 @@ def declared(conn: Connection, peer_id: str) -> list[DeclaredRestore]:
     return fetch_all(conn, DeclaredRestore, query.order_by(restore_statement.c.restored))
 
 
-def add_declared(conn: Connection, one: DeclaredRestore) -> None:
-    conn.execute(insert(restore_statement).values(**asdict(one)))
+def add_declared(conn: Connection, restore: DeclaredRestore) -> None:
+    conn.execute(insert(restore_statement).values(**asdict(restore)))
 
 
 def reports_changed_since(conn: Connection, peer_id: str, since: datetime) -> list[InboxRow]:
-    """Reports that came since then, or of which a document did; the oldest first."""
+    """Returns a peer's reports that arrived, or got a document, since then; oldest first."""
     documents = select(issued_document.c.session_id).where(
         issued_document.c.peer_id == peer_id, issued_document.c.received_at >= since
     )
@@ -200,13 +200,13 @@ def reports_changed_since(conn: Connection, peer_id: str, since: datetime) -> li
 
 def cells_certificates(conn: Connection, peer_id: str) -> list[str]:
     """The certificates under which that installation destroyed recordings, as JSON."""
-    theirs = kept_recording.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
-    found = conn.execute(select(kept_recording.c.cells_certificate).where(theirs)).scalars()
-    return [one for one in found if one]
+    sent = kept_recording.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
+    rows = conn.execute(select(kept_recording.c.cells_certificate).where(sent)).scalars()
+    return [certificate for certificate in rows if certificate]
 
 
 def unreported_since(conn: Connection, peer_id: str, since: datetime) -> list[str]:
-    """Titles of sessions that were heard running since then, and have no report."""
+    """Returns the titles of a peer's sessions that ran since then and have no report."""
     reported = select(inbox.c.session_id).filter_by(peer_id=peer_id)
     query = select(followed).filter_by(peer_id=peer_id)
     query = query.where(followed.c.heard_at >= since, followed.c.session_id.not_in(reported))

@@ -18,7 +18,7 @@ _MEMBERS = and_(member.c.cell_id == cell.c.id, member.c.left_at.is_(None))
 
 
 def of_rosters(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-    """By cell, for the cells that report to this committee."""
+    """Returns a change stamp of the roster of each cell that reports to this committee."""
     standing = member.c["kind", "exempt", "suspended", "detained", "temporary"]
     rows = _joined(*member.c["id", "name", "email", "phone"], *standing)
     query = select(cell.c.id, cell.c.name, rows).outerjoin_from(cell, member, _MEMBERS)
@@ -26,7 +26,7 @@ def of_rosters(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
 
 
 def of_offices(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-    """By cell, for the cells that report to this committee."""
+    """Returns a change stamp of the leaders of each cell that reports to this committee."""
     held = and_(role.c.cell_id == cell.c.id, role.c.ended_at.is_(None))
     approval = and_(
         roster_change.c.cell_id == cell.c.id, roster_change.c.entered_at == role.c.granted_at
@@ -42,11 +42,11 @@ def of_offices(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
 
 
 def _joined(*columns: ColumnElement[Any]) -> ColumnElement[str]:
-    """These columns of all rows of a cell, as one text."""
-    row, *rest = (func.coalesce(cast(one, Text), "") for one in columns)
+    """Returns an SQL aggregate that concatenates these columns of all rows into one text."""
+    row, *rest = (func.coalesce(cast(column, Text), "") for column in columns)
     line: ColumnElement[str] = row
-    for one in rest:
-        line = line + "\t" + one
+    for column in rest:
+        line = line + "\t" + column
     return func.aggregate_strings(line, "\n")
 
 

@@ -26,11 +26,11 @@ def routing_on(conn: Connection, day: date) -> Routing:
 
 
 def committee_ids(conn: Connection) -> list[str]:
-    return [one.id for one in peers.committees(conn)]
+    return [committee.id for committee in peers.committees(conn)]
 
 
 def committee_of_cell(conn: Connection, cell_id: str, day: date) -> PeerRow | None:
-    """None if no committee is paired, or it is unclear which one is the cell's."""
+    """Returns the committee that a cell reports to, or None if unpaired or ambiguous."""
     chosen = routing_on(conn, day).committee_of(body_of_cell(conn, ("", cell_id), day))
     return peers.peer_by_id(conn, chosen) if chosen else None
 
@@ -63,9 +63,9 @@ def count_unclear_cells(conn: Connection, day: date) -> int:
 
 
 def reports_to(conn: Connection, peer_id: str, day: date) -> ColumnElement[bool]:
-    """A condition on the table `cell`, which spares reading other committees' cells."""
+    """Returns an SQL condition on `cell` for the cells that report to this committee."""
     routing = routing_on(conn, day)
-    bodies = [one for one in routing.tree.bodies if routing.committee_of(one) == peer_id]
+    bodies = [id_ for id_ in routing.tree.bodies if routing.committee_of(id_) == peer_id]
     placed = select(cell_body.c.cell_id).where(cell_body.c.peer_id == "", on_day(cell_body, day))
     if routing.committee_of(routing.tree.root) == peer_id:
         return cell.c.id.not_in(placed.where(cell_body.c.body_id.not_in(bodies)))
@@ -83,14 +83,14 @@ def cells_of_committee(conn: Connection, peer_id: str, day: date) -> frozenset[s
 
 
 def bound_committee(conn: Connection, session_id: str) -> PeerRow | None:
-    """None until a committee has heard of the session."""
+    """Returns the committee that a session is bound to, or None before the first contact."""
     query = select(peer).join(session, session.c.committee_id == peer.c.id)
     bound = query.where(session.c.id == session_id, peer.c.confirmed_at.is_not(None))
     return fetch_first(conn, PeerRow, bound)
 
 
 def may_be_bound_to(peer_id: str | None) -> ColumnElement[bool]:
-    """A condition on the table `session`. With None it admits every session."""
+    """Returns an SQL condition for sessions that are unbound or this peer's; all for None."""
     bound = session.c.committee_id
     return true() if peer_id is None else or_(bound == peer_id, bound == "")
 
@@ -116,8 +116,8 @@ def recording_reader(conn: Connection, session_id: str, day: date) -> str | None
 def committees_of_sessions(
     conn: Connection, session_ids: Collection[str], day: date
 ) -> dict[str, PeerRow]:
-    """By session. One without a committee is left out."""
-    paired = {one.id: one for one in peers.committees(conn)} if session_ids else {}
+    """Maps each session to the committee it reports to, omitting those without one."""
+    paired = {row.id: row for row in peers.committees(conn)} if session_ids else {}
     if not paired:
         return {}
     query = (
@@ -125,18 +125,18 @@ def committees_of_sessions(
         .outerjoin(cell_body, _placed(session.c.cell_id, day))
         .where(one_of(session.c.id, session_ids))
     )
-    routing, found = None, {}
+    routing, committees = None, {}
     for session_id, chosen, body_id in conn.execute(query).all():
         if chosen not in paired:
             routing = routing or Routing(tree_on(conn, day), list(paired))
             chosen = routing.committee_of(body_id or routing.tree.root)
         if chosen:
-            found[session_id] = paired[chosen]
-    return found
+            committees[session_id] = paired[chosen]
+    return committees
 
 
 def bind_session(conn: Connection, session_id: str, day: date) -> PeerRow | None:
-    """`committee_of_session`, which then stays. Call it before a committee hears of a session."""
+    """Binds a session permanently to its committee and returns that. Call before sending."""
     this = session.c.id == session_id
     conn.execute(select(session.c.id).where(this).with_for_update())
     if committee := committee_of_session(conn, session_id, day):

@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for peers, the outbox and the inbox."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -102,7 +102,7 @@ class FollowedRow:
 
 @dataclass(frozen=True, slots=True)
 class BoardSession(FollowedRow):
-    """With the state of its report and of its signatures; null while there is no report."""
+    """A cell's session with the state of its report and signatures, if it has a report."""
 
     peer_name: str
     received_at: datetime | None
@@ -129,7 +129,7 @@ class InboxRow:
 
 @dataclass(frozen=True, slots=True)
 class ReceivedReport(InboxRow):
-    """With its sender's name, address and key."""
+    """A received report with its sender's name, address and key."""
 
     peer_name: str
     url: str
@@ -139,7 +139,7 @@ class ReceivedReport(InboxRow):
 
 @dataclass(frozen=True, slots=True)
 class RecentReport(ReceivedReport):
-    """With the session's status as last heard."""
+    """A received report with the session's last reported status."""
 
     status: dict[str, Any]
 
@@ -170,7 +170,7 @@ class KeyDirectoryRow:
 
 @dataclass(frozen=True, slots=True)
 class ReportedAttachment(DocumentRow):
-    """With its cell, and what its agenda item, if it has one, is about."""
+    """An attachment with its cell and the subject of its agenda item, if any."""
 
     decision: str | None
     item_contents: list[Declared] | None

@@ -15,7 +15,7 @@ Ids = Select[Any]  # of one column
 
 @dataclass(frozen=True, slots=True)
 class Subjects:
-    """For each side, a query that takes the peer's id. An index should serve it in id order."""
+    """Queries, one per side, for the ids shared with a peer. An index should give id order."""
 
     below: Callable[[str], Ids]
     above: Callable[[str], Ids]
@@ -60,7 +60,7 @@ def reported_sessions(conn: Connection, peer_id: str) -> Sequence[str]:
 
 
 def page_after(conn: Connection, queries: Sequence[Ids], cursor: str, size: int) -> list[str]:
-    """The next ids of all the queries together, in the database's order."""
+    """Returns the next page of ids after `cursor` from the union of the queries."""
 
     def page(ids: Ids) -> Ids:
         column = ids.selected_columns[0].label("subject")

@@ -51,7 +51,7 @@ def lock_schedule(conn: Connection) -> None:
 def sessions_near(
     conn: Connection, at: datetime, reach: timedelta, but: str
 ) -> list[tuple[datetime, int]]:
-    """Begin and planned minutes of the sessions summoned or going on around that hour."""
+    """Returns (start, planned minutes) of other unfinished online sessions near that time."""
     planned = (
         select(func.coalesce(func.sum(agenda_item.c.minutes), 0))
         .where(agenda_item.c.session_id == session.c.id)
@@ -67,7 +67,7 @@ def sessions_near(
 
 
 def group_session_times(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
-    """The hours of the cell's sessions of party groups that are summoned or were held."""
+    """Returns the start times of the cell's convened or completed party group sessions."""
     query = select(session.c.starts_at).where(
         session.c.cell_id == cell_id,
         session.c.kind == "group",
@@ -94,7 +94,7 @@ def running_session_of(conn: Connection, member_id: str) -> str | None:
 
 
 def lock_session(conn: Connection, session_id: str) -> str | None:
-    """Its stage; other changes of the draft wait for this transaction."""
+    """Locks a session's row until the transaction ends, and returns its stage."""
     query = select(session.c.stage).where(session.c.id == session_id).with_for_update()
     return conn.execute(query).scalar()
 
@@ -104,7 +104,7 @@ def change_session(conn: Connection, session_id: str, values: Values) -> None:
 
 
 def delete_draft(conn: Connection, session_id: str) -> None:
-    """With all its rows, also summonses left by an interrupted convening."""
+    """Deletes a draft session and its rows, including summonses of an interrupted convening."""
     attached = select(document.c.id).where(document.c.session_id == session_id)
     conn.execute(delete(read_mark).where(read_mark.c.document_id.in_(attached)))
     for table in (document, draft_comment, resolution_draft, prepared_score, agenda_item, summons):
@@ -117,14 +117,14 @@ def remove_from_drafts(conn: Connection, cell_id: str, member_id: str) -> None:
     drafts = select(session.c.id, session.c.participants).filter_by(cell_id=cell_id, stage="draft")
     for session_id, participants in conn.execute(drafts.with_for_update()).all():
         if member_id in participants:
-            others = [one for one in participants if one != member_id]
+            others = [other for other in participants if other != member_id]
             change_session(conn, session_id, {"participants": others})
 
 
 def sessions_for(
     conn: Connection, account_id: str, led_cells: Iterable[str]
 ) -> Sequence[ListedSession]:
-    """Those the account was summoned to as a member who has not left, and drafts of led cells.
+    """Lists the sessions that a current member was summoned to, and all those of `led_cells`.
 
     With `documents` and `documents_read` (to the last page, by this account), newest first.
     """
@@ -179,8 +179,7 @@ def _sessions() -> Any:
 
 
 def receipts(conn: Connection, session_ids: Iterable[str]) -> dict[str, tuple[str, str | None]]:
-    """What the upper committee has of each session: its receipt of the newest report, and its
-    answer to that one, each as it came."""
+    """Returns the committee's receipt and review of each session's latest report, as JSON."""
     query = select(outbox.c.session_id, outbox.c.receipt, outbox.c.body).where(
         outbox.c.session_id.in_(list(session_ids)),
         outbox.c.kind == "report",
@@ -197,7 +196,7 @@ def agenda(conn: Connection, session_id: str) -> Sequence[AgendaItemRow]:
 
 
 def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, Any]]) -> None:
-    """Makes the agenda exactly these; documents of a dropped item stay with the session."""
+    """Replaces a session's agenda. Attachments of removed items stay with the session."""
     conn.execute(delete(agenda_item).where(agenda_item.c.session_id == session_id))
     if items:
         conn.execute(insert(agenda_item), [{**item, "session_id": session_id} for item in items])
@@ -248,7 +247,7 @@ def delete_document(conn: Connection, document_id: str) -> None:
 
 
 def mark_read(conn: Connection, document_id: str, member_id: str, page: int, now: datetime) -> None:
-    """Keeps the furthest page; reading back does not take the mark back."""
+    """Records the furthest page of an attachment that a member has read."""
     mine = and_(read_mark.c.document_id == document_id, read_mark.c.member_id == member_id)
     last = conn.execute(select(read_mark.c.last_page).where(mine).with_for_update()).scalar()
     if last is None:
@@ -259,7 +258,7 @@ def mark_read(conn: Connection, document_id: str, member_id: str, page: int, now
 
 
 def summonses(conn: Connection, session_id: str) -> Sequence[NamedSummons]:
-    """With the members' names and telephones, in roster order."""
+    """Returns a session's summonses with the members' names and phones, in roster order."""
     query = (
         select(summons, member.c.name, member.c.phone)
         .join(member, member.c.id == summons.c.member_id)
@@ -270,7 +269,7 @@ def summonses(conn: Connection, session_id: str) -> Sequence[NamedSummons]:
 
 
 def summonses_of(conn: Connection, account_id: str, session_ids: Iterable[str]) -> list[SummonsRow]:
-    """That account's own, to those sessions."""
+    """Returns the account's own summonses to these sessions."""
     query = (
         select(summons)
         .join(member, member.c.id == summons.c.member_id)
@@ -280,13 +279,13 @@ def summonses_of(conn: Connection, account_id: str, session_ids: Iterable[str]) 
 
 
 def put_summonses(conn: Connection, session_id: str, rows: Sequence[Mapping[str, Any]]) -> None:
-    """Replaces what an interrupted convening may have left."""
+    """Stores a session's summonses, replacing any left by an interrupted convening."""
     conn.execute(delete(summons).where(summons.c.session_id == session_id))
     conn.execute(insert(summons), [{**row, "session_id": session_id} for row in rows])
 
 
 def delete_summonses(conn: Connection, session_id: str) -> None:
-    """Of a convening that was refused half-way; not if another has begun the log meanwhile."""
+    """Deletes the summonses of a failed convening, provided the session is still a draft."""
     if lock_session(conn, session_id) == "draft":
         conn.execute(delete(summons).where(summons.c.session_id == session_id))
 
@@ -307,7 +306,7 @@ def summoned_accounts(conn: Connection, session_id: str) -> Sequence[str]:
 
 
 def mark_summons_seen(conn: Connection, session_id: str, member_id: str, now: datetime) -> None:
-    """The first time counts."""
+    """Records when a member first saw their summons."""
     conn.execute(
         update(summons)
         .where(

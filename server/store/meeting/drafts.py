@@ -15,13 +15,13 @@ _TEXT = TypeAdapter(ResolutionText)
 
 
 def texts(conn: Connection, session_id: str) -> dict[str, ResolutionText]:
-    """By agenda item. The persons of the tasks are member ids."""
+    """Returns a session's draft resolutions by agenda item. Tasks refer to member ids."""
     rows = conn.execute(select(resolution_draft).filter_by(session_id=session_id))
     return {row.item_id: _TEXT.validate_python(row.text) for row in rows}
 
 
 def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, ResolutionText]) -> None:
-    """Makes the session's drafts exactly these."""
+    """Replaces a session's draft resolutions."""
     conn.execute(delete(resolution_draft).filter_by(session_id=session_id))
     for item_id, text in by_item.items():
         row = {"session_id": session_id, "item_id": item_id, "text": asdict(text)}
@@ -29,7 +29,7 @@ def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, Resolutio
 
 
 def comments(conn: Connection, session_id: str) -> Sequence[NamedComment]:
-    """The oldest first."""
+    """Returns the members' comments on a session's draft resolutions, oldest first."""
     query = (
         select(draft_comment, member.c.name)
         .join(member, member.c.id == draft_comment.c.member_id)
@@ -39,21 +39,21 @@ def comments(conn: Connection, session_id: str) -> Sequence[NamedComment]:
 
 
 def put_comment(conn: Connection, row: DraftCommentRow) -> None:
-    """In place of that member's earlier comment on that part."""
+    """Stores a member's comment on a part of a draft, replacing their earlier one."""
     values = {column.name: getattr(row, column.name) for column in draft_comment.c}
     delete_comments(conn, **{key.name: values[key.name] for key in draft_comment.primary_key})
     conn.execute(insert(draft_comment).values(values))
 
 
 def delete_comments(conn: Connection, session_id: str, **key: str) -> None:
-    """All of the session, or those with that `item_id`, `part_id` and `member_id`."""
+    """Deletes a session's comments on drafts, optionally filtered by item, part and member."""
     conn.execute(delete(draft_comment).filter_by(session_id=session_id, **key))
 
 
-def ended_sessions(conn: Connection, later: CellSession, most: int) -> Sequence[SessionRow]:
-    """Of the same cell, the last one first."""
+def ended_sessions(conn: Connection, later: CellSession, limit: int) -> Sequence[SessionRow]:
+    """Returns the ended sessions of the same cell as `later`, newest first."""
     query = select(session).where(
         session.c.cell_id == later.cell_id,
         session.c.stage.in_(("closed", "adjourned", "abandoned")),
     )
-    return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at.desc()).limit(most))
+    return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at.desc()).limit(limit))

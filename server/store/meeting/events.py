@@ -23,15 +23,15 @@ class HeadMoved(Exception):
 
 
 def head(conn: Connection, session_id: str) -> tuple[int, str] | None:
-    """The last seq and hash; None when there is no such session."""
+    """Returns the seq and hash of a session's last log entry, or None for an unknown session."""
     row = conn.execute(_HEAD, {"session": session_id}).first()
     return None if row is None else (row.head_seq, row.head_hash)
 
 
 def heads(conn: Connection, session_ids: Sequence[str]) -> list[tuple[int, str] | None]:
-    """The `head` of each."""
-    found = fetch_grouped(conn, _HEADS, session_ids)
-    return [next(iter(found[one]), None) for one in session_ids]
+    """Returns the last seq and hash of each session's log, or None for an unknown session."""
+    rows = fetch_grouped(conn, _HEADS, session_ids)
+    return [next(iter(rows[session_id]), None) for session_id in session_ids]
 
 
 def entries_after(conn: Connection, session_id: str, seq: int) -> list[Entry]:
@@ -125,5 +125,5 @@ def _payload_row(line: Entry) -> dict[str, Any]:
 
 
 def set_witnessed(conn: Connection, session_id: str, seq: int) -> None:
-    """The last head that the upper committee countersigned, for lists."""
+    """Stores the seq of the last log entry that the committee countersigned."""
     conn.execute(update(session).where(session.c.id == session_id).values(witnessed_seq=seq))

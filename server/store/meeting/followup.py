@@ -21,7 +21,7 @@ from voting.kinds import REHEARSAL
 def log_entries(
     conn: Connection, cell_id: str, types: Iterable[str]
 ) -> Sequence[EndedSessionEntry]:
-    """Of sessions that were opened and have ended, in order; none whose content was destroyed."""
+    """Returns the undestroyed log entries of these types from a cell's past sessions, in order."""
     beside = and_(
         event_payload.c.session_id == event.c.session_id, event_payload.c.seq == event.c.seq
     )
@@ -53,7 +53,7 @@ def summoned_members(conn: Connection, cell_id: str) -> dict[tuple[str, str], tu
 
 
 def memberships(conn: Connection, account_id: str) -> dict[str, str]:
-    """The cell of each member that this account is."""
+    """Maps the account's current member ids to their cell ids."""
     query = select(member.c.id, member.c.cell_id).filter_by(account_id=account_id, left_at=None)
     return {row.id: row.cell_id for row in conn.execute(query)}
 
@@ -75,7 +75,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
 
 
 def followed_sessions(
-    conn: Connection, sight: AccessScope, since: datetime
+    conn: Connection, scope: AccessScope, since: datetime
 ) -> Sequence[CalendarEntry]:
     reported, summed = (
         and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
@@ -86,6 +86,6 @@ def followed_sessions(
         .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
         .add_columns(followed.c.session_id)
         .outerjoin(summary, summed)
-        .where(followed.c.starts_at >= since, scope_filter(sight, followed))
+        .where(followed.c.starts_at >= since, scope_filter(scope, followed))
     )
     return fetch_all(conn, CalendarEntry, query)

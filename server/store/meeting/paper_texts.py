@@ -1,4 +1,4 @@
-"""Queries for the job that gives attachments their text. The blob inventory says which have one."""
+"""Queries for the job that extracts attachments' text, based on the blob inventory."""
 
 from collections.abc import Callable
 
@@ -14,7 +14,7 @@ def is_listed(conn: Connection, document_id: str) -> bool:
 
 
 def without_text(conn: Connection, partial_too: bool) -> list[str]:
-    """The ids of those attachments, the newest first."""
+    """Returns the ids of the attachments whose text is not extracted yet, newest first."""
     query = select(document.c.id).where(~_has(text_blob))
     if not partial_too:
         query = query.where(~_has(partial_text_blob))

@@ -65,7 +65,7 @@ class Device(NamedTuple):
 
 
 def database_now(conn: Connection) -> datetime:
-    """The one clock that all instances share."""
+    """Returns the database's current time, the clock that all instances share."""
     if conn.dialect.name == "sqlite":
         db_time = conn.exec_driver_sql("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')").scalar_one()
         return datetime.fromisoformat(db_time).replace(tzinfo=UTC)
@@ -95,10 +95,12 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
 
 
 def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
-    """Notes what devices send in rehearsals, and returns the leases without those of removed ones,
-    which would fail the renewal of all."""
-    named = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
-    existing = rehearsals.existing(conn, named) if named else set()
+    """Records which sources devices send in rehearsals, and returns the leases to renew.
+
+    Leases of deleted rehearsals are dropped, since they would fail the whole renewal.
+    """
+    ids = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
+    existing = rehearsals.existing(conn, ids) if ids else set()
     sending = {
         (lease.session, lease.person, source)
         for lease in leases
@@ -107,7 +109,7 @@ def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
         if source == "connection" or getattr(lease, source)
     }
     rehearsals.note_sending(conn, sending)
-    return [lease for lease in leases if lease.session not in named - existing]
+    return [lease for lease in leases if lease.session not in ids - existing]
 
 
 def drop_person(conn: Connection, session_id: str, person: str) -> None:
@@ -117,7 +119,7 @@ def drop_person(conn: Connection, session_id: str, person: str) -> None:
 
 
 def reap(conn: Connection) -> None:
-    """Forgets leases that ran out, whoever's they were."""
+    """Deletes the expired presence leases of all instances."""
     conn.execute(delete(presence).where(presence.c.expires_at <= database_now(conn)))
 
 
@@ -132,13 +134,13 @@ def sessions_with_leases(conn: Connection) -> set[str]:
 
 
 def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None:
-    """Only the last time counts."""
-    theirs = (reminder.c.session_id == session_id, reminder.c.person == person)
-    conn.execute(delete(reminder).where(*theirs))
+    """Records the latest time at which a person was reminded in a session."""
+    key = (reminder.c.session_id == session_id, reminder.c.person == person)
+    conn.execute(delete(reminder).where(*key))
     conn.execute(reminder.insert().values(session_id=session_id, person=person, reminded_at=at))
 
 
 def last_reminders(conn: Connection, session_ids: list[str]) -> dict[str, dict[str, datetime]]:
     """When each person was last reminded, by session."""
-    found = fetch_grouped(conn, _REMINDED, session_ids)
-    return {one: dict(found[one]) for one in session_ids}
+    rows = fetch_grouped(conn, _REMINDED, session_ids)
+    return {session_id: dict(rows[session_id]) for session_id in session_ids}

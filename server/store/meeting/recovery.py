@@ -1,4 +1,4 @@
-"""Queries that put a session back as its sealed report has it."""
+"""Queries that restore a session from its sealed report."""
 
 from collections.abc import Sequence
 from dataclasses import asdict
@@ -24,11 +24,11 @@ from server.store.tables.oversight import summary
 
 
 def put_session(conn: Connection, state: State, now: datetime) -> None:
-    """The rows that lists and permissions read. A member whom the backup lacks gets none."""
+    """Rebuilds a session's row, agenda and summonses from its state, skipping unknown members."""
     first, session_id = state.convened, state.session
     if conn.execute(select(cell.c.id).filter_by(id=first.cell_id)).first() is None:
-        named = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
-        conn.execute(insert(cell).values(**named, created_at=now))
+        cell_row = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
+        conn.execute(insert(cell).values(**cell_row, created_at=now))
     values = {name: getattr(first, name) for name in ("cell_id", "title", "mode", "kind")}
     values |= {"starts_at": state.starts_at, "place": state.place}
     if convening.lock_session(conn, session_id) is None:
@@ -40,15 +40,15 @@ def put_session(conn: Connection, state: State, now: datetime) -> None:
     undated = update(session).filter_by(id=session_id, convened_at=None)
     conn.execute(undated.values(convened_at=state.starts_at))
     convening.put_agenda(conn, session_id, [asdict(item) for item in first.items])
-    people = {one.line.member_id: person for person, one in state.members.items()}
+    people = {entry.line.member_id: person for person, entry in state.members.items()}
     here = set(conn.execute(select(member.c.id).filter_by(cell_id=first.cell_id)).scalars())
     summoned = conn.execute(select(summons).filter_by(session_id=session_id)).all()
     kept = {row.member_id for row in summoned if people.get(row.member_id) == row.person}
     conn.execute(
         delete(summons).filter_by(session_id=session_id).where(summons.c.member_id.not_in(kept))
     )
-    for one in sorted(people.keys() & here - kept):
-        row = {"session_id": session_id, "member_id": one, "person": people[one]}
+    for member_id in sorted(people.keys() & here - kept):
+        row = {"session_id": session_id, "member_id": member_id, "person": people[member_id]}
         conn.execute(insert(summons).values(**row, sent_at=state.starts_at))
 
 
@@ -74,6 +74,6 @@ def forget_checkpoints(conn: Connection, session_id: str) -> None:
 
 
 def number_draft(conn: Connection, session_id: str, name: str, number: int | None) -> None:
-    """So that the document's next version keeps its number."""
+    """Sets a draft's document number, so that the next version keeps that number."""
     this = update(issued_draft).filter_by(session_id=session_id, name=name)
     conn.execute(this.values(number=number))

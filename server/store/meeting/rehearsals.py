@@ -41,7 +41,7 @@ def is_rehearsal(session_id: str) -> bool:
 
 
 def listed(conn: Connection) -> Sequence[ListedRehearsal]:
-    """All of this installation, the oldest first."""
+    """Returns all rehearsals of this installation, oldest first."""
     ending = select(event.c.time).where(
         event.c.session_id == session.c.id, event.c.type.in_([str(stage) for stage in ENDED])
     )
@@ -54,26 +54,26 @@ def listed(conn: Connection) -> Sequence[ListedRehearsal]:
 
 
 def real_sessions(conn: Connection, first: datetime, last: datetime) -> Sequence[RealSession]:
-    """Those that go on, and those summoned for a time between these."""
+    """Returns the real sessions that are running or convened for between `first` and `last`."""
     summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at.between(first, last))
     query = select(session.c.cell_id, session.c.mode)
     return fetch_all(conn, RealSession, query.where(session.c.stage.in_(GOING_ON) | summoned))
 
 
 def existing(conn: Connection, session_ids: Collection[str]) -> set[str]:
-    """Those that have not been removed. They cannot be until this transaction ends."""
+    """Returns the given sessions that still exist, and locks them against deletion."""
     query = select(session.c.id).where(session.c.id.in_(session_ids))
     return set(conn.scalars(query.with_for_update(read=True, key_share=True)))
 
 
 def note_sending(conn: Connection, sending: Collection[tuple[str, str, str]]) -> None:
-    """Each is a session, a person and a source."""
+    """Records which (session, person, source) triples were active in rehearsals."""
     rows = [{"session_id": s, "person": p, "source": source} for s, p, source in sorted(sending)]
     insert_if_absent(conn, rehearsal_device, *rows)
 
 
 def sources_sent(conn: Connection, session_id: str) -> set[tuple[str, str]]:
-    """Pairs of a person and `connection`, `camera` or `microphone`."""
+    """Returns the (person, source) pairs seen in a rehearsal: connection, camera, microphone."""
     query = select(rehearsal_device).filter_by(session_id=session_id)
     return {(row.person, row.source) for row in conn.execute(query)}
 

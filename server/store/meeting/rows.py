@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for sessions, agendas and summonses."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -33,7 +33,7 @@ class SessionRow:
 
 @dataclass(frozen=True, slots=True)
 class CellSession(SessionRow):
-    """With its cell's name and upper committee."""
+    """A session with the names of its cell and upper committee."""
 
     cell_name: str
     committee: str
@@ -41,7 +41,7 @@ class CellSession(SessionRow):
 
 @dataclass(frozen=True, slots=True)
 class ListedSession(CellSession):
-    """With the numbers of its attachments, and of those that one account read to the end."""
+    """A session with its number of attachments, and how many one account has fully read."""
 
     documents: int
     documents_read: int
@@ -117,7 +117,7 @@ class DraftCommentRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedComment(DraftCommentRow):
-    """With its author's name."""
+    """A comment on a draft resolution, with its author's name."""
 
     name: str
 
@@ -138,7 +138,7 @@ class SummonsRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedSummons(SummonsRow):
-    """With the member's name and phone."""
+    """A summons with the member's name and phone."""
 
     name: str
     phone: str
