@@ -15,7 +15,7 @@ from tests.support.push_service import PushService, Subscriber
 
 
 async def sign_in(cell: Cell, n: int) -> str:
-    """The desk's next calls come from a new sign-in of member n."""
+    """Signs member n in anew for the following calls, and returns the sign-in's id."""
     desk, principal, sign_in_id = cell.desk, cell.become(n), new_id()
     values = {"id": sign_in_id, "token_hash": sign_in_id, "account_id": principal.account_id}
     await desk.services.database.write(sign_ins.create, values, desk.now)

@@ -40,12 +40,14 @@ async def convene(cell: Cell) -> str:
 
 
 async def check(cell: Cell, key: str = KEY) -> Any:
-    """As a device asks whose sign-in has expired."""
+    """Checks a device's app key anonymously, as a device with an expired sign-in does."""
     cell.desk.principal = Principal("anonymous")
     return await cell.desk("POST", "/api/app/check", {"key": key})
 
 
-async def test_each_device_gets_summons_and_reminders_without_content(pushes: Pushes) -> None:
+async def test_every_device_gets_content_free_push_for_summons_and_reminders(
+    pushes: Pushes,
+) -> None:
     phone, tablet = await pushes.subscribe(2), await pushes.subscribe(2)
     page = f"/phien/{await convene(pushes.cell)}"
     late = await pushes.subscribe(3)
@@ -58,18 +60,18 @@ async def test_each_device_gets_summons_and_reminders_without_content(pushes: Pu
     ]
     assert phone.received() == tablet.received() == expected
     assert late.received() == expected[1:]
-    assert len({len(one.body) for one in pushes.service.posted}) == 1
-    assert {one.headers["ttl"] for one in pushes.service.posted} == {"259200", "43200", "1800"}
+    assert len({len(post.body) for post in pushes.service.posted}) == 1
+    assert {post.headers["ttl"] for post in pushes.service.posted} == {"259200", "43200", "1800"}
 
 
-async def test_the_request_is_signed_by_a_key_that_the_key_files_restore(pushes: Pushes) -> None:
+async def test_push_request_is_signed_with_vapid_key_from_keyring(pushes: Pushes) -> None:
     desk = pushes.cell.desk
     await pushes.subscribe(2)
     offered = (await desk("GET", "/api/me/app")).push_key
     assert offered == push.public_key(Keyring.open(desk.services.config.keys_dir))
     await convene(pushes.cell)
     await pushes.at(NOW)
-    token, named = pushes.service.posted[0].headers["authorization"].split(",k=")
+    token, sent_key = pushes.service.posted[0].headers["authorization"].split(",k=")
     point = base64.urlsafe_b64decode(offered + "=")
     key = ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)
     claims = jwt.decode(
@@ -79,69 +81,71 @@ async def test_the_request_is_signed_by_a_key_that_the_key_files_restore(pushes:
         {"verify_exp": False},
         audience=pushes.service.origin,
     )
-    assert named == offered
+    assert sent_key == offered
     assert 0 < claims["exp"] - NOW.timestamp() <= 24 * 3600
 
 
-async def test_a_service_gets_one_token_for_hours(pushes: Pushes) -> None:
+async def test_vapid_token_is_reused_for_hours(pushes: Pushes) -> None:
     await pushes.subscribe(2)
-    told, write = [pushes.cell.members[2].account_id], pushes.cell.desk.services.database.write
+    ids, write = [pushes.cell.members[2].account_id], pushes.cell.desk.services.database.write
     for hours in (0, 1, 7):
         now = NOW + timedelta(hours=hours)
-        await write(accounts.replace_notices, "document_replaced", told, {"title": "X"}, now)
+        await write(accounts.replace_notices, "document_replaced", ids, {"title": "X"}, now)
         await pushes.at(now)
     first, second, third = (push.headers["authorization"] for push in pushes.service.posted)
     assert first == second != third
 
 
 @pytest.mark.parametrize("host", ["fcm.googleapis.com", "jmt17.google.com"])
-def test_both_of_chromes_services_are_known(host: str) -> None:
+def test_both_chrome_push_hosts_are_allowed(host: str) -> None:
     assert PushSettings(KNOWN_HOSTS).service_of(f"https://{host}/fcm/send/a") == f"https://{host}"
 
 
-async def test_a_push_replaces_neither_mail_nor_the_warning_that_none_went(
+async def test_push_neither_replaces_email_nor_marks_member_reached(
     pushes: Pushes, sent: Sent
 ) -> None:
     phone = await pushes.subscribe(2)
     session_id = await convene(pushes.cell)
     await pushes.at(NOW)
     assert len(phone.received()) == 1
-    assert not any(one.reached_at for one in await sent.summons(session_id))
+    assert not any(row.reached_at for row in await sent.summons(session_id))
     assert "nguoi2@example.vn" in [mail["To"] for mail in await sent.at(NOW)]
 
 
-async def test_a_notice_on_the_home_page_is_announced(pushes: Pushes) -> None:
+async def test_new_notice_triggers_push_to_recipient_only(pushes: Pushes) -> None:
     phone, other = await pushes.subscribe(2), await pushes.subscribe(3)
-    told = [pushes.cell.members[2].account_id]
+    ids = [pushes.cell.members[2].account_id]
     database = pushes.cell.desk.services.database
-    await database.write(accounts.replace_notices, "document_replaced", told, {"title": "X"}, NOW)
+    await database.write(accounts.replace_notices, "document_replaced", ids, {"title": "X"}, NOW)
     await pushes.at(NOW)
     assert phone.received() == [{"title": "Họp chi bộ", "text": "Có thông báo mới.", "page": "/"}]
     assert other.received() == []
 
 
-async def test_the_answer_to_an_opinion_is_pushed_once(pushes: Pushes) -> None:
+async def test_answer_to_opinion_is_pushed_once(pushes: Pushes) -> None:
     cell, opinions = pushes.cell, "/api/cells/{cell_id}/opinions"
     phone = await pushes.subscribe(2)
     [sent] = (await cell.desk("POST", opinions, {"text": "Mương hỏng"}, cell_id=cell.id)).opinions
     cell.become(0)
-    where = {"cell_id": cell.id, "opinion_id": sent.id}
-    await cell.desk("POST", opinions + "/{opinion_id}/answer", {"text": "Sẽ sửa"}, **where)
+    ids = {"cell_id": cell.id, "opinion_id": sent.id}
+    await cell.desk("POST", opinions + "/{opinion_id}/answer", {"text": "Sẽ sửa"}, **ids)
     await pushes.at(NOW)
-    assert [one["page"] for one in phone.received()] == ["/y-kien"]
+    assert [pushed["page"] for pushed in phone.received()] == ["/y-kien"]
 
 
-async def test_a_cancellation_is_pushed_once_and_ends_the_reminders(pushes: Pushes) -> None:
+async def test_cancellation_is_pushed_once_and_stops_reminders(pushes: Pushes) -> None:
     phone = await pushes.subscribe(2)
     session_id = await convene(pushes.cell)
     await pushes.cell.desk("POST", SESSION + "/cancel", {"reason": "Bão"}, session_id=session_id)
     await pushes.at(NOW)
     await pushes.at(STARTS - timedelta(days=1))
-    assert [one["text"] for one in phone.received()] == ["Một buổi họp đã hủy."]
+    assert [pushed["text"] for pushed in phone.received()] == ["Một buổi họp đã hủy."]
 
 
 @pytest.mark.parametrize("ending", ["sign-out", "revocation", "reset", "another person", "choice"])
-async def test_nothing_is_sent_or_kept_after(ending: str, pushes: Pushes) -> None:
+async def test_push_subscription_ends_on_sign_out_reset_or_opt_out(
+    ending: str, pushes: Pushes
+) -> None:
     cell, desk = pushes.cell, pushes.cell.desk
     phone = await pushes.subscribe(2)
     first = desk.principal
@@ -155,7 +159,7 @@ async def test_nothing_is_sent_or_kept_after(ending: str, pushes: Pushes) -> Non
             await desk.services.database.write(sign_ins.end, desk.principal.sign_in_id, desk.now)
         case "revocation":
             listed = (await desk("GET", "/api/me/sign-ins")).sign_ins
-            [lost] = [one.id for one in listed if not one.current]  # although it has expired
+            [lost] = [row.id for row in listed if not row.current]  # although it has expired
             await desk("DELETE", "/api/me/sign-ins/{sign_in_id}", sign_in_id=lost)
         case "reset":
             await desk.services.database.write(sign_ins.revoke_all, first.account_id, desk.now)
@@ -169,7 +173,7 @@ async def test_nothing_is_sent_or_kept_after(ending: str, pushes: Pushes) -> Non
 
 
 @pytest.mark.parametrize(("n", "stays"), [(2, True), (3, False)])
-async def test_signing_in_again_keeps_the_choice_only_for_its_owner(
+async def test_device_app_settings_survive_only_same_users_sign_in(
     n: int, stays: bool, cell: Cell
 ) -> None:
     earlier, database = await sign_in(cell, 2), cell.desk.services.database
@@ -181,7 +185,7 @@ async def test_signing_in_again_keeps_the_choice_only_for_its_owner(
 
 
 @pytest.mark.parametrize(("status", "stays"), [(410, False), (404, False), (307, True)])
-async def test_a_dead_subscription_is_removed_and_no_redirect_followed(
+async def test_gone_push_subscription_is_removed_and_redirects_are_ignored(
     status: int, stays: bool, pushes: Pushes
 ) -> None:
     phone = await pushes.subscribe(2)
@@ -193,7 +197,7 @@ async def test_a_dead_subscription_is_removed_and_no_redirect_followed(
     assert (await check(pushes.cell, phone.key)).push is stays
 
 
-async def test_a_silent_service_is_tried_once_per_batch_and_again_later(
+async def test_unresponsive_push_service_is_tried_once_per_batch(
     pushes: Pushes, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     phones = [await pushes.subscribe(n) for n in (2, 3, 4)]
@@ -211,7 +215,7 @@ async def test_a_silent_service_is_tried_once_per_batch_and_again_later(
     assert [len(phone.received()) for phone in phones] == [1, 1, 1]
 
 
-async def test_an_unusable_subscription_is_refused(pushes: Pushes) -> None:
+async def test_invalid_push_subscription_is_refused(pushes: Pushes) -> None:
     desk, phone = pushes.cell.desk, Subscriber(pushes.service)
     await sign_in(pushes.cell, 2)
     async with PushService().open() as unlisted:
@@ -226,7 +230,7 @@ async def test_an_unusable_subscription_is_refused(pushes: Pushes) -> None:
     assert not (await check(pushes.cell, phone.key)).known
 
 
-def test_only_listed_hosts_are_services() -> None:
+def test_push_endpoints_must_match_host_allowlist() -> None:
     assert PushSettings.read(settings_reader({})) is None
     read = settings_reader({"CHIBO_PUSH": "on", "CHIBO_PUSH_HOSTS": "a.invalid, *.b.invalid"})
     settings = PushSettings.read(read)
@@ -250,7 +254,7 @@ def test_only_listed_hosts_are_services() -> None:
 async def list_paper(
     cell: Cell, session_id: str, name: str, item_id: str | None, *contents: Declared
 ) -> None:
-    """Without its file, which takes seconds to draw and decides nothing here."""
+    """Stores an attachment's row without its file, which is slow to render and not needed."""
     row = DocumentRow(
         id=new_id(),
         session_id=session_id,
@@ -268,7 +272,7 @@ async def list_paper(
     await cell.desk.services.database.write(create_document, row)
 
 
-async def test_a_device_keeps_nothing_about_people_and_nothing_for_long(cell: Cell) -> None:
+async def test_offline_cache_excludes_personnel_matters_and_expires(cell: Cell) -> None:
     desk = cell.desk
     await cell.authorise()
     about = {"kind": "discussion", "title": "Về đồng chí Lò Văn C", "minutes": 5}
@@ -285,7 +289,7 @@ async def test_a_device_keeps_nothing_about_people_and_nothing_for_long(cell: Ce
     await sign_in(cell, 2)
     await desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
     [summons] = (await desk("GET", "/api/me/offline")).summonses
-    assert ([one.name for one in summons.papers], summons.withheld) == (["Báo cáo"], 3)
+    assert ([row.name for row in summons.papers], summons.withheld) == (["Báo cáo"], 3)
     assert summons.items[0] == "Báo cáo tháng 10"
     assert "Lò Văn" not in summons.model_dump_json()
     state = await check(cell)
@@ -296,17 +300,19 @@ async def test_a_device_keeps_nothing_about_people_and_nothing_for_long(cell: Ce
     where = {"session_id": draft.id, "document_id": summons.papers[0].id}
     await desk("POST", SESSION + "/documents/{document_id}/withdraw", {"reason": "Nhầm"}, **where)
     desk.now = STARTS + timedelta(days=7, seconds=-1)
-    assert [one.papers for one in (await check(cell)).valid] == [[]]
+    assert [row.papers for row in (await check(cell)).valid] == [[]]
     desk.now = STARTS + timedelta(days=7)
     assert (await check(cell)).valid == []
 
 
 @pytest.mark.parametrize("why", ["cancelled", "left"])
-async def test_a_summons_that_no_longer_holds_is_not_kept(why: str, cell: Cell) -> None:
+async def test_offline_summons_is_dropped_after_cancellation_or_departure(
+    why: str, cell: Cell
+) -> None:
     session_id = await convene(cell)
     await sign_in(cell, 2)
     await cell.desk("POST", "/api/me/app", {"key": KEY, "push": None, "offline": True})
-    assert [one.id for one in (await check(cell)).valid] == [session_id]
+    assert [summons.id for summons in (await check(cell)).valid] == [session_id]
     cell.become(0)
     if why == "cancelled":
         await cell.desk("POST", SESSION + "/cancel", {"reason": "Bão"}, session_id=session_id)

@@ -1,4 +1,4 @@
-"""The record of dues, what is read out of it, and the prepared score."""
+"""Recording members' dues, their summary in a session, and preparing a session's score."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -30,15 +30,15 @@ MEMBERS = {
 
 @pytest.fixture
 async def cell(desk: Desk, cell_id: str) -> str:
-    """Entered in June 2026, with a session in November."""
+    """The id of a cell whose members were added in June 2026, with a session in November."""
 
     def enter(conn) -> None:
         row = {"cell_id": cell_id, "kind": "official", "created_at": NOW.replace(month=6)}
         for n, (name, more) in enumerate(MEMBERS.items()):
             who = {"id": name, "name": name, "phone": f"091200000{n}"}
             conn.execute(t.member.insert(), row | who | more)
-        held = {"id": "s", "title": "Tháng 11", "starts_at": NOW, "mode": "online"}
-        conn.execute(t.session.insert(), row | held | {"kind": "monthly", "stage": "draft"})
+        draft = {"id": "s", "title": "Tháng 11", "starts_at": NOW, "mode": "online"}
+        conn.execute(t.session.insert(), row | draft | {"kind": "monthly", "stage": "draft"})
 
     await desk.administer()
     await desk.services.database.write(enter)
@@ -47,13 +47,13 @@ async def cell(desk: Desk, cell_id: str) -> str:
 
 async def record(desk: Desk, cell: str, *changes: tuple[str, int, str, str]) -> Any:
     keys = ("member_id", "month", "before", "state")
-    body = {"changes": [dict(zip(keys, one, strict=True)) for one in changes]}
+    body = {"changes": [dict(zip(keys, change, strict=True)) for change in changes]}
     return await desk("POST", DUES, body, cell_id=cell, year="2026")
 
 
-async def test_each_member_owes_the_months_in_the_cell(desk: Desk, cell: str) -> None:
+async def test_member_owes_dues_only_for_months_in_cell(desk: Desk, cell: str) -> None:
     year = await desk("GET", DUES, cell_id=cell, year="now")
-    assert {one.id: "".join("-x"[owed] for owed in one.owed) for one in year.members} == {
+    assert {row.id: "".join("-x"[owed] for owed in row.owed) for row in year.members} == {
         "old": "xxxxxxxxxxxx",
         "exempt": "xxxxxxxxxxxx",
         "admitted": "--xxxxxxxxxx",
@@ -66,7 +66,9 @@ async def test_each_member_owes_the_months_in_the_cell(desk: Desk, cell: str) ->
             await desk("GET", DUES, cell_id=cell, year=unknown)
 
 
-async def test_months_are_recorded_corrected_and_read_out(desk: Desk, cell: str) -> None:
+async def test_dues_are_recorded_corrected_and_summarised_for_session(
+    desk: Desk, cell: str
+) -> None:
     async def read_out() -> str:
         return (await desk("GET", "/api/sessions/{session_id}/dues", session_id="s")).sentence
 
@@ -83,10 +85,10 @@ async def test_months_are_recorded_corrected_and_read_out(desk: Desk, cell: str)
     await record(desk, cell, ("admitted", 10, "unpaid", "paid"))
     assert await read_out() == november
     next_year = await desk("GET", DUES, cell_id=cell, year="2027")
-    assert [one.id for one in next_year.members if one.exempt_before] == ["exempt"]
+    assert [row.id for row in next_year.members if row.exempt_before] == ["exempt"]
 
 
-async def test_a_refused_change_records_none_of_its_request(desk: Desk, cell: str) -> None:
+async def test_dues_update_with_one_invalid_change_records_nothing(desk: Desk, cell: str) -> None:
     await record(desk, cell, ("old", 11, "unpaid", "exempt"))
     await record(desk, cell, ("old", 11, "unpaid", "exempt"))  # the other leader agrees
     for change, code in (
@@ -100,7 +102,7 @@ async def test_a_refused_change_records_none_of_its_request(desk: Desk, cell: st
     assert await desk.services.database.read(paid_months, "admitted") == {}
 
 
-def test_the_sentence_is_an_announcement_in_the_minutes_from_law_2_on() -> None:
+def test_dues_announcement_in_minutes_needs_law_version_2() -> None:
     meeting, words = concluded(), "Đảng phí tháng 11/2026: 1/3 đồng chí đã đóng."
     meeting.give("p01", "note", item="i1", kind="information", text=words)
     meeting.give("p01", "read-minutes")
@@ -111,17 +113,17 @@ def test_the_sentence_is_an_announcement_in_the_minutes_from_law_2_on() -> None:
         old.give("p01", "note", kind="information", text=words)
 
 
-async def test_a_score_is_prepared_for_the_judged_lines_only(desk: Desk, cell: str) -> None:
+async def test_prepared_score_accepts_only_manually_judged_criteria(desk: Desk, cell: str) -> None:
     database, sheet = desk.services.database, await desk("GET", SCORE, session_id="s")
     assert sheet.source == "none"
-    points = {one.key: one.most for one in sheet.lines if one.how == "judged"}
+    points = {row.key: row.most for row in sheet.lines if row.how == "judged"}
     for unfit in ({}, points | {"length": 5}, points | {"closing.1": 3}, points | {"tasks": -1}):
         with pytest.raises(BadInput):
             await desk("PUT", SCORE, {"points": unfit}, session_id="s")
     assert not await database.read(score_prepared, "s")
     body = {"points": points, "revision": sheet.revision}
     saved = await desk("PUT", SCORE, body, session_id="s")
-    assert {one.key: one.points for one in saved.lines if one.points is not None} == points
+    assert {row.key: row.points for row in saved.lines if row.points is not None} == points
     with pytest.raises(Conflict, match="stale_revision"):
         await desk("PUT", SCORE, body | {"points": points | {"closing.1": 0}}, session_id="s")
     await database.write(convening.change_session, "s", {"stage": "closed"})
@@ -130,7 +132,7 @@ async def test_a_score_is_prepared_for_the_judged_lines_only(desk: Desk, cell: s
     await database.write(convening.delete_draft, "s")
 
 
-async def test_a_score_starts_from_the_last_agreed_one(desk: Desk, cell: str) -> None:
+async def test_score_sheet_is_prefilled_from_last_agreed_score(desk: Desk, cell: str) -> None:
     meeting = concluded()
     agreed = full_marks(meeting) | {"conduct.1": 21}
     meeting.give("p03", "claim-score", points=agreed).give("p01", "agree-score", total=78)
@@ -145,4 +147,4 @@ async def test_a_score_starts_from_the_last_agreed_one(desk: Desk, cell: str) ->
     await desk.services.database.write(hold)
     sheet = await desk("GET", SCORE, session_id="s")
     assert sheet.source == "last_session"
-    assert {one.key: one.points for one in sheet.lines if one.points is not None} == agreed
+    assert {row.key: row.points for row in sheet.lines if row.points is not None} == agreed

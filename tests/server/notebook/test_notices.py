@@ -23,10 +23,10 @@ SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/not
 
 
 def readers(notice: Any) -> dict[str, bool]:
-    return {one["name"]: bool(one["read_at"]) for one in notice["recipients"]}
+    return {reader["name"]: bool(reader["read_at"]) for reader in notice["recipients"]}
 
 
-async def test_opening_is_reading_and_only_the_unread_are_reminded(
+async def test_opening_notice_marks_it_read_and_skips_reminder(
     village: Village, office: PostOffice
 ) -> None:
     secretary, sen = village.who["secretary"], village.who["sen"]
@@ -35,9 +35,9 @@ async def test_opening_is_reading_and_only_the_unread_are_reminded(
         (sent,) = (await secretary.ok("POST", SENT, body))["notices"]
     mails = await new_mail(village, office)
     assert len(mails) == 3
-    assert all("/thong-bao" in one.get_content() for one in mails)
+    assert all("/thong-bao" in mail.get_content() for mail in mails)
     assert not any(
-        word in one["Subject"] + one.get_content() for one in mails for word in ("img", "mương")
+        word in mail["Subject"] + mail.get_content() for mail in mails for word in ("img", "mương")
     )
 
     village.clock.forward(seconds=1)
@@ -51,20 +51,20 @@ async def test_opening_is_reading_and_only_the_unread_are_reminded(
     assert (await sen.ok("GET", MINE))["notices"] == [first]
     assert (await sen.ok("POST", f"{MINE}/{sent['id']}/open"))["text"] == body["text"]
     assert (await sen.ok("GET", MINE))["notices"] == []
-    assert [one["read"] for one in (await sen.ok("GET", f"{MINE}/all"))["notices"]] == [True, True]
+    assert [row["read"] for row in (await sen.ok("GET", f"{MINE}/all"))["notices"]] == [True, True]
 
     await village.leaves("thinh")
     assert (await village.who["thinh"].ok("GET", f"{MINE}/all"))["notices"] == []
     assert (await village.who["thinh"]("POST", f"{MINE}/{sent['id']}/open")).status_code == 404
     (sent,) = (await secretary.ok("POST", f"{SENT}/{sent['id']}/remind"))["notices"]
     assert readers(sent) == {"minh": False, "sen": True}
-    assert [one["To"] for one in await new_mail(village, office)] == ["minh@example.vn"]
+    assert [mail["To"] for mail in await new_mail(village, office)] == ["minh@example.vn"]
     assert (await secretary("POST", f"{SENT}/{sent['id']}/remind")).json()[
         "code"
     ] == "notice_reminded"
 
 
-async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(
+async def test_notice_is_visible_only_to_recipients_until_withdrawn(
     village: Village, office: PostOffice
 ) -> None:
     secretary, sen = village.who["secretary"], village.who["sen"]
@@ -90,7 +90,7 @@ async def test_a_notice_reaches_only_those_chosen_until_it_is_withdrawn(
     assert len(await new_mail(village, office)) == 3  # one each, however many wait
 
 
-async def test_a_push_has_no_content_and_spares_who_has_read(pushes: Pushes) -> None:
+async def test_notice_push_has_no_content_and_skips_readers(pushes: Pushes) -> None:
     desk = pushes.cell.desk
     waiting, reading = await pushes.subscribe(2), await pushes.subscribe(3)
     cell_id = pushes.cell.become(0).cell_id or ""
@@ -102,7 +102,7 @@ async def test_a_push_has_no_content_and_spares_who_has_read(pushes: Pushes) -> 
     assert (pushed["page"], "Mương" in str(pushed), reading.received()) == ("/thong-bao", False, [])
 
 
-async def test_the_committees_notice_reaches_members_and_their_reading_comes_back(
+async def test_committee_notice_reaches_members_and_read_receipts_return(
     pair: Pair,
 ) -> None:
     below, above = (side.services for side in pair)
@@ -122,16 +122,16 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
         (sent,) = ok(await officer.post(ABOVE, json=body))["notices"]
         url = f"{ABOVE}/{sent['id']}"
         await announce(RELEASE_0_2_0)
-        (at,) = ok(await officer.get(f"{url}/readers"))["cells"]
-        assert (at["received"], at["older"], at["reported_at"]) == (False, True, None)
+        (status,) = ok(await officer.get(f"{url}/readers"))["cells"]
+        assert (status["received"], status["older"], status["reported_at"]) == (False, True, None)
         await exchange()
-        (came,) = ok(await member.get(MINE))["notices"]
-        assert (came["text"], came["sender"]) == (MARKUP, "Đảng ủy xã Thử")
+        (received,) = ok(await member.get(MINE))["notices"]
+        assert (received["text"], received["sender"]) == (MARKUP, "Đảng ủy xã Thử")
         assert readers(ok(await officer.get(f"{url}/readers"))["cells"][0]) == {"": False}
-        ok(await member.post(f"{MINE}/{came['id']}/open"))
+        ok(await member.post(f"{MINE}/{received['id']}/open"))
         await exchange()
         assert readers(ok(await officer.get(f"{url}/readers"))["cells"][0]) == {"": True}
-        refused = await member.post(f"/api/cells/cell1/notices/{came['id']}/withdraw")
+        refused = await member.post(f"/api/cells/cell1/notices/{received['id']}/withdraw")
         assert refused.json()["code"] == "notice_of_committee"
         unknown = NoticeReport(dispatch_id="0" * 32, recipients=[]).model_dump_json().encode()
         ok(await signed_post(*pair, "/api/peer/notice-readers", unknown))
@@ -141,8 +141,8 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
         assert ok(await officer.post(f"{url}/withdraw"))["notices"][0]["withdrawn"]
         with without_comparison():  # an older release is offered nothing that it would refuse
             await exchange()
-        held = await below.database.read(dispatches.kinds, above.keys.installation_id)
-        assert set(held.values()) == {"notice", "receipt"}
+        kinds = await below.database.read(dispatches.kinds, above.keys.installation_id)
+        assert set(kinds.values()) == {"notice", "receipt"}
         await announce(own_formats())
         await exchange()
         assert ok(await member.get(f"{MINE}/all"))["notices"] == []
@@ -153,7 +153,7 @@ async def test_the_committees_notice_reaches_members_and_their_reading_comes_bac
         assert (await officer.post(ABOVE, json=body)).json()["code"] == "dispatch_cell"
 
 
-async def test_a_member_entered_by_mistake_is_deleted_with_their_notices(village: Village) -> None:
+async def test_deleted_member_is_removed_from_notice_recipients(village: Village) -> None:
     secretary, notices = village.who["secretary"], "/api/cells/a/notices"
     body = {"name": "Lò Thị Nhầm", "phone": "0900000151", "kind": "official"}
     mistake = (await secretary.ok("POST", "/api/cells/a/members", body))["id"]

@@ -1,5 +1,8 @@
-"""A session whose disk is full, or whose database is gone: said at once, nothing acknowledged that
-is not durable, and on as soon as it is back."""
+"""A full disk or database outage during a session.
+
+Clients are told at once, only durable commands are acknowledged, and the session resumes
+afterwards.
+"""
 
 import asyncio
 import contextlib
@@ -45,7 +48,7 @@ async def a_town(folder: Path, url: str = "") -> AsyncIterator[tuple[Town, Confi
 
 
 async def patched(socket: Any, name: str, good: Callable[[Any], bool]) -> Any:
-    """Waits until the view's field satisfies, and returns it."""
+    """Waits for an update in which the view's field `name` satisfies `good`; returns it."""
     async with asyncio.timeout(PATIENCE):
         while True:
             patch = (await heard(socket, "update", PATIENCE))["patch"]
@@ -54,7 +57,7 @@ async def patched(socket: Any, name: str, good: Callable[[Any], bool]) -> Any:
 
 
 async def log_of(config: Config) -> list[Entry]:
-    """As another process reads it."""
+    """Returns the session's log, read through a separate database connection."""
     services = build_services(config)
     lines = await services.database.read(events.entries_after, SESSION, 0)
     services.database.close()
@@ -62,7 +65,7 @@ async def log_of(config: Config) -> list[Entry]:
 
 
 async def survives(
-    town: Town, config: Config, fail: Callable[[], None], mend: Callable[[], None], code: str
+    town: Town, config: Config, fail: Callable[[], None], recover: Callable[[], None], code: str
 ) -> None:
     chair = town["p01"]
     async with chair.live() as socket:
@@ -75,7 +78,7 @@ async def survives(
             for _ in range(3):  # asked again, as the page does: still not taken
                 assert (await chair.post("commands/allow-chat", act)).status_code == 503
         finally:
-            mend()
+            recover()
         await patched(socket, "trouble", lambda text: text == "")
         ack = await taken_in_the_end(chair, act)
         again = await chair.post("commands/allow-chat", act)
@@ -83,17 +86,20 @@ async def survives(
         assert (await chair.view())["chat_allowed"] is act["allowed"]
     log = await log_of(config)
     assert [line.seq for line in log] == list(range(1, len(log) + 1))
-    told = [json.loads(line.body)["command"] for line in log]
-    assert told.count(act["command_id"]) == 1
-    assert told.index(act["command_id"]) + 1 == ack["seq"]
-    assert set(ACKNOWLEDGED) <= set(told)
+    command_ids = [json.loads(line.body)["command"] for line in log]
+    assert command_ids.count(act["command_id"]) == 1
+    assert command_ids.index(act["command_id"]) + 1 == ack["seq"]
+    assert set(ACKNOWLEDGED) <= set(command_ids)
 
 
 ACKNOWLEDGED: list[str] = []
 
 
 async def first_refusal(chair: Person) -> tuple[httpx.Response, dict[str, Any]]:
-    """Acts until one is refused: files have some room of their own left when a disk is full."""
+    """Sends commands until one is refused; returns the response and that command.
+
+    Files still have some free space of their own when the disk is full.
+    """
     ACKNOWLEDGED.clear()
     for n in range(300):
         act = {"command_id": secrets.token_hex(8), "allowed": n % 2 == 0}
@@ -105,7 +111,7 @@ async def first_refusal(chair: Person) -> tuple[httpx.Response, dict[str, Any]]:
 
 
 async def taken_in_the_end(chair: Person, act: dict[str, Any]) -> dict[str, Any]:
-    """The same act, sent again until it is acknowledged."""
+    """Resends a command until it is acknowledged, and returns the acknowledgement."""
     async with asyncio.timeout(PATIENCE):
         while True:
             answer = await chair.post("commands/allow-chat", act)
@@ -117,7 +123,7 @@ async def taken_in_the_end(chair: Person, act: dict[str, Any]) -> dict[str, Any]
 
 @pytest.fixture
 def own_cluster() -> Iterator[Cluster]:
-    """One that may be stopped without harm to other tests."""
+    """A private PostgreSQL cluster that the test may stop."""
     cluster = Cluster()
     cluster.start()
     yield cluster
@@ -126,7 +132,7 @@ def own_cluster() -> Iterator[Cluster]:
 
 
 @pytest.mark.postgres
-async def test_the_database_goes_away_and_comes_back(tmp_path: Path, own_cluster: Cluster) -> None:
+async def test_session_resumes_after_database_outage(tmp_path: Path, own_cluster: Cluster) -> None:
     async with a_town(tmp_path, own_cluster.create("town")) as (town, config):
         await survives(town, config, own_cluster.stop, own_cluster.start, "database_away")
 
@@ -137,7 +143,7 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
         yield folder
 
 
-async def test_the_disk_is_full_and_is_cleared(small_disk: Path) -> None:
+async def test_session_resumes_after_full_disk_is_cleared(small_disk: Path) -> None:
     filler = small_disk / "filler"
 
     def fill() -> None:
@@ -151,22 +157,22 @@ async def test_the_disk_is_full_and_is_cleared(small_disk: Path) -> None:
         await survives(town, config, fill, filler.unlink, "disk_full")
 
 
-async def test_a_quota_is_reached_and_raised(
+async def test_session_resumes_after_database_quota_is_raised(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The real store, which may not grow by a page more."""
+    """Simulates the quota with SQLite's max_page_count."""
     quota = {"pages": 0}
     make = database.sqlite_engine
 
     def engine(url: str) -> Engine:
-        made = make(url)
+        limited = make(url)
 
-        @event.listens_for(made, "begin")
+        @event.listens_for(limited, "begin")
         def limit(conn: Any) -> None:
-            # 0 asks only; the least that can be set is what is there.
+            # 0 would only query the limit; a low value is raised to the current size.
             conn.exec_driver_sql(f"PRAGMA max_page_count={quota['pages'] or 2**30}")
 
-        return made
+        return limited
 
     monkeypatch.setattr(database, "sqlite_engine", engine)
     async with a_town(tmp_path) as (town, config):
@@ -179,11 +185,11 @@ async def test_a_quota_is_reached_and_raised(
         )
 
 
-def test_no_screen_says_recording_while_the_log_cannot_say_that_it_stopped() -> None:
+def test_view_shows_recorder_stopped_even_if_log_is_unwritable() -> None:
     m = meeting().gather().open()
     assert m.view("p01").recorder.state == "recording"
     m.recorder_on = False
-    m.hear_recorder("waiting")  # its word reaches the application, and no line can be written
+    m.hear_recorder("waiting")  # its status arrives, but nothing can be logged
     shown = m.view("p01").recorder
     assert (shown.state, bool(shown.reason)) == ("stopped", True)
     m.hear_recorder()
@@ -192,13 +198,13 @@ def test_no_screen_says_recording_while_the_log_cannot_say_that_it_stopped() -> 
     assert m.view("p01").recorder.state == "stopped"
 
 
-def test_a_silent_upper_committee_is_seen_and_its_return_too() -> None:
-    """The session itself goes on; the chair's screen says that nobody countersigns."""
+def test_countersignature_status_lapses_and_recovers_with_committee() -> None:
+    """The session continues meanwhile; the chair's screen shows that nobody countersigns."""
     m = meeting().gather().open()
 
     def witnessed() -> None:
-        said = e.HeadWitnessed(m.state.seq, m.state.head, to_text(m.now), "key", "signature")
-        m.append([said], e.UPPER)
+        event = e.HeadWitnessed(m.state.seq, m.state.head, to_text(m.now), "key", "signature")
+        m.append([event], e.UPPER)
 
     assert not recently_witnessed(m.state, m.now)
     witnessed()

@@ -1,4 +1,4 @@
-"""Leases of devices on either database, and who notices when an instance is gone."""
+"""Presence leases of devices, on both databases and across instances."""
 
 import asyncio
 import time
@@ -19,14 +19,14 @@ def lease(person: str, device: str, age: float) -> Lease:
     return Lease(SESSION, person, device, "good", True, False, timedelta(seconds=age))
 
 
-async def test_a_lease_lasts_fifteen_seconds_of_the_databases_time(config: Config) -> None:
+async def test_presence_lease_expires_after_fifteen_seconds(config: Config) -> None:
     database = Database(config.database_url)
-    # Five seconds are left for what stands between here and the reading.
+    # This leaves five seconds until the read below.
     fresh, stale = lease("p01", "one", 10), lease("p02", "two", 15.1)
     await database.write(presence.renew, "instance", [fresh, stale])
     alive = await database.read(presence.devices, [SESSION])
     assert [(d.person, d.microphone) for d in alive] == [("p01", True)]
-    both = [fresh, lease("p02", "two", 0)]  # a turn and a device's own word may come together
+    both = [fresh, lease("p02", "two", 0)]  # a tick and a heartbeat may renew at once
     await asyncio.gather(*(database.write(presence.renew, "other", both[::n]) for n in (1, -1) * 8))
     assert len(await database.read(presence.devices, [SESSION])) == 2
     await database.write(presence.drop_person, SESSION, "p01")
@@ -34,7 +34,7 @@ async def test_a_lease_lasts_fifteen_seconds_of_the_databases_time(config: Confi
     database.close()
 
 
-async def test_another_instance_writes_the_leave_of_a_dead_ones_people_once(
+async def test_disconnect_from_dead_instance_is_logged_once_by_another(
     config: Config,
 ) -> None:
     dead, other = build_services(config), build_services(config)
@@ -60,24 +60,24 @@ async def test_another_instance_writes_the_leave_of_a_dead_ones_people_once(
         services.database.close()
 
 
-async def test_an_instance_tells_its_readers_what_another_one_wrote(config: Config) -> None:
-    one, other = build_services(config), build_services(config)
-    await one.session.state(SESSION)
-    with one.session.subscribe(SESSION) as watch:
+async def test_instance_notifies_subscribers_of_other_instances_writes(config: Config) -> None:
+    first, other = build_services(config), build_services(config)
+    await first.session.state(SESSION)
+    with first.session.subscribe(SESSION) as watch:
         watch.dirty.clear()
         await other.session.hub.record_heartbeat(
             SESSION, "p03", "device1", DeviceHeartbeat(time.monotonic())
         )
-        await one.session.log.refresh_stale([SESSION])
+        await first.session.log.refresh_stale([SESSION])
         assert watch.dirty.is_set()
-    seen = one.session.log.cached(SESSION)
+    seen = first.session.log.cached(SESSION)
     assert seen is not None
     assert seen.members["p03"].connected
-    for services in (one, other):
+    for services in (first, other):
         services.database.close()
 
 
-async def test_who_is_heard_keeps_the_lease_however_long_a_turn_takes(
+async def test_presence_lease_is_renewed_while_hub_loop_is_slow(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     services = build_services(config)

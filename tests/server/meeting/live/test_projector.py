@@ -1,4 +1,4 @@
-"""What a projector and the paired hall device are given, against the real application."""
+"""The data that a projector window and the paired hall device receive."""
 
 import json
 from pathlib import Path
@@ -24,7 +24,7 @@ async def upload(leader: Person, name: str, words: str) -> str:
     return answer.json()["id"]
 
 
-async def test_the_wall_gets_the_shown_paper_and_nothing_private(tmp_path: Path):
+async def test_projector_gets_shown_attachment_and_no_private_data(tmp_path: Path):
     async with inhabited(Config.load(settings(tmp_path))) as (town, services):
         chair, base = town["p01"], f"http://{town['p01'].address}"
 
@@ -57,13 +57,16 @@ async def test_the_wall_gets_the_shown_paper_and_nothing_private(tmp_path: Path)
                 assert all(words in own for words in PRIVATE)
                 url = f"{base}/api/sessions/{SESSION}/projection"
                 window = await chair.http.get(url, headers=chair.headers)
-                for wall in (window.json(), (await device("/projection", key=key)).json()):
-                    given = json.dumps(wall, ensure_ascii=False)
-                    assert [words for words in PRIVATE if words in given] == []
-                    assert wall["view"]["shown"]["document"] == shown
-                    assert (wall["view"]["room_code"], wall["view"]["may"]) == (None, [])
-                again = (await device("/projection", key=key, known=wall["seq"])).json()
-                assert again["view"] is None or again["seq"] > wall["seq"]
+                for projection in (window.json(), (await device("/projection", key=key)).json()):
+                    payload = json.dumps(projection, ensure_ascii=False)
+                    assert [words for words in PRIVATE if words in payload] == []
+                    assert projection["view"]["shown"]["document"] == shown
+                    assert (projection["view"]["room_code"], projection["view"]["may"]) == (
+                        None,
+                        [],
+                    )
+                again = (await device("/projection", key=key, known=projection["seq"])).json()
+                assert again["view"] is None or again["seq"] > projection["seq"]
 
                 text = await device("/paper/text", key=key, document=shown)
                 assert "Da sua xong muong" in text.text

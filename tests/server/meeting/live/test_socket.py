@@ -30,14 +30,12 @@ async def town(tmp_path: Path) -> AsyncIterator[Town]:
 
 
 def set_exempt(tmp_path: Path, member_id: str, exempt: bool) -> None:
-    """As if the cell's roster had been changed after the convening."""
+    """Sets a member's exemption directly in the database, as a late roster change."""
     with closing(sqlite3.connect(tmp_path / "chibo.db")) as roster, roster:
         roster.execute("update member set exempt = ? where id = ?", (exempt, member_id))
 
 
-async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
-    town: Town, tmp_path: Path
-):
+async def test_full_session_with_vote_runs_over_http_and_websocket(town: Town, tmp_path: Path):
     chair, others = town["p01"], [town[p] for p in ("p02", "p03", "p04")]
     async with chair.live() as first, others[0].live(), others[1].live(), others[2].live():
         snapshot = await heard(first, "snapshot")
@@ -50,8 +48,8 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         async with asyncio.timeout(40):  # without a word from anybody
             while (view["next"]["blocked"] or {}).get("code") != "roster_changed":
                 view = apply_patch(view, (await heard(first, "update"))["patch"])
-        told = (await chair.view())["next"]["blocked"]
-        assert told["code"] == "roster_changed"
+        reported = (await chair.view())["next"]["blocked"]
+        assert reported["code"] == "roster_changed"
         early = await chair.post("commands/open", {"command_id": "too-early"})
         assert (early.status_code, early.json()["code"]) == (409, "roster_changed")
         set_exempt(tmp_path, "member6", False)
@@ -61,7 +59,7 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         for person in (chair, *others):
             await person.attend()
         await chair.give("finish-roll-call")
-        away = {one["id"]: one for one in (await chair.view())["people"]}
+        away = {row["id"]: row for row in (await chair.view())["people"]}
         assert (away["p05"]["attendance"], away["p05"]["reason"]) == (
             "absent_reason",
             "Trực biên giới",
@@ -106,12 +104,12 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
     findings = verify(tmp_path / "export.zip")
     left = [f.sentence for f in findings.found if f.level not in ("ok", "note")]
     # The recorder is a stand-in, which makes statements and no files; the log need not name them.
-    assert all(one.startswith("Bản xuất không kèm bản ghi mà nhật ký nêu") for one in left)
-    told = [finding.sentence for finding in findings.found]
-    assert "4 phiếu có chữ ký đúng; 1 kết quả kiểm lại khớp." in told
+    assert all(text.startswith("Bản xuất không kèm bản ghi mà nhật ký nêu") for text in left)
+    reported = [finding.sentence for finding in findings.found]
+    assert "4 phiếu có chữ ký đúng; 1 kết quả kiểm lại khớp." in reported
 
 
-async def test_an_ack_is_signed_over_the_line_that_it_names_and_repeats_exactly(town: Town):
+async def test_command_acknowledgement_is_signed_and_idempotent(town: Town):
     chair = town["p01"]
     async with chair.live() as socket:
         await heard(socket, "snapshot")
@@ -130,7 +128,7 @@ async def test_an_ack_is_signed_over_the_line_that_it_names_and_repeats_exactly(
     assert key.verify(statement, first["signature"])
 
 
-async def test_a_reader_who_returns_gets_exactly_the_lines_it_missed(town: Town):
+async def test_reconnecting_client_gets_exactly_missed_log_entries(town: Town):
     chair = town["p01"]
     async with chair.live() as socket:
         seen = (await heard(socket, "snapshot"))["headers"]
@@ -148,14 +146,14 @@ async def test_a_reader_who_returns_gets_exactly_the_lines_it_missed(town: Town)
     assert len(missed) == 2
 
 
-async def test_a_reader_with_another_history_is_given_the_whole_log(town: Town):
+async def test_client_with_diverged_head_gets_whole_log(town: Town):
     async with town["p01"].live(after=(1, "f" * 64)) as socket:
         headers = (await heard(socket, "snapshot"))["headers"]
     assert headers[0]["seq"] == 1
     chained(headers)
 
 
-async def test_nothing_is_sent_while_nothing_changes(town: Town):
+async def test_idle_session_sends_no_socket_updates(town: Town):
     async with town["p01"].live() as socket:
         await heard(socket, "snapshot")
         await stage_of(town["p01"], "waiting")
@@ -169,12 +167,12 @@ async def test_nothing_is_sent_while_nothing_changes(town: Town):
     assert updates < 6
 
 
-async def test_a_removed_member_is_cut_off_and_stays_out(
+async def test_removed_member_is_disconnected_and_cannot_rejoin(
     town: Town, caplog: pytest.LogCaptureFixture
 ):
     chair, removed = town["p01"], town["p05"]
-    async with chair.live() as one, removed.live() as socket:
-        await heard(one, "snapshot")
+    async with chair.live() as chair_socket, removed.live() as socket:
+        await heard(chair_socket, "snapshot")
         await heard(socket, "snapshot")
         await stage_of(chair, "waiting")
         await chair.give("remove", person="p05", reason="Gây rối trật tự")
@@ -188,15 +186,15 @@ async def test_a_removed_member_is_cut_off_and_stays_out(
     for path in ("commands/ask-floor", "media-token"):
         response = await removed.post(path, {"command_id": "command-9"})
         assert response.status_code == 403
-    assert [one.message for one in caplog.records if one.levelname == "ERROR"] == []
+    assert [record.message for record in caplog.records if record.levelname == "ERROR"] == []
 
 
-async def test_who_is_noted_as_suspended_is_cut_off_until_the_note_is_taken_back(town: Town):
-    """The session opens all the same, whether the cell's roster has it already or not."""
+async def test_member_marked_suspended_is_disconnected_until_unmarked(town: Town):
+    """The session can open even though the cell's roster does not show the suspension yet."""
     chair, barred = town["p01"], town["p05"]
     decision = {"person": "p05", "document": "Quyết định 15-QĐ/ĐU"}
-    async with chair.live() as one, barred.live() as socket:
-        await heard(one, "snapshot")
+    async with chair.live() as chair_socket, barred.live() as socket:
+        await heard(chair_socket, "snapshot")
         await heard(socket, "snapshot")
         await stage_of(chair, "waiting")
         await chair.give("note-standing", **decision, standing="suspended", since="2026-12-01")
@@ -214,7 +212,7 @@ async def test_who_is_noted_as_suspended_is_cut_off_until_the_note_is_taken_back
             assert (await heard(again, "snapshot"))["view"]["me"] == "p05"
 
 
-async def test_the_law_answers_409_with_a_sentence_the_sum_and_the_remedy(town: Town):
+async def test_refused_command_returns_409_with_message_and_remedy(town: Town):
     chair = town["p01"]
     async with chair.live() as socket:
         await heard(socket, "snapshot")
@@ -232,7 +230,7 @@ async def test_the_law_answers_409_with_a_sentence_the_sum_and_the_remedy(town: 
     assert wrong.status_code == 403
 
 
-async def test_a_media_token_lasts_a_minute_and_allows_no_more_than_sound_and_picture(town: Town):
+async def test_media_token_lasts_one_minute_and_grants_only_media(town: Town):
     response = await town["p02"].post("media-token", {})
     claims = jwt.decode(response.json()["token"], options={"verify_signature": False})
     assert claims["sub"].startswith("p02.")
@@ -250,7 +248,7 @@ async def test_a_media_token_lasts_a_minute_and_allows_no_more_than_sound_and_pi
     assert not video.get("roomAdmin")
 
 
-async def test_the_room_is_paired_by_a_code_used_once(town: Town):
+async def test_hall_device_pairing_code_is_single_use(town: Town):
     assert (await town["p02"].post("room-pairing", {})).status_code == 403
     code = (await town["p01"].post("room-pairing", {})).json()["code"]
     address, http = town["p01"].address, town["p01"].http
@@ -261,7 +259,7 @@ async def test_the_room_is_paired_by_a_code_used_once(town: Town):
     assert again.status_code == 409
 
 
-async def test_the_rooms_device_comes_back_with_its_key_and_nobody_elses(town: Town):
+async def test_hall_device_reconnects_only_with_its_own_key(town: Town):
     code = (await town["p01"].post("room-pairing", {})).json()["code"]
     address, http = town["p01"].address, town["p01"].http
     url, origin = f"http://{address}/api/room-device", {"Origin": f"http://{address}"}
@@ -277,7 +275,7 @@ async def test_the_rooms_device_comes_back_with_its_key_and_nobody_elses(town: T
         assert refused.status_code == 409
 
 
-async def test_the_chair_sees_who_paired_a_device_and_can_end_it(town: Town, tmp_path: Path):
+async def test_chair_can_list_and_unpair_hall_devices(town: Town, tmp_path: Path):
     chair = town["p01"]
     url, origin = f"http://{chair.address}", {"Origin": f"http://{chair.address}"}
     rooms = f"{url}/api/sessions/{SESSION}/room-devices"
@@ -304,7 +302,7 @@ async def test_the_chair_sees_who_paired_a_device_and_can_end_it(town: Town, tmp
     assert (stale.status_code, stale.json()["code"]) == (403, "step_up_needed")
 
 
-async def test_junk_on_the_socket_is_passed_over(town: Town):
+async def test_malformed_socket_messages_are_ignored(town: Town):
     async with town["p01"].live() as socket:
         await heard(socket, "snapshot")
         for junk in ("", "{", "[]", '{"kind":"vote"}', b"\x00\xff", "x" * 10_000):
@@ -313,7 +311,7 @@ async def test_junk_on_the_socket_is_passed_over(town: Town):
         async with asyncio.timeout(40):
             while True:
                 people = (await heard(socket, "update"))["patch"].get("people") or {}
-                told = people.get("set", {}).get("p01", {})
-                if told.get("line") == "poor":
+                changed = people.get("set", {}).get("p01", {})
+                if changed.get("line") == "poor":
                     break
-    assert told["microphone"]
+    assert changed["microphone"]

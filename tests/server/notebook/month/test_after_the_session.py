@@ -1,4 +1,4 @@
-"""The month after a session: real signatures, a signer who leaves, and the committee's word."""
+"""The secretary's checklist after a session: signatures and the committee's responses."""
 
 from datetime import timedelta
 from typing import Any
@@ -15,10 +15,10 @@ from tests.support.installations import SESSION, Pair, ok, review, send_once
 
 async def signing(leader: Person) -> tuple[str, str]:
     tasks = ok(await leader("GET", "/api/cells/cell1/month"))["tasks"]
-    return next((one["status"], one["detail"]) for one in tasks if one["key"] == "sign")
+    return next((task["status"], task["detail"]) for task in tasks if task["key"] == "sign")
 
 
-async def test_signing_is_done_only_when_all_have_signed_and_reopens_on_a_return(
+async def test_signing_task_needs_all_signatures_and_reopens_on_returned_report(
     pair: Pair,
 ) -> None:
     cell, committee = pair
@@ -45,24 +45,26 @@ async def test_signing_is_done_only_when_all_have_signed_and_reopens_on_a_return
     assert (await signing(chair))[0] not in ("Bị trả lại", "Đã xong")
 
 
-async def test_a_finding_stays_until_answered_and_an_answer_for_a_month(pair: Pair) -> None:
-    ours, theirs = pair[0].services, pair[1].services
-    now, peer = ours.clock(), theirs.keys.installation_id
-    common = {"receiver": ours.keys.installation_id, "cell_id": "cell1", "session_id": SESSION}
+async def test_checklist_shows_finding_until_answered_and_petition_answer_temporarily(
+    pair: Pair,
+) -> None:
+    below, above = pair[0].services, pair[1].services
+    now, peer = below.clock(), above.keys.installation_id
+    common = {"receiver": below.keys.installation_id, "cell_id": "cell1", "session_id": SESSION}
 
-    async def arrives(**said: Any) -> Any:
-        envelope = sign_dispatch(theirs.keys, now, issuer="Đảng ủy", by="Quyết", **common, **said)
-        await ours.database.write(dispatches.put, peer, envelope, now)
+    async def arrives(**fields: Any) -> Any:
+        envelope = sign_dispatch(above.keys, now, issuer="Đảng ủy", by="Quyết", **common, **fields)
+        await below.database.write(dispatches.put, peer, envelope, now)
         return envelope
 
     async def noticed(days: int) -> set[tuple[str, bool]]:
-        found = await ours.database.read(from_committee, "cell1", now.date() + timedelta(days))
-        return {(one.detail, one.urgent) for one in found}
+        notes = await below.database.read(from_committee, "cell1", now.date() + timedelta(days))
+        return {(note.detail, note.urgent) for note in notes}
 
     finding = await arrives(kind="finding", title="Họp", text="Thiếu điểm danh")
     await arrives(kind="petition_answer", title="Sửa cầu", text="Đã duyệt", about="k1")
     assert await noticed(1) == {("Thiếu điểm danh", True), ("Sửa cầu", False)}
     assert await noticed(40) == {("Thiếu điểm danh", True)}
-    reply = sign_reply(ours.keys, now, finding, kind="answer", issuer="Chi bộ", by="An", text="Có")
-    await ours.database.write(dispatches.put, peer, reply, now)
+    reply = sign_reply(below.keys, now, finding, kind="answer", issuer="Chi bộ", by="An", text="Có")
+    await below.database.write(dispatches.put, peer, reply, now)
     assert await noticed(40) == set()

@@ -1,4 +1,4 @@
-"""The secretary's month on a real database: preparing, absence requests and reminders."""
+"""The secretary's checklist: preparing a session, absence requests and reminders."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -23,7 +23,7 @@ async def month(cell: Cell) -> Any:
 
 
 async def task(cell: Cell, key: str) -> Any:
-    return next(one for one in (await month(cell)).tasks if one.key == key)
+    return next(entry for entry in (await month(cell)).tasks if entry.key == key)
 
 
 async def prepare(cell: Cell, starts_at: datetime) -> Any:
@@ -48,7 +48,7 @@ async def roll_call(cell: Cell, session: str, present: int) -> Any:
 
 
 async def ask(cell: Cell, session: str, n: int, reason: str = "Đi khám bệnh") -> dict[str, str]:
-    """As member n; without a reason they come."""
+    """Requests an absence as member n; an empty `reason` confirms attendance instead."""
     cell.become(n)
     body = {"coming": not reason, "reason": reason}
     await cell.desk("POST", SESSION + "/reply", body, session_id=session)
@@ -62,7 +62,7 @@ async def answer(cell: Cell, session: str, *requests: Any, accepted: bool = True
 
 
 async def seen_by(cell: Cell, n: int) -> tuple[str, str, list[str]]:
-    """That member's reply, its answer, and their notices."""
+    """Returns member n's summons reply, the leader's answer to it, and their session notices."""
     cell.become(n)
     (listed,) = (await cell.desk("GET", "/api/sessions")).sessions
     notices = (await cell.desk("GET", "/api/me/notices")).notices
@@ -70,11 +70,11 @@ async def seen_by(cell: Cell, n: int) -> tuple[str, str, list[str]]:
     return (
         listed.reply,
         listed.reply_answer,
-        [one.text for one in notices if "buổi họp" in one.text],
+        [notice.text for notice in notices if "buổi họp" in notice.text],
     )
 
 
-async def test_a_month_is_prepared_from_the_last_and_only_once(cell: Cell) -> None:
+async def test_next_session_is_drafted_once_from_previous_month(cell: Cell) -> None:
     assert (await month(cell)).is_new
     with pytest.raises(Conflict, match="month_no_model"):
         await prepare(cell, STARTS)
@@ -90,8 +90,8 @@ async def test_a_month_is_prepared_from_the_last_and_only_once(cell: Cell) -> No
         await give(cell, draft.id, "postpone-item", item=item, reason="Hết giờ")
     await give(cell, draft.id, "start-item", item=resolution)
     state = await give(cell, draft.id, "put-draft", item=resolution, version=1)
-    (vote,) = (one.id for one in state.motions_on(resolution))
-    for person in [p for p, one in state.members.items() if one.line.official]:
+    (vote,) = (row.id for row in state.motions_on(resolution))
+    for person in [p for p, row in state.members.items() if row.line.official]:
         await give(cell, draft.id, "enter-hand", motion=vote, person=person, choice="approve")
     for command in ("close-vote", "announce"):
         await give(cell, draft.id, command, motion=vote)
@@ -115,7 +115,7 @@ async def test_a_month_is_prepared_from_the_last_and_only_once(cell: Cell) -> No
     assert [(item.title, item.decision) for item in new.items][:-1] == [
         ("Báo cáo tháng 11", "ordinary")
     ]
-    assert [one.text for one in new.tasks] == ["Mua ống"]
+    assert [row.text for row in new.tasks] == ["Mua ống"]
     (carried,) = (await cell.desk("GET", SESSION + "/drafts", session_id=new.id)).drafts
     assert (carried.text.title, carried.text.parts[1].text) == ("Nghị quyết tháng 12", LEVY)
     assert carried.text.tasks[0].due is None  # or it would be given a second time
@@ -131,7 +131,7 @@ async def test_a_month_is_prepared_from_the_last_and_only_once(cell: Cell) -> No
         await prepare(cell, STARTS)
 
 
-async def test_an_adjourned_session_is_proposed_for_its_new_hour(cell: Cell) -> None:
+async def test_checklist_proposes_adjourned_session_at_its_new_time(cell: Cell) -> None:
     session = (await convened(cell, items=[TALK, {**TALK, "title": "Việc tháng 11"}])).session
     await roll_call(cell, session, 7)
     until = STARTS + timedelta(days=9, hours=2)
@@ -142,12 +142,12 @@ async def test_an_adjourned_session_is_proposed_for_its_new_hour(cell: Cell) -> 
     assert (await prepare(cell, until)).items[1].title == "Việc tháng 11"
 
 
-async def test_a_closed_month_is_not_called_signed(cell: Cell) -> None:
+async def test_checklist_does_not_mark_signing_done_at_session_close(cell: Cell) -> None:
     await hold(cell, 1)
     assert [(await task(cell, key)).state for key in ("meet", "sign")] == ["done", "waiting"]
 
 
-async def test_a_changed_roster_blocks_the_session_until_the_summons_is_amended(cell: Cell) -> None:
+async def test_checklist_asks_to_amend_summons_after_roster_change(cell: Cell) -> None:
     session = (await convened(cell)).session
     await cell.desk.administer()
     await cell.change(6, kind="official")
@@ -158,7 +158,9 @@ async def test_a_changed_roster_blocks_the_session_until_the_summons_is_amended(
     assert (await task(cell, "summons")).state == "done"
 
 
-async def test_answers_reach_the_member_the_quorum_and_the_roll_call(cell: Cell) -> None:
+async def test_absence_decision_notifies_member_and_affects_quorum_and_roll_call(
+    cell: Cell,
+) -> None:
     session = (await convened(cell)).session
     requests = [await ask(cell, session, n, f"Lý do {n}") for n in (4, 5, 6)]
     step = (await month(cell)).step
@@ -173,19 +175,19 @@ async def test_answers_reach_the_member_the_quorum_and_the_roll_call(cell: Cell)
     assert (shown.forecast.expected, [r.counts for r in shown.requests].count(False)) == (5, 1)
     assert (await task(cell, "absences")).state == "done"
     assert (await seen_by(cell, 4))[1] == "accepted"
-    _, given, (notice,) = await seen_by(cell, 5)
-    assert (given, "chưa đồng ý" in notice) == ("refused", True)
+    _, decision, (notice,) = await seen_by(cell, 5)
+    assert (decision, "chưa đồng ý" in notice) == ("refused", True)
     await ask(cell, session, 5, "Lý do 5")  # sent twice: the refusal stands
 
     state = await roll_call(cell, session, 4)
-    marked = {one.line.member_id: (one.attendance, one.reason) for one in state.members.values()}
+    marked = {row.line.member_id: (row.attendance, row.reason) for row in state.members.values()}
     assert marked[cell.members[4].id] == (Attendance.ABSENT_REASON, "Lý do 4")
     assert marked[cell.members[5].id] == (Attendance.ABSENT, "")
     with pytest.raises(Conflict, match="absence_too_late"):
         await answer(cell, session, requests[1])
 
 
-async def test_an_answer_holds_only_for_what_was_read_and_for_that_hour(cell: Cell) -> None:
+async def test_absence_approval_resets_when_reason_or_time_changes(cell: Cell) -> None:
     session = (await convened(cell)).session
     first, second = await ask(cell, session, 4), await ask(cell, session, 5)
     changed = await ask(cell, session, 5, "Đi chơi")
@@ -198,12 +200,12 @@ async def test_an_answer_holds_only_for_what_was_read_and_for_that_hour(cell: Ce
     later = STARTS + timedelta(days=2)
     body = {"starts_at": later.isoformat(), "place": "Nhà văn hóa", "reason": "Bão số 12"}
     await cell.desk("POST", SESSION + "/reschedule", body, session_id=session)
-    reply, given, notices = await seen_by(cell, 4)
-    assert (reply, given, [one for one in notices if "đồng ý" in one]) == ("none", "none", [])
+    reply, decision, notices = await seen_by(cell, 4)
+    assert (reply, decision, [text for text in notices if "đồng ý" in text]) == ("none", "none", [])
     assert (await month(cell)).session.starts_at == later
 
 
-async def test_a_request_by_telephone_names_who_entered_it(cell: Cell) -> None:
+async def test_absence_entered_on_members_behalf_records_who_entered_it(cell: Cell) -> None:
     session = (await convened(cell)).session
 
     async def enter(member_id: str, reason: str) -> Any:
@@ -220,7 +222,7 @@ async def test_a_request_by_telephone_names_who_entered_it(cell: Cell) -> None:
     assert (reply, "ghi giúp" in notice) == ("absent", True)
 
 
-async def test_a_second_press_reminds_nobody_again(cell: Cell) -> None:
+async def test_repeated_remind_request_sends_no_duplicates(cell: Cell) -> None:
     session = (await convened(cell)).session
     await ask(cell, session, 1, "")
     await ask(cell, session, 2)
@@ -233,7 +235,7 @@ async def test_a_second_press_reminds_nobody_again(cell: Cell) -> None:
 
     assert (await month(cell)).session.replies.to_remind == 4
     await asyncio.gather(remind(), remind())
-    assert await remind() == sorted(one.id for one in cell.members[3:])
+    assert await remind() == sorted(member.id for member in cell.members[3:])
     assert (await month(cell)).session.replies.to_remind == 0
     cell.desk.now += timedelta(days=1)
     await ask(cell, session, 3, "")

@@ -1,4 +1,4 @@
-"""Which session the month is about, the next date, and each task's state."""
+"""The checklist's current session, the next session's date, and each task's state."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -17,7 +17,7 @@ PAID = DuesCount(paid=30, exempt=0, unpaid=0)
 
 
 def at(month: int, day: int = 3, hour: int = 19) -> datetime:
-    """Month 13 is January 2027."""
+    """Returns a time in 2026 in Vietnam; month 13 is January 2027."""
     return datetime(2026 + (month - 1) // 12, (month - 1) % 12 + 1, day, hour, tzinfo=VIETNAM)
 
 
@@ -106,21 +106,21 @@ NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
         ),
     ],
 )
-def test_the_session_at_hand_and_the_next_date(
+def test_checklist_picks_current_session_and_next_date(
     now: datetime, sessions: list[SessionRow], at_hand: str | None, next_start: datetime
 ) -> None:
-    found = schedule.session_at_hand(sessions, None, now)
-    assert (found and found.id) == at_hand
+    current = schedule.session_at_hand(sessions, None, now)
+    assert (current and current.id) == at_hand
     assert schedule.next_start(sessions, rules_at(now.date()), now) == next_start
 
 
-def test_signing_outlasts_the_month_but_yields_to_a_session_of_tomorrow() -> None:
+def test_checklist_stays_on_unsigned_session_unless_next_is_imminent() -> None:
     late = session("closed", 11, 30)
     for day, expected in ((9, "closed 30/11"), (2, "convened 2/12")):
         sessions = [late, session("convened", 12, day)]
-        found = schedule.session_at_hand(sessions, late.id, at(12, 1, 20))
-        assert found is not None
-        assert found.id == expected
+        current = schedule.session_at_hand(sessions, late.id, at(12, 1, 20))
+        assert current is not None
+        assert current.id == expected
 
 
 @pytest.mark.parametrize(
@@ -132,18 +132,18 @@ def test_signing_outlasts_the_month_but_yields_to_a_session_of_tomorrow() -> Non
         ("Mỗi tháng 200 nghìn, 6 tháng cuối năm", "Mỗi tháng 200 nghìn, 6 tháng cuối năm"),
     ],
 )
-def test_a_month_in_a_title_moves_on(title: str, shifted: str) -> None:
+def test_month_numbers_in_copied_titles_are_advanced(title: str, shifted: str) -> None:
     assert schedule.shift_months(title, 1) == shifted
 
 
 def offered(stage: str, now: datetime, dues: DuesCount = PAID, **facts: Any) -> tuple[Any, ...]:
-    """The task that the bar offers, with its status and link. `~` is the session's address."""
+    """Returns the key, status and link of the suggested next task; `~` is the session URL."""
     facts = {"papers": ["Báo cáo"], "score_prepared": True} | facts
     progress = Progress(replace(session(stage, 12), id="s"), **facts)
     tasks = month_tasks(progress, Upcoming(at(13), has_model=True), dues, now)
     step = next_step(tasks, progress)
-    found = (task for task in tasks if step and task.key == step.task)
-    return next(((t.key, t.status, t.link.replace("/phien/s", "~")) for t in found), ())
+    matching = (task for task in tasks if step and task.key == step.task)
+    return next(((t.key, t.status, t.link.replace("/phien/s", "~")) for t in matching), ())
 
 
 OWED = Signatures(["Biên bản"], mine=True, due_at=at(12, 5))
@@ -194,7 +194,7 @@ BEFORE, AFTER = at(12, 1), at(12, 4)
         ("closed", AFTER, {}, ("next", "Chưa làm", "")),
     ],
 )
-def test_the_bar_offers_the_first_open_task(
+def test_checklist_suggests_first_open_task(
     stage: str, now: datetime, facts: dict[str, Any], expected: tuple[str, ...]
 ) -> None:
     assert offered(stage, now, **facts) == expected
@@ -209,7 +209,7 @@ def test_the_bar_offers_the_first_open_task(
         (Upcoming(at(12, 7), True, session("adjourned", 12)), "prepare", ""),
     ],
 )
-def test_without_a_session_only_preparing_is_open(
+def test_checklist_without_session_offers_only_preparation(
     upcoming: Upcoming, act: str | None, link: str
 ) -> None:
     first, *others = month_tasks(None, upcoming, PAID, BEFORE)
@@ -217,7 +217,7 @@ def test_without_a_session_only_preparing_is_open(
     assert {task.state for task in others if task.key != "dues"} == {"locked"}
 
 
-def test_the_days_left_are_counted_in_vietnam() -> None:
+def test_days_until_session_use_vietnam_time_zone() -> None:
     progress, upcoming = Progress(session("convened", 12)), Upcoming(at(13), has_model=True)
     statuses = [
         next(t.status for t in month_tasks(progress, upcoming, PAID, now) if t.key == "meet")

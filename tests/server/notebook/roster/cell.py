@@ -1,4 +1,4 @@
-"""The cell of the session tests' roster in a database, and its sessions' logs."""
+"""A test cell in a database, with helpers to edit its roster and store sessions."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -19,7 +19,7 @@ DOCUMENT = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": 
 
 @dataclass
 class Cell:
-    """`member1` is its secretary, `member2` the deputy, and `member10` is probationary."""
+    """A test cell: `member1` is secretary, `member2` deputy and `member10` probationary."""
 
     desk: Desk
 
@@ -36,10 +36,10 @@ class Cell:
 
     async def member(self, n: int) -> Any:
         listed = await self("GET", "members")
-        return next(one for one in listed.members if one.id == f"member{n}")
+        return next(row for row in listed.members if row.id == f"member{n}")
 
     async def save(self, n: int, **fields: Any) -> Any:
-        """Sends only the fields that every release knows, and these."""
+        """Updates member n, sending only `fields` and the fields that every release knows."""
         now = await self.member(n)
         body = now.model_dump(include={"name", "phone", "kind", "revision"}) | fields
         return await self.desk("PUT", "/api/members/{member_id}", body, member_id=now.id)
@@ -51,19 +51,19 @@ class Cell:
             row = {"id": "s1", "cell_id": "cell1", "stage": "draft", "head_seq": 0}
             row |= {"starts_at": START, "created_at": START, "mode": "hybrid"}
             conn.execute(session.insert().values(**row, kind=state.convened.kind))
-            for person, one in state.members.items():
-                values = {"session_id": "s1", "member_id": one.line.member_id, "person": person}
+            for person, member in state.members.items():
+                values = {"session_id": "s1", "member_id": member.line.member_id, "person": person}
                 conn.execute(summons.insert().values(**values, sent_at=START))
             events.append(conn, "s1", meeting.entries, "closed", state.opened_at, state.ended_at)
 
         await self.desk.services.database.write(write)
 
     async def decide(self, n: int, approve: bool = True) -> None:
-        """As the second person."""
+        """Approves or rejects the pending approval request as member n."""
         await self.sign_in(n)
-        (asked,) = (await self.desk("GET", "/api/me/approvals")).approvals
+        (request,) = (await self.desk("GET", "/api/me/approvals")).approvals
         path = "/api/me/approvals/{approval_id}"
-        await self.desk("POST", path, {"approve": approve}, approval_id=asked.id)
+        await self.desk("POST", path, {"approve": approve}, approval_id=request.id)
 
     async def leaders(self) -> dict[str, list[str]]:
-        return {one.id: one.roles for one in (await self("GET", "members")).members if one.roles}
+        return {row.id: row.roles for row in (await self("GET", "members")).members if row.roles}

@@ -1,4 +1,4 @@
-"""The cell of the session tests' roster in a database, and its sessions' real logs."""
+"""Fixture: a cell of ten members in a database, matching the session tests' roster."""
 
 import pytest
 
@@ -15,8 +15,8 @@ NAMES = ["Chung", "Mến", "Quý", "Hoan", "Sen", "Inh", "Pản", "Xôm", "Thị
 async def cell(desk: Desk) -> Cell:
     def write(conn: Connection) -> None:
         people.create_cell(conn, {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": START})
-        for n, given in enumerate(NAMES, 1):
-            who = {"name": f"Lò Văn {given}", "phone": f"09120000{n:02}"}
+        for n, name in enumerate(NAMES, 1):
+            who = {"name": f"Lò Văn {name}", "phone": f"09120000{n:02}"}
             people.create_account(conn, f"account{n}", who["phone"], who["name"], START)
             if n != 9:
                 accounts.set_password(conn, f"account{n}", "a hash")
@@ -24,11 +24,11 @@ async def cell(desk: Desk) -> Cell:
             kind = "official" if n < 10 else "probationary"
             people.create_member(conn, {**who, **ids, "kind": kind, "created_at": START})
         for n, role in ((1, "secretary"), (2, "deputy")):
-            held = {"id": role, "account_id": f"account{n}", "role": role, "cell_id": "cell1"}
-            people.grant_role(conn, {**held, "granted_at": START})
+            grant = {"id": role, "account_id": f"account{n}", "role": role, "cell_id": "cell1"}
+            people.grant_role(conn, {**grant, "granted_at": START})
 
     await desk.services.database.write(write)
     desk.now = TODAY
-    made = Cell(desk)
-    await made.sign_in(1)
-    return made
+    created = Cell(desk)
+    await created.sign_in(1)
+    return created

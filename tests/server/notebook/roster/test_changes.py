@@ -1,4 +1,4 @@
-"""Votes propose changes of the roster, leaders enter them, and offices need a second person."""
+"""Roster changes proposed by votes and confirmed by leaders, handovers, and party groups."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -24,7 +24,7 @@ async def confirm(cell: Cell, proposal: Any, **more: Any) -> None:
     await cell("POST", path, DOCUMENT | more, proposal_id=proposal.id)
 
 
-async def test_only_a_passed_vote_proposes_and_only_a_document_changes(cell: Cell) -> None:
+async def test_passed_vote_proposes_roster_change_that_needs_decision_document(cell: Cell) -> None:
     m = hall("admit_member", text="Kết nạp quần chúng Lò Thị Mai")
     m.openly(5)
     for decision, text in (
@@ -44,32 +44,32 @@ async def test_only_a_passed_vote_proposes_and_only_a_document_changes(cell: Cel
         with pytest.raises(BadInput):
             await confirm(cell, official, **wrong)
     await confirm(cell, official, on="2026-11-20")
-    assert ((one := await cell.member(10)).kind, one.official_on) == (
+    assert ((member := await cell.member(10)).kind, member.official_on) == (
         "official",
         date(2026, 11, 20),
     )
     await confirm(cell, admitted, name="Lò Thị Đào")
     with pytest.raises(Conflict, match="proposal_answered"):
         await confirm(cell, admitted, name="Lò Thị Đào")
-    (new,) = [one for one in (await cell("GET", "members")).members if one.name == "Lò Thị Đào"]
+    (new,) = [row for row in (await cell("GET", "members")).members if row.name == "Lò Thị Đào"]
     assert (new.kind, new.admitted_on) == ("probationary", TODAY.date())
-    path, why = "roster-changes/{proposal_id}/dismiss", {"reason": "Cấp trên không chuẩn y"}
-    await cell("POST", path, why, proposal_id=refused.id)
+    path, reason = "roster-changes/{proposal_id}/dismiss", {"reason": "Cấp trên không chuẩn y"}
+    await cell("POST", path, reason, proposal_id=refused.id)
     after = await cell("GET", "roster-changes")
     assert after.proposals == []
-    assert sorted(one.document[:8] for one in after.answered) == ["", "12-QĐ/ĐU", "12-QĐ/ĐU"]
+    assert sorted(row.document[:8] for row in after.answered) == ["", "12-QĐ/ĐU", "12-QĐ/ĐU"]
 
 
-async def test_an_expulsion_ends_the_membership(cell: Cell) -> None:
+async def test_confirmed_expulsion_ends_membership(cell: Cell) -> None:
     m = hall("expulsion", mode="in_room").board()
     m.propose("expulsion", "p04").on_paper([8, 1, 0])
     await cell.held(m)
     (proposal,) = await proposals(cell)
     await confirm(cell, proposal, member_id="member5")
-    assert ((one := await cell.member(4)).left_at, one.left_reason) == (TODAY.date(), "expelled")
+    assert ((gone := await cell.member(4)).left_at, gone.left_reason) == (TODAY.date(), "expelled")
 
 
-async def test_the_elected_take_office_with_a_document_and_a_second_person(cell: Cell) -> None:
+async def test_elected_leaders_take_office_after_document_and_second_approval(cell: Cell) -> None:
     m = (
         hall("elect_committee", kind="congress")
         .propose("committee", *people(2, 5), seats=3)
@@ -92,14 +92,14 @@ async def test_the_elected_take_office_with_a_document_and_a_second_person(cell:
     assert await proposals(cell) == []
 
 
-async def test_handing_over_to_the_deputy(cell: Cell) -> None:
+async def test_secretary_hands_office_to_deputy_with_second_approval(cell: Cell) -> None:
     m = hall("ordinary")
     m.openly()
     m.give("p01", "give-task", person="p03", text="Sửa mương", due="2027-01-15")
     await cell.held(m)
     shown = await cell("GET", "handover")
     assert [task.text for task in shown.tasks] == ["Sửa mương"]
-    assert {one.id for one in shown.successors} == {f"member{n}" for n in range(2, 10)}
+    assert {row.id for row in shown.successors} == {f"member{n}" for n in range(2, 10)}
     for n, code in ((1, "successor_needed"), (9, "cannot_sign_in"), (10, "successor_unfit")):
         with pytest.raises((BadInput, Conflict), match=code):
             await cell("POST", "handover", DOCUMENT | {"member_id": f"member{n}"})
@@ -120,7 +120,7 @@ async def test_handing_over_to_the_deputy(cell: Cell) -> None:
     assert not former.leads
 
 
-async def test_a_deputy_does_not_take_the_office_alone(cell: Cell) -> None:
+async def test_deputy_cannot_become_secretary_without_approval(cell: Cell) -> None:
     await cell.sign_in(2)
     await cell("POST", "handover", DOCUMENT | {"member_id": "member2"})
     assert (await cell("GET", "handover")).waiting.deciders == ["Lò Văn Chung"]
@@ -128,7 +128,7 @@ async def test_a_deputy_does_not_take_the_office_alone(cell: Cell) -> None:
     assert await cell.leaders() == AT_FIRST
 
 
-async def test_a_member_is_in_one_party_group(cell: Cell) -> None:
+async def test_member_belongs_to_at_most_one_party_group(cell: Cell) -> None:
     first = {"name": "Tổ 1", "head_id": "member3", "member_ids": ["member4", "member10"]}
     (group,) = (await cell("POST", "groups", first)).groups
     second = {"name": "Tổ 2", "head_id": "member5", "member_ids": []}

@@ -1,4 +1,4 @@
-"""A member's dates and destination: who sees them, what keeps them, and what they remind of."""
+"""Members' admission dates and transfer destination: visibility, import and reminders."""
 
 from datetime import date
 
@@ -13,7 +13,9 @@ from tests.server.notebook.roster.cell import Cell
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}
 
 
-async def test_older_programs_and_administrators_neither_see_nor_erase_them(cell: Cell) -> None:
+async def test_membership_dates_are_hidden_from_administrators_and_kept_when_omitted(
+    cell: Cell,
+) -> None:
     left = {"left_at": "2026-11-01"}
     await cell.save(3, **DATES, **left, transferred_to=" Chi bộ  bản Mới ")
     await cell.save(3, **left, honour="Huy hiệu 30 năm")
@@ -27,9 +29,9 @@ async def test_older_programs_and_administrators_neither_see_nor_erase_them(cell
     logged = str(await cell.desk("GET", "/api/admin/audit"))
     assert not any(word in logged for word in ("1996", "1997", "bản Mới"))
     await cell.sign_in(2)
-    kept = await cell.member(3)
-    assert kept.model_dump(include=set(DATES)) == DATES
-    assert kept.transferred_to == "Chi bộ bản Mới"
+    stored = await cell.member(3)
+    assert stored.model_dump(include=set(DATES)) == DATES
+    assert stored.transferred_to == "Chi bộ bản Mới"
     back = await cell.save(3, official_on=None)
     assert (back.admitted_on.year, back.official_on, back.transferred_to) == (1996, None, "")
 
@@ -39,7 +41,7 @@ async def test_older_programs_and_administrators_neither_see_nor_erase_them(cell
     assert await cell.member(3) == back
 
 
-async def test_a_list_brings_whole_dates_and_erases_none(cell: Cell) -> None:
+async def test_import_takes_only_complete_dates_and_erases_none(cell: Cell) -> None:
     await cell.save(4, **DATES)
     text = (
         "Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\n"
@@ -57,7 +59,7 @@ async def test_a_list_brings_whole_dates_and_erases_none(cell: Cell) -> None:
     assert (newcomer.official_on, newcomer.probation_ends) == (None, date(2027, 2, 3))
 
 
-async def test_a_list_with_the_month_first_gives_no_swapped_date(cell: Cell) -> None:
+async def test_import_skips_month_first_dates_with_note(cell: Cell) -> None:
     text = (
         "Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\n"
         "Lò Văn Quý;0912000003;2/3/1995;2/3/1996\n"
@@ -68,7 +70,7 @@ async def test_a_list_with_the_month_first_gives_no_swapped_date(cell: Cell) -> 
     assert any("tháng trước ngày: 5/19/2001" in note for note in done.notes)
 
 
-async def test_leaders_are_reminded_of_probation_once_and_of_anniversaries(cell: Cell) -> None:
+async def test_leaders_are_reminded_of_probation_end_and_anniversaries(cell: Cell) -> None:
     read = cell.desk.services.database.read
     await cell.save(3, **DATES)
     await cell.save(10, admitted_on="2025-11-20")
@@ -85,7 +87,7 @@ async def test_leaders_are_reminded_of_probation_once_and_of_anniversaries(cell:
     assert len(await lines(2027, 3, 1)) == 1
     for _ in range(2):
         await remind_of_probations(cell.desk.services)
-    told = await read(lambda conn: conn.execute(notice.select()).all())
-    assert sorted(one.account_id for one in told) == ["account1", "account2"]
+    notices = await read(lambda conn: conn.execute(notice.select()).all())
+    assert sorted(row.account_id for row in notices) == ["account1", "account2"]
     (shown,) = (await cell.desk("GET", "/api/me/notices")).notices
     assert "Lò Văn Ban hết ngày 20/11/2026" in shown.text
