@@ -1,4 +1,4 @@
-"""Verifies the recorder's signed statements: enrolled key, exact bytes and freshness."""
+"""Verifies the recorder's signed statements: its key, the exact bytes and freshness."""
 
 import json
 from dataclasses import dataclass
@@ -13,9 +13,9 @@ MAX_CLOCK_DRIFT = 60.0  # seconds between the recorder's clock and ours, transpo
 
 
 def enrolled_key(spki_file: Path) -> PublicKey | None:
-    """The key that the recorder wrote beside its private one; None before its first start.
+    """Returns the recorder's public key from its file, or None before its first start.
 
-    Read at each use: a new recorder is enrolled by replacing the file.
+    Read on each use, because a new recorder is registered by replacing the file.
     """
     try:
         return PublicKey.from_text(spki_file.read_text("ascii").strip())
@@ -25,7 +25,7 @@ def enrolled_key(spki_file: Path) -> PublicKey | None:
 
 @dataclass(frozen=True, slots=True)
 class SignedBody:
-    """A body exactly as the recorder signed it."""
+    """A request body exactly as the recorder signed it, with key id and signature."""
 
     body: bytes
     key_id: str
@@ -33,7 +33,7 @@ class SignedBody:
 
 
 def require_signature(key: PublicKey | None, posted: SignedBody) -> None:
-    """Raises Forbidden unless the enrolled key signed these bytes."""
+    """Raises Forbidden unless the recorder's key signed these bytes."""
     if key is None or key.key_id != posted.key_id:
         raise Forbidden("recorder_key_unknown")
     if not key.verify_bytes(posted.body, posted.signature):

@@ -31,7 +31,7 @@ PICTURE_STRIDE = 4  # pictures between the two that are compared
 
 
 class Likeness(NamedTuple):
-    """When two traces count as the same."""
+    """Thresholds above which two audio or video traces count as the same content."""
 
     rate: int  # steps a second
     seconds: float  # of change that both must have in common
@@ -43,7 +43,7 @@ PICTURE = Likeness(video.RATE, 3, 0.85)
 
 
 class Repeat(NamedTuple):
-    """What trace `second` has at time t, trace `first` has at t + `lag` seconds."""
+    """A match: trace `second` at time t equals trace `first` at t + `lag` seconds."""
 
     first: int
     second: int
@@ -91,26 +91,26 @@ def _trace(change: Trace, active: NDArray[np.bool_]) -> Trace:
 
 
 def find_repeats(traces: Sequence[Trace], like: Likeness) -> Iterator[Repeat]:
-    """Each pair of traces with a stretch in common, at its best lag; also a trace with itself."""
+    """Cross-correlates traces and yields each matching pair, or self-repeat, at its best lag."""
     if not traces:
         return
     steps = max(map(len, traces))
     size = 1 << (2 * steps - 1).bit_length()
-    padded = np.stack([np.pad(one, ((0, steps - len(one)), (0, 0))) for one in traces])
+    padded = np.stack([np.pad(row, ((0, steps - len(row)), (0, 0))) for row in traces])
     spectra = np.fft.rfft(padded, size, axis=1).astype(np.complex64)
     lags = np.arange(1 - steps, steps)
     # How many steps of change a trace has where the two overlap, for each lag and either role.
     counts = np.pad(padded.any(2).cumsum(1), ((0, 0), (1, 0)))
-    ends = np.array([len(one) for one in traces])[:, None]
+    ends = np.array([len(row) for row in traces])[:, None]
     for first in range(len(traces)):
         others = np.arange(first, len(traces))
         product = np.einsum("fd,nfd->nf", spectra[first].conj(), spectra[first:]).conj()
         alike = np.fft.irfft(product, size)[:, lags]
-        ours = counts[first][np.clip(ends[first:] + lags, 0, steps)]
-        ours = ours - counts[first][np.clip(lags, 0, steps)]
-        theirs = counts[first:, np.clip(ends[first] - lags, 0, steps)]
-        theirs = theirs - counts[first:, np.clip(-lags, 0, steps)]
-        changing = np.maximum(ours, theirs)
+        in_first = counts[first][np.clip(ends[first:] + lags, 0, steps)]
+        in_first = in_first - counts[first][np.clip(lags, 0, steps)]
+        in_other = counts[first:, np.clip(ends[first] - lags, 0, steps)]
+        in_other = in_other - counts[first:, np.clip(-lags, 0, steps)]
+        changing = np.maximum(in_first, in_other)
         scores = np.where(changing >= like.seconds * like.rate, alike / np.maximum(changing, 1), 0)
         scores[0, np.abs(lags) < like.rate] = 0  # every trace equals itself
         for other, best, row in zip(others, scores.argmax(1), scores, strict=True):

@@ -38,19 +38,19 @@ class TranscriberClient:
         )
 
     def jobs(self, starved: bool = False, wait: bool = False, **troubles: str) -> list[ScribeJob]:
-        """With `wait`, an idle application without jobs answers after some seconds."""
+        """Reports problems and fetches the transcription jobs. `wait` long-polls while idle."""
         path = "jobs?wait=1" if wait else "jobs"
         answer = self._post(path, ScribeTroubles(starved=starved, **troubles))
         return ScribeJobs.model_validate_json(answer, extra="ignore").jobs
 
     def fetch_segment(self, session_id: str, segment: Record) -> bytes:
-        """Raises BadSegment for one that is gone, or not as it was recorded."""
-        asked = SegmentAsked(file=segment["file"], sha256=segment["sha256"])
+        """Fetches a segment's decrypted audio. Raises BadSegment if it is missing or altered."""
+        request = SegmentAsked(file=segment["file"], sha256=segment["sha256"])
         try:
-            return self._post(f"{session_id}/sound", asked)
+            return self._post(f"{session_id}/sound", request)
         except AppRequestFailed as error:
             if str(error) in LOST:
-                raise BadSegment(asked.file) from error
+                raise BadSegment(request.file) from error
             raise
 
     def submit_text(self, session_id: str, text: TrackText) -> None:

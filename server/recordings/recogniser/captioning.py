@@ -56,7 +56,7 @@ class _Microphone:
         self._noise, self._speech = SILENT, 0.0
 
     def sound(self, units: Sequence[Unit]) -> Samples:
-        """With the pauses in which a browser sends nothing."""
+        """Decodes audio packets to samples, inserting silence where the browser sent none."""
         data = bytearray()
         for unit in units:
             pause, self._ticks = (unit.ticks - self._ticks) * RATE // 48_000, unit.ticks
@@ -113,7 +113,7 @@ class LiveCaptioner:
         """
         before = dict(self.lines)
         for head, units in self._journals.read_new():
-            fresh = [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]
+            fresh = [unit for unit in units if now_ns - unit.arrival_ns < TOO_LATE_NS]
             if head.track not in self._microphones:
                 self._microphones[head.track] = _Microphone(head.participant)
             if len(fresh) < len(units):
@@ -132,7 +132,7 @@ class LiveCaptioner:
     def _hear(self, microphone: _Microphone, units: Sequence[Unit]) -> None:
         sound = microphone.sound(units)
         loud = microphone.is_speaking(sound)
-        speaking = sum(one.line is not None for one in self._microphones.values())
+        speaking = sum(other.line is not None for other in self._microphones.values())
         if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
             microphone.remember(sound)
             return
@@ -145,7 +145,7 @@ class LiveCaptioner:
             self._end(microphone)
 
     def _skip(self, microphone: _Microphone) -> None:
-        """Readers must see that something is missing: two halves would read as one sentence."""
+        """Marks skipped audio with an ellipsis, so that two fragments do not read as one."""
         caption, microphone.line, microphone.skipped = microphone.line, None, True
         if caption is not None and caption.id in self.lines:
             self._add(microphone, caption, [SKIPPED])

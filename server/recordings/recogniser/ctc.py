@@ -44,8 +44,8 @@ def beam_search(scores: Scores, pieces: Sequence[str], phrases: Iterable[str]) -
         if piece == BLANK:
             return replace(path, score=path.score + score, last=BLANK)
         if piece == path.last:
-            sure = (*path.sure[:-1], max(path.sure[-1], score))
-            return replace(path, score=path.score + score, sure=sure)
+            confidence = (*path.sure[:-1], max(path.sure[-1], score))
+            return replace(path, score=path.score + score, sure=confidence)
         grown, text = ((*path.pieces, piece), (*path.sure, score), piece), pieces[piece]
         if text.startswith(SYLLABLE_PREFIXES):
             return _Path(worth(path) + score, *grown, normalise_syllable(path.growing), text[1:])
@@ -55,9 +55,9 @@ def beam_search(scores: Scores, pieces: Sequence[str], phrases: Iterable[str]) -
     for frame in scores:
         near = np.flatnonzero(frame > frame.max() - PRUNE_THRESHOLD)
         tried = near[np.argsort(-frame[near])[:BEAM]].tolist()
-        found = [longer(path, piece, float(frame[piece])) for path in paths for piece in tried]
+        beams = [longer(path, piece, float(frame[piece])) for path in paths for piece in tried]
         best: dict[tuple[tuple[int, ...], int], _Path] = {}
-        for path in sorted(found, key=worth, reverse=True):
+        for path in sorted(beams, key=worth, reverse=True):
             best.setdefault((path.pieces, path.last), path)
         paths = list(best.values())[:BEAM]
     chosen = zip(paths[0].pieces, paths[0].sure, strict=True)

@@ -12,22 +12,25 @@ _DYNAMIC_SYMBOLS = 11
 
 
 def read_exported_array(library: Path, name: str) -> bytes:
-    """The array `name`, as long as `name_size` says. Raises OSError, LookupError, struct.error."""
+    """Reads an exported byte array from a 64-bit ELF library without running its code.
+
+    Its length is in the symbol `NAME_size`. Raises OSError, LookupError or struct.error.
+    """
     with library.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
-        start = _place(data, name)
-        (size,) = struct.unpack_from("<Q", data, _place(data, f"{name}_size"))
+        start = _symbol_offset(data, name)
+        (size,) = struct.unpack_from("<Q", data, _symbol_offset(data, f"{name}_size"))
         file.seek(start)
         return file.read(size)
 
 
-def _place(data: mmap.mmap, name: str) -> int:
-    first, each, count = struct.unpack_from("<Q10xHH", data, 40)
-    sections = [_Section(*_SECTION.unpack_from(data, first + n * each)) for n in range(count)]
+def _symbol_offset(data: mmap.mmap, name: str) -> int:
+    first, stride, count = struct.unpack_from("<Q10xHH", data, 40)
+    sections = [_Section(*_SECTION.unpack_from(data, first + n * stride)) for n in range(count)]
     wanted = name.encode() + b"\0"
-    for table in (one for one in sections if one.type == _DYNAMIC_SYMBOLS):
+    for table in (section for section in sections if section.type == _DYNAMIC_SYMBOLS):
         symbols = data[table.offset : table.offset + table.size]
-        for called, within, address in _SYMBOL.iter_unpack(symbols):
-            at = sections[table.link].offset + called
+        for name_offset, index, address in _SYMBOL.iter_unpack(symbols):
+            at = sections[table.link].offset + name_offset
             if data[at : at + len(wanted)] == wanted:
-                return int(sections[within].offset + address - sections[within].address)
+                return int(sections[index].offset + address - sections[index].address)
     raise LookupError(name)

@@ -34,7 +34,7 @@ _QUIET = np.random.default_rng(0).normal(0, 3, EDGE).astype(np.float32)
 
 
 class EmbeddedRecogniser:
-    """Raises ModelUnavailable if the wheel is missing or holds a model that was not measured."""
+    """The `viet-asr` wheel's speech recogniser. Raises ModelUnavailable if absent or altered."""
 
     name = "viet-asr"
 
@@ -63,12 +63,12 @@ class EmbeddedRecogniser:
         return beam_search(RecognitionStream(self).scores(whole), self.pieces, phrases)
 
     def open_stream(self, phrases: Sequence[str]) -> "RecognitionStream":
-        """Its greedy decoding favours no phrases."""
+        """Starts streaming recognition. It decodes greedily, so `phrases` are ignored."""
         return RecognitionStream(self)
 
 
 class RecognitionStream:
-    """One utterance as it is spoken, of three minutes at most."""
+    """Streaming speech recognition of one utterance of at most three minutes."""
 
     def __init__(self, embedded: EmbeddedRecogniser) -> None:
         import kaldi_native_fbank as kaldi
@@ -87,34 +87,34 @@ class RecognitionStream:
         return self._frame / 100
 
     def scores(self, sound: Samples) -> Scores:
-        """Of the windows that this further sound completes."""
+        """Feeds audio to the model and returns the log probabilities of completed windows."""
         self._filters.accept_waveform(RATE, sound.tolist())
-        found = [np.zeros((0, VOCABULARY_SIZE), np.float32)]
+        chunks = [np.zeros((0, VOCABULARY_SIZE), np.float32)]
         while self._frame + WINDOW <= self._filters.num_frames_ready:
             window = [self._filters.get_frame(self._frame + n) for n in range(WINDOW)]
-            given = {
+            inputs = {
                 "chunk": np.array([window], np.float32),
                 "offset": np.array([[FIRST_POSITION + self._frame // 4]], np.int64),
                 "att_cache": self._attention,
                 "cnn_cache": self._convolution,
             }
-            made, self._attention, self._convolution = self._embedded.model.run(None, given)
-            below = made[0] - made[0].max(1, keepdims=True)
-            found.append(below - np.log(np.exp(below).sum(1, keepdims=True)))
+            logits, self._attention, self._convolution = self._embedded.model.run(None, inputs)
+            below = logits[0] - logits[0].max(1, keepdims=True)
+            chunks.append(below - np.log(np.exp(below).sum(1, keepdims=True)))
             self._frame += STEP
-        return np.concatenate(found)
+        return np.concatenate(chunks)
 
     def feed_audio(self, sound: Samples) -> list[str]:
         """Feed audio and return the newly completed syllables, which are never revised."""
-        whole = []
+        complete = []
         for piece in self.scores(sound).argmax(1).tolist():
             text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
             self._last, self.blanks = piece, self.blanks + 1 if piece == BLANK else 0
             if text.startswith(SYLLABLE_PREFIXES) or self.blanks == SYLLABLE_ENDS:
-                whole.append(self._growing)
+                complete.append(self._growing)
                 self._growing = ""
             self._growing += text.lstrip("".join(SYLLABLE_PREFIXES))
-        return [one.lower() for one in whole if one]
+        return [syllable.lower() for syllable in complete if syllable]
 
     def flush(self) -> list[str]:
         """Flush the model and return the syllables still pending at the end of the audio."""

@@ -21,12 +21,12 @@ class Recogniser(Protocol):
     name: str
 
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
-        """One utterance; in doubt `phrases` are favoured. Raises ModelUnavailable."""
+        """Transcribes one utterance, biased towards `phrases`. Raises ModelUnavailable."""
         ...
 
 
 class CaptionStream(Protocol):
-    """One utterance as it is spoken."""
+    """Incremental speech recognition of one utterance, for live captions."""
 
     blanks: int  # frames of 40 ms since the last syllable
 
@@ -43,7 +43,7 @@ class CaptionStream(Protocol):
 
 
 class LocalRecogniser(Recogniser, Protocol):
-    """A model on this machine, which also makes captions."""
+    """A speech recogniser that runs on this machine and can also stream live captions."""
 
     def open_stream(self, phrases: Sequence[str]) -> CaptionStream: ...
 
@@ -64,10 +64,10 @@ def normalise_gain(sound: Samples, usual: float) -> Samples:
 
 def join_tokens(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
     """Join tokens into syllables. A syllable's confidence is that of its weakest token."""
-    found: list[tuple[str, float]] = []
-    for piece, sure in pieces:
-        if piece.startswith(SYLLABLE_PREFIXES) or not found:
-            found.append((piece.lstrip("".join(SYLLABLE_PREFIXES)), sure))
+    joined: list[tuple[str, float]] = []
+    for piece, score in pieces:
+        if piece.startswith(SYLLABLE_PREFIXES) or not joined:
+            joined.append((piece.lstrip("".join(SYLLABLE_PREFIXES)), score))
         else:
-            found[-1] = (found[-1][0] + piece, min(found[-1][1], sure))
-    return [Syllable(text.lower(), round(100 * sure)) for text, sure in found if text]
+            joined[-1] = (joined[-1][0] + piece, min(joined[-1][1], score))
+    return [Syllable(text.lower(), round(100 * score)) for text, score in joined if text]

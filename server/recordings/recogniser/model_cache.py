@@ -17,7 +17,7 @@ class ModelLoader:
         self._local: LocalRecogniser | None = None
 
     def local_recogniser(self) -> "LocalRecogniser":
-        """The model on this machine, which makes the captions."""
+        """Returns the local speech model, used for captions, loading it on first use."""
         from server.recordings.recogniser.embedded import EmbeddedRecogniser
         from server.recordings.recogniser.transducer import load_sherpa_safely
 
@@ -28,7 +28,7 @@ class ModelLoader:
             return self._local
 
     def configured_recogniser(self) -> "Recogniser":
-        """The recogniser that makes the transcript."""
+        """Returns the recogniser for transcripts: the remote server if set, else the local one."""
         from server.recordings.recogniser.remote import RemoteRecogniser
 
         server = self._settings.recogniser

@@ -15,10 +15,13 @@ from server.verify.recordings import read_supplement
 
 
 class RecordingTranscriber:
-    """Holds no durable state: the application knows where each track's stored text ends."""
+    """Transcribes one recording as it grows. The application stores each track's position."""
 
-    def __init__(self, directory: Path, application: TranscriberClient, ears: ModelLoader) -> None:
-        self._manifest, self._application, self._ears = directory / manifest.NAME, application, ears
+    def __init__(
+        self, directory: Path, application: TranscriberClient, loader: ModelLoader
+    ) -> None:
+        self._manifest = directory / manifest.NAME
+        self._application, self._loader = application, loader
         self._read = 0  # bytes
         self._late_read = 0  # pieces
         self._left: dict[str, list[Record]] = {}  # by track
@@ -40,27 +43,29 @@ class RecordingTranscriber:
         ]
         if not ready:
             return False
-        track = min(ready, key=lambda one: self._left[one][0]["start_utc_ms"])
+        track = min(ready, key=lambda name: self._left[name][0]["start_utc_ms"])
         left = self._left[track]
         resume_at = max(job.places.get(track, START), self._kept.get(track, START))
         place = max(resume_at, self._heard.get(track, START))
         load = partial(self._application.fetch_segment, job.session_id)
-        made = transcribe_batch(left, place, job, load, self._ears.configured_recogniser)
-        if made.utterances or made.unread:
+        batch = transcribe_batch(left, place, job, load, self._loader.configured_recogniser)
+        if batch.utterances or batch.unread:
             text = TrackText(
                 track=track,
                 participant=left[0]["participant"],
-                recogniser=self._ears.configured_recogniser().name[:200] if made.utterances else "",
+                recogniser=self._loader.configured_recogniser().name[:200]
+                if batch.utterances
+                else "",
                 after=resume_at,
-                until=made.until,
-                utterances=made.utterances,
-                unread=made.unread,
+                until=batch.until,
+                utterances=batch.utterances,
+                unread=batch.unread,
             )
             self._application.submit_text(job.session_id, text)
-            self._kept[track] = made.until
-        self._heard[track] = made.until
-        self._left[track] = [one for one in left if one["index"] >= made.until[0]]
-        if made.waits:
+            self._kept[track] = batch.until
+        self._heard[track] = batch.until
+        self._left[track] = [segment for segment in left if segment["index"] >= batch.until[0]]
+        if batch.waits:
             self._waiting.add(track)
         return True
 

@@ -1,4 +1,4 @@
-"""Speech recognition by the body's own server, which usually runs a Whisper model."""
+"""Speech recognition by the organisation's own server, which usually runs a Whisper model."""
 
 import asyncio
 import math
@@ -41,35 +41,35 @@ class RemoteRecogniser:
                 self._server, "audio/transcriptions", REQUEST_TIMEOUT, requests
             )
         )
-        return [Syllable(one, None) for one in spoken_words(answer, len(sound) / RATE)]
+        return [Syllable(word, None) for word in spoken_words(answer, len(sound) / RATE)]
 
 
 def build_prompt(phrases: Sequence[str]) -> str:
-    """As many phrases as Whisper reads. They are given with the most important first."""
-    comrade, kept, room = say("words.comrade"), list[str](), MAX_PROMPT_TOKENS
+    """Builds a Whisper prompt from as many phrases as fit, given the most important first."""
+    comrade, chosen, room = say("words.comrade"), list[str](), MAX_PROMPT_TOKENS
     for phrase in phrases:
         short = " ".join(phrase.split()[:MAX_PHRASE_SYLLABLES])
-        if any(one.startswith(comrade) for one in kept):
+        if any(earlier.startswith(comrade) for earlier in chosen):
             short = short.removeprefix(f"{comrade} ")
-        if short and short not in kept and estimate_tokens(short) + 1 <= room:
-            kept.append(short)
+        if short and short not in chosen and estimate_tokens(short) + 1 <= room:
+            chosen.append(short)
             room -= estimate_tokens(short) + 1
-    return ", ".join(reversed(kept))  # if the estimate is too low, the least important is dropped
+    return ", ".join(reversed(chosen))  # if the estimate is too low, the least important is dropped
 
 
 def estimate_tokens(text: str) -> int:
-    """Whisper's vocabulary has about one token for each two bytes of a Vietnamese name."""
+    """Estimates Whisper's token count, at one token per two bytes of Vietnamese text."""
     return sum(math.ceil(len(word.encode()) / 2) for word in text.split())
 
 
 def spoken_words(answer: object, seconds: float) -> list[str]:
-    """The words of an answer, without what the model invented. Raises ModelUnavailable."""
-    invented = [syllables(one) for one in say("words.invented").split(",")]
+    """Returns a Whisper response's words without hallucinations. Raises ModelUnavailable."""
+    invented = [syllables(phrase) for phrase in say("words.invented").split(",")]
     words = [
         word
         for text in _spoken_segments(answer)
         for sentence in re.split(r"(?<=[.!?…])\s", one_line(text))
-        if (said := syllables(sentence)) and not any(find_phrase(one, said) for one in invented)
+        if (parts := syllables(sentence)) and not any(find_phrase(fake, parts) for fake in invented)
         for word in sentence.split()
     ]
     return words if len(words) <= MAX_SYLLABLES_PER_SECOND * seconds else []
@@ -81,7 +81,7 @@ def _spoken_segments(answer: object) -> Iterator[str]:
             for segment in segments:
                 yield from _spoken_segments(segment)
         case {"text": str(text)} if isinstance(answer, dict):
-            scores = {key: one for key, one in answer.items() if isinstance(one, int | float)}
+            scores = {key: value for key, value in answer.items() if isinstance(value, int | float)}
             unsure = scores.get("avg_logprob", 0) < LOW_LOG_PROBABILITY
             silent = scores.get("no_speech_prob", 0) > (
                 PROBABLY_SILENT if unsure else SURELY_SILENT

@@ -1,8 +1,4 @@
-"""Captions from a model that only decodes whole utterances.
-
-The end of the growing utterance is decoded again and again. A syllable is shown once two
-decodings in a row agree on it and on all before it, and is never taken back.
-"""
+"""Captions from a model that only decodes whole utterances."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -30,7 +26,10 @@ class TimedSyllable(NamedTuple):
 
 
 class RepeatedDecoding:
-    """One utterance as it is spoken. The audio of one decoding is bounded, however long it gets."""
+    """Streams captions from an offline model by repeatedly decoding a bounded tail of audio.
+
+    A syllable is shown once two decodings in a row agree up to it, and is never taken back.
+    """
 
     def __init__(
         self,
@@ -55,40 +54,40 @@ class RepeatedDecoding:
         if self.seconds < self._due:
             return []
         began = self._cpu_seconds()
-        found = self._unshown(self._sound)
+        decoded = self._unshown(self._sound)
         step = (self._cpu_seconds() - began) / CPU_SHARE
         self._due = self.seconds + min(MAX_STEP, max(MIN_STEP, step))
         overdue = self.seconds - MAX_UNDECIDED
-        count = max(_agreed(found, self._pending), sum(one.start < overdue for one in found))
-        stable, self._pending = found[:count], found[count:]
+        count = max(_agreed(decoded, self._pending), sum(unit.start < overdue for unit in decoded))
+        stable, self._pending = decoded[:count], decoded[count:]
         if stable:
             self._shown = stable[-1]
-        last = found[-1] if found else self._shown
+        last = decoded[-1] if decoded else self._shown
         self.blanks = int((self.seconds - max(0.0, last.start)) / BLANK_FRAME)
         if self._shown.start < overdue:  # the cut below must not turn half a word into a new one
             self._shown = TimedSyllable("", overdue - SHORTEST_SYLLABLE)
         keep_from = max(self._dropped, int((self._shown.start - CONTEXT) * RATE))
         self._sound, self._dropped = self._sound[keep_from - self._dropped :], keep_from
-        return [one.text for one in stable]
+        return [syllable.text for syllable in stable]
 
     def flush(self) -> list[str]:
         """Return the syllables not yet shown at the end of the utterance."""
-        return [one.text for one in self._unshown(np.pad(self._sound, (0, int(TAIL * RATE))))]
+        return [unit.text for unit in self._unshown(np.pad(self._sound, (0, int(TAIL * RATE))))]
 
     def _unshown(self, sound: Samples) -> list[TimedSyllable]:
         offset, shown = self._dropped / RATE, self._shown
-        found = [TimedSyllable(one.text, one.start + offset) for one in self._decode(sound)]
+        decoded = [TimedSyllable(unit.text, unit.start + offset) for unit in self._decode(sound)]
         same = [
-            (abs(one.start - shown.start), n)
-            for n, one in enumerate(found)
-            if one.text == shown.text and abs(one.start - shown.start) <= DRIFT
+            (abs(unit.start - shown.start), n)
+            for n, unit in enumerate(decoded)
+            if unit.text == shown.text and abs(unit.start - shown.start) <= DRIFT
         ]
         if same:
-            return found[min(same)[1] + 1 :]
-        return [one for one in found if one.start >= shown.start + SHORTEST_SYLLABLE]
+            return decoded[min(same)[1] + 1 :]
+        return [unit for unit in decoded if unit.start >= shown.start + SHORTEST_SYLLABLE]
 
 
 def _agreed(new: Sequence[TimedSyllable], old: Sequence[TimedSyllable]) -> int:
-    """The length of the common beginning."""
+    """Returns the length of the common prefix of two decodings."""
     different = (n for n, (a, b) in enumerate(zip(new, old, strict=False)) if a.text != b.text)
     return next(different, min(len(new), len(old)))

@@ -34,7 +34,7 @@ log = structlog.get_logger()
 
 
 def run(config: Config) -> NoReturn:
-    """Raises ConfigError."""
+    """Runs the transcription service forever. Raises ConfigError if it is off or has no keys."""
     if not config.words.recognises:
         raise ConfigError([say("words.off")])
     if not any((config.keys_dir / name).exists() for name in FILES):
@@ -61,11 +61,11 @@ class TranscriptionService:
         self,
         recordings: Path,
         application: TranscriberClient,
-        ears: ModelLoader,
+        loader: ModelLoader,
         busy: Callable[[], bool],
     ) -> None:
         self._recordings, self._application = recordings, application
-        self._ears, self._busy = ears, busy
+        self._loader, self._busy = loader, busy
         self.jobs: list[ScribeJob] = []
         self._following: dict[str, RecordingTranscriber] = {}
         self._captioning: dict[str, LiveCaptioner] = {}
@@ -95,9 +95,9 @@ class TranscriptionService:
 
     def transcribe(self) -> float:
         jobs = {job.session_id: job for job in self.jobs}
-        self._following = {key: one for key, one in self._following.items() if key in jobs}
+        self._following = {key: worker for key, worker in self._following.items() if key in jobs}
         if not jobs:
-            self._ears.unload()
+            self._loader.unload()
         if any(not job.finished for job in jobs.values()) and self._busy():
             return POLL
         more = False
@@ -113,7 +113,7 @@ class TranscriptionService:
         key = job.session_id
         if key not in self._following:
             self._following[key] = RecordingTranscriber(
-                self._recordings / key, self._application, self._ears
+                self._recordings / key, self._application, self._loader
             )
         if job.spans and self._following[key].transcribe_next(job):
             return True
@@ -136,7 +136,7 @@ class TranscriptionService:
     def _caption(self, job: ScribeJob) -> None:
         from server.recordings.recogniser.captioning import LiveCaptioner
 
-        key, model = job.session_id, self._ears.local_recogniser
+        key, model = job.session_id, self._loader.local_recogniser
         if key not in self._captioning:
             model()  # now, and not when the first word waits for it
             self._captioning[key] = LiveCaptioner(self._recordings / key, model, job.phrases)
@@ -158,8 +158,10 @@ class TranscriptionService:
             reason = str(error) if foreseen else type(error).__name__
             before = self._troubles.get((work, session), _Trouble())
             if before.reason != reason:
-                tell = log.info if reason == "ConnectError" else log.warning  # started together
-                tell(
+                write_log = (
+                    log.info if reason == "ConnectError" else log.warning
+                )  # started together
+                write_log(
                     "scribe_waits", job=work, session=session, reason=reason, exc_info=not foreseen
                 )
             self._troubles[work, session] = _Trouble(reason, time.monotonic(), before.times + 1)

@@ -9,7 +9,7 @@ SAMPLE_SECONDS = 2.0  # seconds
 
 
 class CpuLoad:
-    """Whether other processes leave too little of this machine."""
+    """Detects when other processes need the CPU, so that transcription can pause."""
 
     def __init__(self) -> None:
         self._since, self._spare, self._busy = time.monotonic(), _spare_seconds(), False

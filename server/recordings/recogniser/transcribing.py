@@ -1,4 +1,4 @@
-"""Transcribes a track's finished segments in batches of at most a minute."""
+"""Transcribes a recording's finished segments, per microphone, in batches of up to a minute."""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
@@ -46,8 +46,8 @@ def transcribe_batch(
     recogniser: Callable[[], Recogniser],
 ) -> TranscribedBatch:
     """Transcribe one track from `place` on, loading audio and the model only if needed."""
-    left = [one for one in segments if one["index"] >= place[0]]
-    wanted = [one for one in left if _may_contain_speech(one, job.spans)]
+    left = [segment for segment in segments if segment["index"] >= place[0]]
+    wanted = [segment for segment in left if _may_contain_speech(segment, job.spans)]
     if not wanted:
         return TranscribedBatch((left[-1]["index"] + 1, 0) if left else place, waits=True)
     run = list(_contiguous_segments(wanted[: BATCH_SIZE + 1]))
@@ -59,25 +59,27 @@ def transcribe_batch(
     audio = _Sound(run, load)
     begins = place[1] if run[0]["index"] == place[0] else 0
     cuts = detect_speech(audio.samples[begins * PER_MS :])
-    found = [(begins + first // PER_MS, begins + last // PER_MS) for first, last in cuts]
-    made = TranscribedBatch((run[-1]["index"] + 1, 0), newest)
+    speech = [(begins + first // PER_MS, begins + last // PER_MS) for first, last in cuts]
+    batch = TranscribedBatch((run[-1]["index"] + 1, 0), newest)
     if goes_on:
         edge = max(begins, audio.length - OPEN_END_MS)
-        held = min([edge, *(first for first, last in found if last > edge)])
-        if newest or held > begins:
-            found, made.until = [one for one in found if one[1] <= edge], audio.place(held)
-    made.unread = sum(index < made.until[0] for index in audio.unread)
-    for first, last in found:
+        cutoff = min([edge, *(first for first, last in speech if last > edge)])
+        if newest or cutoff > begins:
+            speech, batch.until = [span for span in speech if span[1] <= edge], audio.place(cutoff)
+    batch.unread = sum(index < batch.until[0] for index in audio.unread)
+    for first, last in speech:
         shift = audio.time(first) - first
         for start, end in _within((first + shift, last + shift), job.spans):
             sound = audio.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
             if end - start < SHORTEST_MS or not has_voice(sound):
                 continue
             if recognised := recogniser().recognise(sound, job.phrases):
-                text = " ".join(one.text for one in recognised)[:MAX_UTTERANCE_CHARS]
-                sure = [one.sure for one in recognised if one.sure is not None]
-                made.utterances.append(Recognised(from_ms=start, to_ms=end, text=text, sure=sure))
-    return made
+                text = " ".join(syllable.text for syllable in recognised)[:MAX_UTTERANCE_CHARS]
+                scores = [unit.sure for unit in recognised if unit.sure is not None]
+                batch.utterances.append(
+                    Recognised(from_ms=start, to_ms=end, text=text, sure=scores)
+                )
+    return batch
 
 
 def is_complete(track: str, job: ScribeJob) -> bool:
@@ -86,23 +88,23 @@ def is_complete(track: str, job: ScribeJob) -> bool:
 
 
 class _Sound:
-    """Segments laid end to end; counted in ms from the first."""
+    """The decoded audio of consecutive segments, addressed in ms from the first one's start."""
 
     def __init__(self, run: Sequence[Record], load: Callable[[Record], bytes]) -> None:
         self._run, self.unread, parts = run, list[int](), []
         files = {}
-        for one in run:
+        for segment in run:
             with suppress(BadSegment):
-                files[one["index"]] = load(one)
+                files[segment["index"]] = load(segment)
         sounds = dict(zip(files, samples_of_each(list(files.values())), strict=True))
-        for one in run:
-            if (sound := sounds.get(one["index"])) is not None:
+        for segment in run:
+            if (sound := sounds.get(segment["index"])) is not None:
                 parts.append(samples_of(sound))
             else:
-                parts.append(np.zeros(one["duration_ms"] * PER_MS, np.float32))
-                self.unread.append(one["index"])
+                parts.append(np.zeros(segment["duration_ms"] * PER_MS, np.float32))
+                self.unread.append(segment["index"])
         self.samples = np.concatenate(parts)
-        *self._starts, self.length = accumulate((len(one) // PER_MS for one in parts), initial=0)
+        *self._starts, self.length = accumulate((len(part) // PER_MS for part in parts), initial=0)
 
     def place(self, ms: int) -> TrackPosition:
         n = bisect_right(self._starts, ms) - 1
@@ -114,7 +116,7 @@ class _Sound:
 
 
 def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
-    """A silent microphone sends a packet every 400 ms; the shortest word adds ten and more."""
+    """Checks if a segment lies in `spans` and has more packets than silence (one per 400 ms)."""
     start, length = segment["start_utc_ms"], segment["duration_ms"]
     sounds = is_late(segment) or segment["packets"] > length // 400 + 5
     return sounds and bool(_within((start, start + length), spans))
@@ -123,11 +125,11 @@ def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
 def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:
     """The first segment, and those that follow it without a gap."""
     end = segments[0]["start_utc_ms"]
-    for one in segments:
-        if abs(one["start_utc_ms"] - end) > JOINS_MS:
+    for segment in segments:
+        if abs(segment["start_utc_ms"] - end) > JOINS_MS:
             return
-        end = one["start_utc_ms"] + one["duration_ms"]
-        yield one
+        end = segment["start_utc_ms"] + segment["duration_ms"]
+        yield segment
 
 
 def _within(span: Span, spans: Sequence[Span]) -> list[Span]:

@@ -33,7 +33,7 @@ SHORTEST = RATE // 2  # samples; an encoder fails on less audio than its convolu
 
 
 class SherpaRecogniser:
-    """Encoder, decoder, joiner and tokens.txt. With bpe.vocab or bpe.model it favours phrases."""
+    """A sherpa-onnx transducer recogniser. It supports hotwords given bpe.vocab or bpe.model."""
 
     def __init__(self, folder: Path) -> None:
         os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # it brings an ONNX Runtime of its own
@@ -66,25 +66,25 @@ class SherpaRecogniser:
         return RepeatedDecoding(partial(self._timed_syllables, phrases=phrases))
 
     def _timed_syllables(self, sound: Samples, phrases: Sequence[str]) -> list[TimedSyllable]:
-        found: list[TimedSyllable] = []
+        timed: list[TimedSyllable] = []
         for text, _, start in self._decode(sound, phrases):
-            if text.startswith(SYLLABLE_PREFIXES) or not found:
-                found.append(TimedSyllable(text.lstrip("".join(SYLLABLE_PREFIXES)).lower(), start))
+            if text.startswith(SYLLABLE_PREFIXES) or not timed:
+                timed.append(TimedSyllable(text.lstrip("".join(SYLLABLE_PREFIXES)).lower(), start))
             else:
-                found[-1] = found[-1]._replace(text=found[-1].text + text.lower())
-        return [one for one in found if one.text]
+                timed[-1] = timed[-1]._replace(text=timed[-1].text + text.lower())
+        return [syllable for syllable in timed if syllable.text]
 
     def _decode(self, sound: Samples, phrases: Sequence[str]) -> list[tuple[str, float, float]]:
-        """Each token with its log probability and its start in seconds."""
+        """Recognises audio and returns each token with its log probability and start time."""
         plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
-        cased = (one.upper() if self._capitals else one.lower() for one in plain)
+        cased = (text.upper() if self._capitals else text.lower() for text in plain)
         # One phrase that it cannot spell makes it drop all, and write them into the log.
-        favoured = "/".join(one for one in cased if one.strip() and set(one) <= self._pieces)
+        favoured = "/".join(text for text in cased if text.strip() and set(text) <= self._pieces)
         stream = self._model.create_stream(favoured if self._favours and favoured else None)
         stream.accept_waveform(RATE, np.pad(sound, (0, max(0, SHORTEST - len(sound)))) / 32768)
         self._model.decode_stream(stream)
-        found = stream.result
-        return list(zip(found.tokens, found.ys_log_probs, found.timestamps, strict=True))
+        result = stream.result
+        return list(zip(result.tokens, result.ys_log_probs, result.timestamps, strict=True))
 
 
 def read_vocabulary(folder: Path) -> str:

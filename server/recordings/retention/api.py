@@ -21,14 +21,14 @@ from server.store.federation.rows import ReceivedReport
 
 
 async def show_retention(call: Call) -> m.Keeping:
-    asked = call.path["session_id"], call.actor, False
-    return await call.services.database.read(retention_status.describe_retention, *asked)
+    args = call.path["session_id"], call.actor, False
+    return await call.services.database.read(retention_status.describe_retention, *args)
 
 
 async def change_retention(call: Call[m.KeepingBody], admin: bool = False) -> m.Keeping:
-    """Holds a recording or lets it go; asks for, approves or calls off its destruction."""
-    asked = call.path["session_id"], call.body, call.actor, admin
-    return await call.services.database.write(retention_status.apply_retention_action, *asked)
+    """Sets or lifts a recording's hold, or requests, approves or cancels its destruction."""
+    args = call.path["session_id"], call.body, call.actor, admin
+    return await call.services.database.write(retention_status.apply_retention_action, *args)
 
 
 async def show_replica_retention(call: Call) -> m.Keeping:
@@ -37,7 +37,7 @@ async def show_replica_retention(call: Call) -> m.Keeping:
 
 
 async def change_replica_retention(call: Call[m.KeepingBody]) -> m.Keeping:
-    """The same for the committee's copy. Its hold also stops the cell from destroying its own."""
+    """Changes the retention of the committee's copy. A hold there protects the cell's copy too."""
     await dossiers.access_dossier(call)
     return await change_retention(call)
 
@@ -47,15 +47,15 @@ async def list_retentions(call: Call) -> m.Keepings:
 
 
 async def decide_destruction(call: Call[m.KeepingBody]) -> m.Keeping:
-    """An administrator as the second person."""
+    """Lets an administrator approve or cancel a recording's destruction as the second person."""
     return await change_retention(call, admin=True)
 
 
 async def show_disk_space(call: Call) -> m.RecordingSpace:
     """Warn if disk space is short. This blocks nothing, as there is time to free some."""
     config = call.services.config
-    asked = bool(config.recording_url), call.now, call.path["session_id"]
-    needed = await call.services.database.read(disk_space.bytes_needed, *asked)
+    args = bool(config.recording_url), call.now, call.path["session_id"]
+    needed = await call.services.database.read(disk_space.bytes_needed, *args)
     free = await asyncio.to_thread(free_bytes, config.recording_dir)
     short = say("vault.short", free=format_size(free), needed=format_size(needed))
     return m.RecordingSpace(warning=short if free < needed else "")
@@ -76,10 +76,10 @@ async def receive_key_deposit(call: Call[m.Deposit]) -> m.Deposited:
 async def approve_cell_destruction(
     call: Call[m.DestructionCertificate],
 ) -> m.DestructionCertificate:
-    whole = await countersign_destruction(
+    countersigned = await countersign_destruction(
         call.services, await _reported_by_caller(call), call.body.model_dump(), call.now
     )
-    return m.DestructionCertificate(**whole)
+    return m.DestructionCertificate(**countersigned)
 
 
 async def _reported_by_caller(call: Call) -> ReceivedReport:

@@ -32,13 +32,13 @@ EVER = datetime(2000, 1, 1, tzinfo=UTC)
 
 
 async def countersign_destruction(
-    services: CoreServices, row: ReceivedReport, asked: Certificate, now: datetime
+    services: CoreServices, row: ReceivedReport, request: Certificate, now: datetime
 ) -> Certificate:
-    """The certificate with our signature. `row` is the report's. Raises BadInput or Conflict."""
+    """Countersigns a cell's certificate for destroying a recording. Raises Refused."""
     session_id, today = row.session_id, now.astimezone(VIETNAM).date()
     received = await load_recording_evidence(services, row, "unasked")
-    _require_cell_certificate(asked, row, received.last_head, now)
-    ours = await load_recording_index(services, row)
+    _require_cell_certificate(request, row, received.last_head, now)
+    index = await load_recording_index(services, row)
 
     def write(conn: Connection) -> Certificate | None:
         retention_row = retention.lock_row(conn, session_id)
@@ -47,17 +47,17 @@ async def countersign_destruction(
         ].destruction_blocker(today):
             raise obstacle
         settled = retention_row.certificate or retention_row.cells_certificate
-        if ours is None or (not settled and _wants_more(conn, services, row, ours, received)):
+        if index is None or (not settled and _wants_more(conn, services, row, index, received)):
             return None
-        lost = _lost_segments(ours, received)
+        lost = _lost_segments(index, received)
         if retention_row.cells_certificate:  # a repeat: losses admitted earlier stay known
             before = json.loads(retention_row.cells_certificate)
             lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
-        given = {"time": to_text(now), "lost": sorted(lost)}
+        consent = {"time": to_text(now), "lost": sorted(lost)}
         signed = sign_with_key_history(
-            services.keys, consent_statement({**asked, "consent": given})
+            services.keys, consent_statement({**request, "consent": consent})
         )
-        whole = {**asked, "consent": given | signed}
+        whole = {**request, "consent": consent | signed}
         retention.change(conn, session_id, {"cells_certificate": json.dumps(whole)})
         received_files.forget(conn, session_id, kept_too=False)
         return whole
@@ -69,17 +69,17 @@ async def countersign_destruction(
 
 
 def _require_cell_certificate(
-    asked: Certificate, row: ReceivedReport, head: str, now: datetime
+    certificate: Certificate, row: ReceivedReport, head: str, now: datetime
 ) -> None:
-    if signed_certificate_fault(asked):
+    if signed_certificate_fault(certificate):
         raise BadInput("certificate_unusable")
-    statement = asked["statement"]
+    statement = certificate["statement"]
     claimed = (
         statement["session"],
         statement["installation"],
         statement["side"],
         statement["head"],
-        asked["seal"]["spki"],
+        certificate["seal"]["spki"],
     )
     known = row.session_id, row.peer_id, "cell", head or statement["head"], row.spki
     if claimed != known or abs(now - datetime.fromisoformat(statement["time"])) > 2 * SKEW:
@@ -90,7 +90,7 @@ def _wants_more(
     conn: Connection,
     services: CoreServices,
     row: ReceivedReport,
-    ours: RecordingIndex,
+    index: RecordingIndex,
     received: RecordingEvidence,
 ) -> bool:
     """Request the files that the rules or the sample call for; True if any is outstanding.
@@ -98,21 +98,21 @@ def _wants_more(
     The sample is the same on every call, and the cell cannot predict it.
     """
     key = row.peer_id, row.session_id
-    files = files_to_transfer(ours, everything=True)
+    files = files_to_transfer(index, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
     today = services.clock().astimezone(VIETNAM).date()
     whole = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
-    wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(ours, whole))}
+    wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(index, whole))}
     received_files.mark_wanted(conn, *key, wanted.values())
-    # By what had come when the losses were read, and not by what has come since.
+    # Count only files that had arrived when the evidence was loaded.
     answered = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
     return bool(wanted.keys() - answered or received_files.count_remaining(conn, *key, EVER).files)
 
 
-def _lost_segments(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
-    """Lines of the manifest whose file the cell last gave otherwise, or not at all."""
+def _lost_segments(index: RecordingIndex, received: RecordingEvidence) -> set[int]:
+    """Returns the manifest seqs of segments altered or missing at the cell and not held here."""
     lost = set()
-    for record in filterfalse(is_late, ours.records.values()):
+    for record in filterfalse(is_late, index.records.values()):
         arrivals = received.files.get(record["file"], {})
         last = max(arrivals, key=arrivals.__getitem__, default=record["sha256"])
         if last != record["sha256"] and not has_replica(received, record):

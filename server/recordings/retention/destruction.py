@@ -61,12 +61,12 @@ def sign_with_key_history(ring: Keyring, statement: Any) -> dict[str, Any]:
     return {
         "spki": to_base64url(ring.seal.public.spki),
         "signature": ring.seal.sign(statement),
-        "rotations": [asdict(one) for one in ring.rotations],
+        "rotations": [asdict(rotation) for rotation in ring.rotations],
     }
 
 
 def mark_destroyed(conn: Connection, certificate: Certificate) -> None:
-    """Stores our own certificate, after which nothing is served. The job deletes the files."""
+    """Stores a recording's destruction certificate, ending playback. A job deletes the files."""
     statement = certificate["statement"]
     session_id = statement["session"]
     decided = {"asked": statement["asked"], "approved": statement["approved"], "hold": None}
@@ -85,7 +85,7 @@ class RecordingDestroyer:
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
     async def step(self) -> bool:
-        """Destroys what is approved and not backing off. Returns whether any was approved."""
+        """Destroys approved recordings, except those in backoff. True if any is approved."""
         approved = await self.services.database.read(retention.to_destroy)
         for row in approved:
             session_id = row.session_id
@@ -141,16 +141,16 @@ class RecordingDestroyer:
     def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
         """Who decided the destruction and under which rule, if still valid. Raises Conflict."""
         today = self.services.clock().astimezone(VIETNAM).date()
-        now, _ = retention_status.load_retention_state(conn, session_id, today)
-        if obstacle := now.destruction_blocker(today):
+        state, _ = retention_status.load_retention_state(conn, session_id, today)
+        if obstacle := state.destruction_blocker(today):
             raise obstacle
-        if not now.approved:
+        if not state.approved:
             raise Conflict("keeping_changed")
-        rule = {"months": now.term.months, "source": now.term.source}
-        return {"rule": rule, "asked": now.asked, "approved": now.approved}
+        rule = {"months": state.term.months, "source": state.term.source}
+        return {"rule": rule, "asked": state.asked, "approved": state.approved}
 
     async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
-        """Get the committee's countersignature; whoever runs this server has our own key."""
+        """Adds the committee's countersignature, which this server's operator cannot forge."""
         database = self.services.database
         committee = await committee_for(self.services, session_id)
         if committee is None:
@@ -161,45 +161,45 @@ class RecordingDestroyer:
             PeerAddress(committee.id, committee.url),
             f"{PATH}/{session_id}/destruction",
         )
-        asked = DestructionCertificate(**certificate)
+        request = DestructionCertificate(**certificate)
         try:
-            answer = await self.client.post_model(to, path, asked, DestructionCertificate)
+            answer = await self.client.post_model(to, path, request, DestructionCertificate)
         except PeerRefused as refusal:
             if refusal.code == "files_wanted":
                 await database.write(handovers.begin, session_id, self.services.clock())
             raise
-        whole = {**certificate, "consent": answer.consent}
-        if certificate_fault(whole) or whole["consent"]["spki"] != committee.spki:
+        signed = {**certificate, "consent": answer.consent}
+        if certificate_fault(signed) or signed["consent"]["spki"] != committee.spki:
             raise PeerUnavailable("not signed by the committee")
-        return whole
+        return signed
 
 
 async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
-    """Reads every file: what is missing or altered now was lost, and is certified as that."""
+    """Hashes the cell's segments, and counts intact and lost ones for the certificate."""
     manifest = await _manifest(services, session_id)
     row = await services.database.read(status_store.by_session, session_id)
     if row is None or row.head not in manifest.heads:
         raise Conflict("destruction_without_manifest")
-    found = await segments.hash_stored_segments(services, session_id, manifest.segments)
-    lost = [one["seq"] for one in manifest.segments if found.get(one["file"]) != one["sha256"]]
+    hashes = await segments.hash_stored_segments(services, session_id, manifest.segments)
+    lost = [seg["seq"] for seg in manifest.segments if hashes.get(seg["file"]) != seg["sha256"]]
     return {"head": row.head, "files": len(manifest.segments) - len(lost), "lost": lost}
 
 
 async def _committee_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
-    """Inventory of the files to be handed over."""
+    """Counts the committee's intact and lost segments for its destruction certificate."""
     manifest, read = await _manifest(services, session_id), services.database.read
     row = await read(peers.received, session_id)
     if row is None:
         raise NotFound("no_recording")
-    wanted = {one.name for one in await read(received_files.list_files, row.peer_id, session_id)}
-    ours = [one for one in manifest.segments if segment_basename(one) in wanted]
+    wanted = {file.name for file in await read(received_files.list_files, row.peer_id, session_id)}
+    copies = [seg for seg in manifest.segments if segment_basename(seg) in wanted]
     lost = [
-        one["seq"]
-        for one in ours
-        if await committee_copies.read_replica(services, row, segment_basename(one), one["sha256"])
+        seg["seq"]
+        for seg in copies
+        if await committee_copies.read_replica(services, row, segment_basename(seg), seg["sha256"])
         is None
     ]
-    return {"head": list(manifest.heads)[-1], "files": len(ours) - len(lost), "lost": lost}
+    return {"head": list(manifest.heads)[-1], "files": len(copies) - len(lost), "lost": lost}
 
 
 async def _manifest(services: CoreServices, session_id: str) -> Manifest:
@@ -212,7 +212,7 @@ async def _manifest(services: CoreServices, session_id: str) -> Manifest:
 
 
 async def _wipe(services: CoreServices, session_id: str) -> None:
-    """Delete all but the manifest, which holds no picture or sound and shows what existed."""
+    """Deletes a recording's keys, media and derived files, keeping only its manifest."""
     await session_keys.destroy_keys(services, session_id)
     if session_keys.is_cell(services):
         with translate_os_errors():

@@ -50,7 +50,7 @@ class RetentionState:
 
     @property
     def until(self) -> date | None:
-        """The first day on which it may be destroyed."""
+        """The first day on which the recording may be destroyed."""
         return months_after(self.since, self.term.months) if self.since else None
 
     def destruction_blocker(self, today: date) -> Conflict | None:
@@ -63,46 +63,46 @@ class RetentionState:
 
 
 def check_action(
-    now: RetentionState, act: Act, role: RetentionRole, account: str, today: date
+    state: RetentionState, act: Act, role: RetentionRole, account: str, today: date
 ) -> Refused | None:
     if role == "reader" or (role == "administrator" and act not in ("approve", "withdraw")):
         return Forbidden("keeping_of_others")
-    if now.destroyed:
+    if state.destroyed:
         return Conflict("recording_destroyed")
     fits = {
-        "hold": not now.hold,
-        "release": now.hold,
-        "ask": not now.asked,
-        "approve": now.asked and not now.approved,
-        "withdraw": now.asked,
+        "hold": not state.hold,
+        "release": state.hold,
+        "ask": not state.asked,
+        "approve": state.asked and not state.approved,
+        "withdraw": state.asked,
     }
     if not fits[act]:
         return Conflict("keeping_changed")
-    if act == "approve" and now.asked and now.asked["account"] == account:
+    if act == "approve" and state.asked and state.asked["account"] == account:
         return Forbidden("destruction_by_two")
-    return now.destruction_blocker(today) if act in ("ask", "approve") else None
+    return state.destruction_blocker(today) if act in ("ask", "approve") else None
 
 
 def allowed_actions(
-    now: RetentionState, role: RetentionRole, account: str, today: date
+    state: RetentionState, role: RetentionRole, account: str, today: date
 ) -> list[Act]:
-    return [act for act in get_args(Act) if check_action(now, act, role, account, today) is None]
+    return [act for act in get_args(Act) if check_action(state, act, role, account, today) is None]
 
 
 def changes_for_action(
-    now: RetentionState, act: Act, role: RetentionRole, deed: ActionRecord, today: date
+    state: RetentionState, act: Act, role: RetentionRole, record: ActionRecord, today: date
 ) -> dict[str, Any]:
-    """What changes. A hold ends a request: after it two people decide anew. Raises Refused."""
-    if refused := check_action(now, act, role, deed["account"], today):
+    """Returns the columns that a retention action sets. A hold cancels pending destruction."""
+    if refused := check_action(state, act, role, record["account"], today):
         raise refused
-    if act in ("hold", "release", "ask") and len(deed["reason"]) < REASON_MIN:
+    if act in ("hold", "release", "ask") and len(record["reason"]) < REASON_MIN:
         raise BadInput("keeping_without_reason")
     unasked = {"asked": None, "approved": None, "waits": ""}
     changes: dict[Act, dict[str, Any]] = {
-        "hold": {"hold": deed, **unasked},
+        "hold": {"hold": record, **unasked},
         "release": {"hold": None},
-        "ask": {"asked": deed},
-        "approve": {"approved": deed},
+        "ask": {"asked": record},
+        "approve": {"approved": record},
         "withdraw": unasked,
     }
     return changes[act]

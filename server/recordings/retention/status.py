@@ -31,12 +31,12 @@ MAX_DUE_LISTED = 50  # listed at once
 def load_retention_state(
     conn: Connection, session_id: str, today: date
 ) -> tuple[RetentionState, RetainedSession]:
-    """The state, and the session that it is about. Raises NotFound."""
+    """Returns a recording's retention state and its session's row. Raises NotFound."""
     row = retention.subject(conn, session_id)
     if row is None:
         raise NotFound("no_recording")
     reviews = [
-        one["state"] for one in retention.logged_payloads(conn, session_id, "report-reviewed")
+        review["state"] for review in retention.logged_payloads(conn, session_id, "report-reviewed")
     ]
     term, accepted = (
         RetentionPeriod.from_rules(rules_of_session(conn, session_id, today, row.peer_id)),
@@ -71,29 +71,29 @@ def audit_and_notify(
     conn: Connection,
     actor: Actor,
     row: RetainedSession,
-    what: str,
+    action: str,
     subject: str,
-    deed: ActionRecord,
+    record: ActionRecord,
 ) -> None:
     """Write to the audit log, and notify the administrators and others who may decide."""
-    reason = deed["reason"]
-    actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
+    reason = record["reason"]
+    actor.audit(conn, action, f"{subject}: {reason}" if reason else subject)
     others = {
         *_responsible_accounts(conn, row, actor.today),
         *(p.id for p in people.holders(conn, "administrator", None)),
     }
-    words = {"name": deed["name"], "title": row.title, "cell": row.cell_name}
+    words = {"name": record["name"], "title": row.title, "cell": row.cell_name}
     words |= {"subject": subject, "reason": reason}
-    notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
+    notice = {"code": action.replace(".", "_"), "params": words, "created_at": actor.now}
     accounts.notify(
         conn,
-        [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {deed["account"]}],
+        [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {record["account"]}],
     )
 
 
 def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
-    now, row = load_retention_state(conn, session_id, actor.today)
-    return build_retention_view(conn, now, row, actor, admin, _sentences(now, row))
+    state, row = load_retention_state(conn, session_id, actor.today)
+    return build_retention_view(conn, state, row, actor, admin, _sentences(state, row))
 
 
 def build_retention_view(
@@ -102,7 +102,7 @@ def build_retention_view(
     row: RetainedSession,
     actor: Actor,
     admin: bool,
-    said: Iterator[str],
+    sentences: Iterator[str],
 ) -> Keeping:
     account = actor.account_id or ""
     states = {
@@ -120,7 +120,7 @@ def build_retention_view(
             "ended_at": row.since,
             "kept_until": now.until,
             "state": next((state for state, holds in states.items() if holds), "kept"),
-            "sentences": list(said),
+            "sentences": list(sentences),
             "acts": allowed_actions(
                 now, retention_role(conn, row, actor, admin), account, actor.today
             ),
@@ -140,11 +140,11 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
         for row in retention.oldest(conn, MAX_DUE_LISTED)
         if row.since and months_after(row.since, months(row)) <= actor.today
     ]
-    found = (
-        describe_retention(conn, one, actor, True)
-        for one in dict.fromkeys((*retention.pending(conn), *due))
+    views = (
+        describe_retention(conn, session_id, actor, True)
+        for session_id in dict.fromkeys((*retention.pending(conn), *due))
     )
-    return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
+    return Keepings(rule=_rule(term), recordings=[view for view in views if view.state != "kept"])
 
 
 def retention_role(
@@ -161,23 +161,23 @@ def retention_role(
 
 def _responsible_accounts(conn: Connection, row: RetainedSession, today: date) -> set[str]:
     if not row.peer_id:
-        held = (people.holders(conn, role, row.cell_id) for role in permissions.LEADERS)
-        return {one.id for holders in held for one in holders}
+        by_role = (people.holders(conn, role, row.cell_id) for role in permissions.LEADERS)
+        return {account.id for holders in by_role for account in holders}
     return set(assignments.followers(conn, (row.peer_id, row.cell_id), today))
 
 
-def _sentences(now: RetentionState, row: RetainedSession) -> Iterator[str]:
+def _sentences(state: RetentionState, row: RetainedSession) -> Iterator[str]:
     for text in (row.certificate, row.cells_certificate):
         if text:
             yield describe_certificate(json.loads(text))
             yield from loss_sentences(json.loads(text))
-    if now.destroyed:
+    if state.destroyed:
         yield say("vault.backups" if row.wiped_at else "vault.wiping")
         return
-    yield _rule(now.term)
-    if now.until and now.term.months:
-        yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
-    yield from describe_actions(now)
+    yield _rule(state.term)
+    if state.until and state.term.months:
+        yield say("vault.until", day=f"{state.until:%d/%m/%Y}")
+    yield from describe_actions(state)
     if row.waits:
         yield row.waits
 
