@@ -15,7 +15,7 @@ def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "data"
 
 
-def test_migrate_makes_a_new_database_and_leaves_a_current_one(
+def test_migrate_creates_database_and_is_idempotent(
     data: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["migrate"]) == 0
@@ -38,23 +38,23 @@ def test_backup_and_restore_need_no_media_settings(
     assert "không trống" in capsys.readouterr().err
 
 
-def test_an_application_without_its_settings_says_each_that_is_missing(
+def test_app_command_lists_every_missing_setting(
     data: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["app"]) == 1
-    said = capsys.readouterr().err
+    errors = capsys.readouterr().err
     for name in ("LIVEKIT_API_KEY", "LIVEKIT_API_SECRET", "CHIBO_SERVICE_KEY"):
-        assert name in said
+        assert name in errors
 
 
-def test_media_alone_asks_for_its_two_settings(
+def test_media_command_reports_missing_api_key(
     data: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["media"]) == 1
     assert "LIVEKIT_API_KEY is empty" in capsys.readouterr().err
 
 
-def test_openapi_goes_to_the_output_alone(capsys: pytest.CaptureFixture[str]) -> None:
+def test_openapi_command_prints_only_json(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["openapi"]) == 0
     assert json.loads(capsys.readouterr().out)["openapi"] == "3.1.0"
 

@@ -18,7 +18,7 @@ def problems(**changes: str) -> list[str]:
     return caught.value.problems
 
 
-def test_the_defaults_are_this_machine_only(tmp_path: Path) -> None:
+def test_default_settings_listen_on_localhost_only(tmp_path: Path) -> None:
     config = Config.load(GOOD | {"CHIBO_DATA": str(tmp_path)})
     assert (config.host, config.port) == ("127.0.0.1", 8000)
     assert config.public_url == "http://localhost:8000"
@@ -27,8 +27,8 @@ def test_the_defaults_are_this_machine_only(tmp_path: Path) -> None:
     assert not config.demo
 
 
-def test_every_problem_is_told_at_once_with_what_to_do() -> None:
-    found = problems(
+def test_all_configuration_problems_are_reported_together() -> None:
+    reported = problems(
         LIVEKIT_API_SECRET="short",
         CHIBO_PORT="eighty",
         CHIBO_TLS_CERT="/cert.pem",
@@ -36,10 +36,10 @@ def test_every_problem_is_told_at_once_with_what_to_do() -> None:
         CHIBO_SERVICE_KEY_FILE="/nowhere",
     )
     for word in ("LIVEKIT_API_SECRET", "CHIBO_PORT", "CHIBO_TLS_KEY", "DATABASE", "/nowhere"):
-        assert any(word in problem for problem in found), word
+        assert any(word in problem for problem in reported), word
 
 
-def test_plain_http_is_only_for_this_machine() -> None:
+def test_plain_http_public_url_is_allowed_only_for_localhost() -> None:
     assert "https" in problems(CHIBO_PUBLIC_URL="http://hop.muongtha.example")[0]
     Config.load(
         GOOD | {"CHIBO_PUBLIC_URL": "https://hop.muongtha.example", "LIVEKIT_URL": "wss://x"}
@@ -56,25 +56,25 @@ def test_plain_http_is_only_for_this_machine() -> None:
         ("https://[2001:DB8::1]", "https://[2001:db8::1]"),
     ],
 )
-def test_the_public_address_is_what_browsers_call_it(written: str, named: str) -> None:
+def test_public_url_is_normalised_like_browser_origin(written: str, named: str) -> None:
     config = Config.load(GOOD | {"CHIBO_PUBLIC_URL": written, "LIVEKIT_URL": "wss://x"})
     assert config.public_url == named
 
 
-def test_a_password_whose_end_would_pass_for_the_host_is_refused_and_not_shown() -> None:
-    (found,) = problems(CHIBO_DATABASE_URL="postgresql://chibo:Hop@2027@db/chibo")
-    assert "%40" in found
-    assert "2027" not in found
+def test_unescaped_at_sign_in_database_password_is_refused_without_leak() -> None:
+    (problem,) = problems(CHIBO_DATABASE_URL="postgresql://chibo:Hop@2027@db/chibo")
+    assert "%40" in problem
+    assert "2027" not in problem
     for url in ("postgresql://chibo:Hop%402027@db/chibo", "postgresql://chibo@xa:Hop@db/chibo"):
         assert Config.load(GOOD | {"CHIBO_DATABASE_URL": url}).database_url == url
 
 
-def test_an_address_below_another_site_is_refused() -> None:
-    found = problems(CHIBO_PUBLIC_URL="https://hop.example.vn/chibo", LIVEKIT_URL="wss://x")
-    assert any("CHIBO_PUBLIC_URL" in problem for problem in found)
+def test_public_url_with_path_is_refused() -> None:
+    reported = problems(CHIBO_PUBLIC_URL="https://hop.example.vn/chibo", LIVEKIT_URL="wss://x")
+    assert any("CHIBO_PUBLIC_URL" in problem for problem in reported)
 
 
-def test_browsers_find_the_engine_where_they_found_the_pages() -> None:
+def test_media_url_defaults_to_public_host() -> None:
     config = Config.load(
         GOOD
         | {
@@ -107,15 +107,15 @@ def test_browsers_find_the_engine_where_they_found_the_pages() -> None:
         ({"CHIBO_KIND": "committee"}, False),
     ],
 )
-def test_our_engine_runs_unless_media_are_somebody_elses(
+def test_embedded_engine_runs_unless_external_media_server_is_set(
     settings: dict[str, str], ours: bool
 ) -> None:
     assert runs_engine(settings) is ours
 
 
-def test_a_page_under_https_needs_media_under_wss() -> None:
-    found = problems(CHIBO_PUBLIC_URL="https://x.example", LIVEKIT_URL="ws://y.example")
-    assert "wss://" in found[0]
+def test_https_public_url_requires_wss_media_url() -> None:
+    reported = problems(CHIBO_PUBLIC_URL="https://x.example", LIVEKIT_URL="ws://y.example")
+    assert "wss://" in reported[0]
 
 
 def test_an_upper_committee_needs_no_media_settings() -> None:

@@ -1,4 +1,4 @@
-"""Generated requests to every route, from people who may call it: no input is our fault."""
+"""Fuzzes every route as a permitted caller and expects no server error."""
 
 import asyncio
 import io
@@ -46,7 +46,7 @@ TRIED = sorted(
 
 
 @pytest.mark.parametrize("route", TRIED, ids=lambda r: f"{r.method} {r.path}")
-def test_no_request_makes_the_server_fail(target: Target, route: Route) -> None:
+def test_fuzzed_requests_cause_no_server_error(target: Target, route: Route) -> None:
     operation = SCHEMA[route.path][route.method]
 
     @given(case=operation.as_strategy(), raw=st.binary(max_size=300) | st.sampled_from(ARCHIVES))
@@ -68,16 +68,16 @@ def test_no_request_makes_the_server_fail(target: Target, route: Route) -> None:
 
 def archive(**files: bytes) -> bytes:
     out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as made:
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as file:
         for name, data in files.items():
-            made.writestr(name.replace("_", "."), data)
+            file.writestr(name.replace("_", "."), data)
     return out.getvalue()
 
 
 def path_archive() -> bytes:
     out = io.BytesIO()
-    with zipfile.ZipFile(out, "w") as made:
-        made.writestr("../../etc/cron.d/x", b"* * * * * root true")
+    with zipfile.ZipFile(out, "w") as file:
+        file.writestr("../../etc/cron.d/x", b"* * * * * root true")
     return out.getvalue()
 
 
@@ -91,29 +91,28 @@ ARCHIVES = [
 ]
 
 
-def test_an_installation_that_signs_its_nonsense_is_heard_and_refused(target: Target) -> None:
-    """So that the test above is no row of 401s: a good signature reaches the handler."""
+def test_validly_signed_malformed_report_gets_400(target: Target) -> None:
+    """Shows that the fuzzed peer requests pass authentication and reach the handler."""
     report = next(r for r in ROUTES if (r.method, r.path) == ("POST", "/api/peer/reports"))
     case = SimpleNamespace(path_parameters={}, body=None)
     assert {target.send(report, case, raw) for raw in ARCHIVES} == {400}
 
 
 @pytest.mark.parametrize("query", ["", "?after=-1", "?after=²", "?after=9999999999&hash=x"])
-async def test_no_message_makes_a_live_socket_fail(tmp_path: Path, query: str) -> None:
-    """Whatever a device says, its own socket lives on, and so do the others."""
+async def test_malformed_messages_do_not_break_live_sockets(tmp_path: Path, query: str) -> None:
     async with (
         live_session.inhabited(Config.load(environment(tmp_path))) as (people, _),
         people["p02"].live() as other,
     ):
         await live_session.heard(other, "snapshot")
         after = (-1, "x") if not query else None
-        async with people["p01"].live(after) if after else connect_with(people["p01"], query) as it:
-            await live_session.heard(it, "snapshot")
+        async with people["p01"].live(after) if after else connect_with(people["p01"], query) as ws:
+            await live_session.heard(ws, "snapshot")
             for message in HOSTILE_MESSAGES:
-                await it.send(message)
-            await live_session.heard(it, "beat")
+                await ws.send(message)
+            await live_session.heard(ws, "beat")
             await people["p01"].give("allow-chat", allowed=True)
-            await live_session.heard(it, "update")
+            await live_session.heard(ws, "update")
         await live_session.heard(other, "update")
 
 
@@ -147,7 +146,7 @@ HOSTILE_MESSAGES: list[str | bytes] = [
 ]
 
 
-def test_random_tests_beside_these_still_print_the_input_that_failed() -> None:
+def test_hypothesis_prints_failing_input_after_importing_schemathesis() -> None:
     @given(seed=st.just(4711))
     def failing(seed: int) -> None:
         raise LookupError

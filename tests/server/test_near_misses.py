@@ -1,5 +1,4 @@
-"""Bodies that are right but for one place, at the doors where only what is nearly right gets far:
-other installations' messages, a device's revocation, a report's correction."""
+"""Fuzzes peer messages, device revocation and report correction by mutating valid requests."""
 
 import asyncio
 import copy
@@ -39,7 +38,7 @@ JUNK: list[Any] = [
 
 @st.composite
 def near(draw: st.DrawFn, right: Any) -> Any:
-    """`right` with one or two of its parts, at any depth, replaced, taken out or doubled."""
+    """Draws a copy of `right` with one or two nested values replaced, removed or duplicated."""
     value = copy.deepcopy(right)
     for _ in range(draw(st.integers(1, 2))):
         places = list(_places(value))
@@ -65,13 +64,13 @@ def _places(value: Any) -> Iterator[tuple[Any, Any]]:
 
 
 class Near(Target):
-    """And a cell's installation that holds a session, whose true messages are known."""
+    """A fuzzing target with helpers to post requests and to prepare its session's state."""
 
     def route(self, path: str) -> Any:
         return next(r for r in ROUTES if r.path == path and r.method == "POST")
 
     def post(self, path: str, body: Any, **ids: str) -> int:
-        """The status of the answer to that body, sent by whoever may call the route."""
+        """Posts the request as a permitted caller and returns the response status."""
         case = SimpleNamespace(path_parameters=ids, body=body)
         return self.send(self.route(path), case)
 
@@ -79,16 +78,16 @@ class Near(Target):
         return self.send(self.route(path), SimpleNamespace(path_parameters={}, body=None), data)
 
     def certified(self) -> str:
-        """A key of the secretary's device in the session that is held."""
+        """Certifies a new device key for the secretary in the running session; returns its id."""
         key = PrivateKey.generate()
         log = self.village.services.session.log
         spki, now = to_base64url(key.public.spki), self.village.clock()
-        made = e.DeviceCertified("p01", key.key_id, spki, "", "factor", to_text(now))
-        self.runner.run(log.append(self.held, "p01", None, now, lambda *_: [made]))
+        event = e.DeviceCertified("p01", key.key_id, spki, "", "factor", to_text(now))
+        self.runner.run(log.append(self.held, "p01", None, now, lambda *_: [event]))
         return key.key_id
 
     def returned(self) -> None:
-        """The session ended, and its report came back: now a correction is lawful."""
+        """Ends the session and marks its report as returned, so that it may be corrected."""
         log, now = self.village.services.session.log, self.village.clock()
         end = e.Abandoned("Không còn ai")
         back = e.ReportReviewed("a" * 64, "returned", "Bổ sung", to_text(now), "key", "signature")
@@ -116,12 +115,12 @@ TRIES = settings(
 def running(meeting: Meeting) -> dict[str, Any]:
     headers = [header_of(entry) for entry in meeting.entries]
     body = build_live_status(meeting.state, headers, event_payloads(meeting.entries), 0)
-    told: dict[str, Any] = json.loads(body.model_dump_json(by_alias=True))
-    return told
+    status: dict[str, Any] = json.loads(body.model_dump_json(by_alias=True))
+    return status
 
 
 def tried(target: Near, path: str, right: Any, then: tuple[int, ...] = (200,)) -> None:
-    """No near miss is our fault; the right one, after all of them, gets the answer `then`."""
+    """Asserts that mutations of `right` cause no server error and that it then gets `then`."""
 
     @given(body=near(right))
     @TRIES
@@ -134,11 +133,11 @@ def tried(target: Near, path: str, right: Any, then: tuple[int, ...] = (200,)) -
     assert target.post(path, right) in then
 
 
-def test_a_running_session_told_nearly_right(target: Near) -> None:
+def test_mutated_live_status_causes_no_server_error(target: Near) -> None:
     tried(target, "/api/peer/running", running(at_vote()))
 
 
-def test_a_schedule_told_nearly_right(target: Near) -> None:
+def test_mutated_schedule_message_causes_no_server_error(target: Near) -> None:
     soon = (target.village.clock() + timedelta(days=3)).isoformat()
     names = {"session_id": "s2", "cell_id": "c1", "cell_name": "Chi bộ", "title": "Thường kỳ"}
     body = {**names, "starts_at": soon, "stage": "convened", "seq": 1}
@@ -165,8 +164,8 @@ def test_a_sealed_report_with_any_byte_wrong_is_refused(target: Near) -> None:
             data[place] ^= 1
         out = io.BytesIO()
         with zipfile.ZipFile(out, "w") as forged:
-            for each, content in files.items():
-                forged.writestr(each, bytes(data) if each == name else content)
+            for entry, content in files.items():
+                forged.writestr(entry, bytes(data) if entry == name else content)
         assert target.post_raw("/api/peer/reports", out.getvalue()) == 400
 
     send()
@@ -174,7 +173,7 @@ def test_a_sealed_report_with_any_byte_wrong_is_refused(target: Near) -> None:
     assert target.post_raw("/api/peer/reports", whole) == 400
 
 
-def test_a_change_of_key_told_nearly_right(target: Near, tmp_path: Any) -> None:
+def test_mutated_key_rotation_installs_no_foreign_key(target: Near, tmp_path: Any) -> None:
     other, new = Keyring.open(tmp_path), PrivateKey.generate()
     row = {
         "id": other.installation_id,
@@ -208,12 +207,12 @@ def test_a_change_of_key_told_nearly_right(target: Near, tmp_path: Any) -> None:
     assert known() == new.key_id
 
 
-def test_a_device_revoked_nearly_right(target: Near) -> None:
+def test_mutated_device_revocation_causes_no_server_error(target: Near) -> None:
     path = "/api/sessions/{session_id}/commands/revoke-device"
     tried(target, path, {"command_id": "revoke-0001", "key_id": target.certified()})
 
 
-def test_a_report_corrected_nearly_right(target: Near) -> None:
+def test_mutated_report_correction_causes_no_server_error(target: Near) -> None:
     target.returned()
     path = "/api/sessions/{session_id}/commands/correct-report"
     right = {"command_id": "correct-0001", "text": "Đã bổ sung chữ ký."}

@@ -17,7 +17,7 @@ from tests.support.working import concluded, full_marks
 
 # Programs, and people who act on their own account, have nobody to race with.
 ALONE = {Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, *PEERS, Who.WORKER, Who.RECORDER}
-# Bodies and commands that add an entry, ask a question or perform an act. None of them is a form
+# Requests and commands that add an entry, ask a question or perform an act. None is a form
 # that was filled from a stored record. A new one extends `Edit` or is listed here.
 NOT_EDITS = """
     AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
@@ -65,7 +65,7 @@ def test_every_request_that_overwrites_a_record_has_a_revision() -> None:
     assert without == set(NOT_EDITS.split()) | OTHERWISE_GUARDED
 
 
-async def test_a_cell_is_not_overwritten_from_a_stale_form(desk: Desk, cell_id: str) -> None:
+async def test_cell_edit_with_stale_revision_is_refused(desk: Desk, cell_id: str) -> None:
     desk.principal = Principal("account", roles=frozenset({("administrator", None)}))
     (read,) = (await desk("GET", "/api/cells")).cells
     form = {"name": read.name, "committee": read.committee, "revision": read.revision}
@@ -75,7 +75,7 @@ async def test_a_cell_is_not_overwritten_from_a_stale_form(desk: Desk, cell_id: 
     assert (await desk("GET", "/api/cells")).cells[0].code == "07"
 
 
-async def test_a_peer_and_its_followers_are_not_overwritten_from_a_stale_form(desk: Desk) -> None:
+async def test_peer_and_follower_edits_with_stale_revision_are_refused(desk: Desk) -> None:
     def enrol(conn: Connection) -> None:
         row = {"name": "Bản Nà Lúa", "kind": "cell", "url": "https://a.example", "key_id": "k"}
         conn.execute(
@@ -101,7 +101,7 @@ async def test_a_peer_and_its_followers_are_not_overwritten_from_a_stale_form(de
         await desk("PUT", "/api/admin/followers", followers | {"officers": []})
 
 
-def test_chair_and_secretary_do_not_overwrite_each_other_in_a_session() -> None:
+def test_conflicting_edits_by_chair_and_secretary_are_refused() -> None:
     meeting = concluded()
     view, points = meeting.view("p03"), full_marks(meeting)
     note = {"note": "n1", "revision": view.notes[0].revision}

@@ -1,4 +1,4 @@
-"""Every route, called by everybody: who may reach the handler is exactly what the table says."""
+"""Calls every route as every kind of caller and compares who gets in with the route table."""
 
 import datetime as dt
 import json
@@ -103,7 +103,7 @@ MAY: dict[Who, set[str]] = {
 
 
 class World(Site):
-    """Three cells with their sessions, and a browser for everybody."""
+    """A test installation with three cells, their sessions and a browser for each caller."""
 
     browsers: dict[str, Browser]
     peer_keys: dict[str, Keyring]
@@ -217,7 +217,7 @@ class World(Site):
             conn.execute(peer.insert().values(**values))
 
     def _followed(self, conn: Connection) -> None:
-        """Both officers follow the cell of the session; somebody asked to see it."""
+        """Assigns both officers to the session's cell and adds a pending request to read it."""
         now, of = self.clock(), {"peer_id": self.peer_keys["peer"].installation_id, "cell_id": "a"}
         session = {"session_id": "held", "starts_at": now, "heard_at": now}
         conn.execute(followed.insert().values(**of, **session, stage="items", status={}))
@@ -228,7 +228,7 @@ class World(Site):
         conn.execute(reading_grant.insert().values(**of, **asked))
 
     async def status(self, caller: str, route: Route, path: str) -> int:
-        """What the caller gets, as status; for sockets, of the refusal, or REACHED."""
+        """Returns the caller's refusal status for the route, or REACHED if permitted."""
         headers = headers_of(self.browsers[caller]) if caller in self.browsers else {}
         if caller in ("recorder", "worker"):
             recorder = self.config.recorder_service_key.value
@@ -279,17 +279,19 @@ def _handler(route: Route) -> Any:
 
 
 def address(route: Route, session: str = "held", cell: str = "a", body: str = "1") -> str:
-    """The route's path with our own cell, member and session in it."""
+    """Returns the route's path with the test's cell, member and session ids filled in."""
     names = {"cell_id": cell, "member_id": f"member%20{cell}", "session_id": session}
     return fill(route, names | {"body_id": body, "account_id": "account%20officer"})
 
 
 async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str, set[str]]:
-    """Per route, the callers that got past the permission check."""
-    found: dict[str, set[str]] = {}
+    """Returns, for each route, the callers that pass its permission check."""
+    admitted: dict[str, set[str]] = {}
     root = world.services.keys.installation_id  # the only body; test_positions.py has a tree
     for of_peers in (*PEERS, None):  # the peers take on the kind that these routes are for
-        group = [one for one in routes if (one.who if one.who in PEERS else None) is of_peers]
+        group = [
+            route for route in routes if (route.who if route.who in PEERS else None) is of_peers
+        ]
         if group:
             await world.services.database.write(pair_for, group[0])
         with walking(world):
@@ -298,33 +300,33 @@ async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str
                 statuses = {caller: await world.status(caller, route, path) for caller in CALLERS}
                 assert max(statuses.values()) < 500, (route.path, statuses)
                 let_in = {caller for caller in CALLERS if statuses[caller] not in NOT_ALLOWED}
-                found[f"{route.method} {route.path}"] = let_in
-    return found
+                admitted[f"{route.method} {route.path}"] = let_in
+    return admitted
 
 
 STATELESS = [r for r in ROUTES if not r.path.startswith(("/api/sign-in/", "/api/sign-out"))]
 
 
 @pytest.mark.timeout(600)
-async def test_everybody_gets_where_the_table_says_and_nowhere_else(world: World) -> None:
+async def test_every_route_admits_exactly_its_permitted_callers(world: World) -> None:
     await world.services.database.write(pair_for, ROUTES[0])  # as a walk leaves the peers
     before = await world.services.database.read(everything)
-    found = await let_in_by(world, STATELESS)
+    admitted = await let_in_by(world, STATELESS)
     expected = {f"{r.method} {r.path}": MAY[r.who] for r in STATELESS}
-    assert found == expected
+    assert admitted == expected
     assert await world.services.database.read(everything) == before
 
 
-async def test_key_rounds_ballots_and_shares_are_for_the_board_of_that_box(world: World) -> None:
+async def test_ballot_box_routes_admit_only_its_counting_board(world: World) -> None:
     at = "/api/sessions/{session_id}/boxes/{box}"
-    asked = {("POST", f"{at}/key"), ("GET", f"{at}/ballots"), ("POST", f"{at}/shares")}
-    routes = [r for r in ROUTES if (r.method, r.path) in asked]
+    paths = {("POST", f"{at}/key"), ("GET", f"{at}/ballots"), ("POST", f"{at}/shares")}
+    routes = [r for r in ROUTES if (r.method, r.path) in paths]
     for box, board in (("1", {"member"}), ("2", {"deputy"}), ("3", set())):
-        named = [replace(r, path=r.path.replace("{box}", box)) for r in routes]
-        assert list((await let_in_by(world, named)).values()) == [board] * 3
+        of_box = [replace(r, path=r.path.replace("{box}", box)) for r in routes]
+        assert list((await let_in_by(world, of_box)).values()) == [board] * 3
 
 
-async def test_the_secretary_of_one_cell_is_a_plain_member_in_another(world: World) -> None:
+async def test_secretary_role_does_not_extend_to_another_cell(world: World) -> None:
     write = world.services.database.write
     await write(add_role, "account both cells", "secretary", world.clock(), id="new", cell_id="b")
     route = next(r for r in ROUTES if r.who is Who.CELL_LEADER)
@@ -333,7 +335,7 @@ async def test_the_secretary_of_one_cell_is_a_plain_member_in_another(world: Wor
     assert statuses == [REACHED, 403]
 
 
-async def test_a_leader_removed_from_a_session_loses_its_leader_routes(world: World) -> None:
+async def test_leader_removed_from_session_loses_its_leader_routes(world: World) -> None:
     write = world.services.database.write
     await write(add_role, "account removed", "deputy", world.clock(), id="new", cell_id="a")
     route = next(r for r in ROUTES if r.who is Who.SESSION_LEADER)
@@ -343,7 +345,7 @@ async def test_a_leader_removed_from_a_session_loses_its_leader_routes(world: Wo
     assert statuses == [403, REACHED]
 
 
-async def test_every_step_up_ends_after_ten_minutes_while_watching_goes_on(world: World) -> None:
+async def test_step_up_expires_after_ten_minutes_except_for_playback(world: World) -> None:
     def move_step_ups(conn: Connection, minutes: int) -> None:
         for row in conn.execute(t.sign_in.select()).all():
             if row.stepped_up_at:
@@ -359,10 +361,10 @@ async def test_every_step_up_ends_after_ten_minutes_while_watching_goes_on(world
         assert admitted[f"{route.method} {route.path}"] == expected, who
 
 
-async def test_a_draft_is_only_for_those_who_lead_the_cell(world: World) -> None:
+async def test_draft_session_admits_only_cell_leaders(world: World) -> None:
     routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER)]
-    found = await let_in_by(world, routes, session="draft")
-    assert set(map(frozenset, found.values())) == {frozenset(LEADERS)}
+    admitted = await let_in_by(world, routes, session="draft")
+    assert set(map(frozenset, admitted.values())) == {frozenset(LEADERS)}
 
 
 @pytest.mark.parametrize(
@@ -373,7 +375,7 @@ async def test_a_draft_is_only_for_those_who_lead_the_cell(world: World) -> None
         ("nowhere", set()),
     ],
 )
-async def test_other_cells_sessions_are_closed_to_us(
+async def test_session_routes_refuse_members_of_other_cells(
     world: World, session: str, participants: set[str]
 ) -> None:
     leaders = {"sibling secretary"} & participants
@@ -383,30 +385,32 @@ async def test_other_cells_sessions_are_closed_to_us(
         (Who.SESSION_LEADER, leaders),
     ):
         routes = [r for r in ROUTES if r.who is who]
-        found = await let_in_by(world, routes, session=session)
-        assert len(found) == len(routes) > 0
-        assert set(map(frozenset, found.values())) == {frozenset(allowed)}
+        admitted = await let_in_by(world, routes, session=session)
+        assert len(admitted) == len(routes) > 0
+        assert set(map(frozenset, admitted.values())) == {frozenset(allowed)}
 
 
-async def test_other_cells_and_members_are_closed_to_our_leaders(world: World) -> None:
+async def test_cell_and_member_routes_refuse_other_cells_leaders(world: World) -> None:
     for whos, may in (
         ((Who.CELL_MEMBER,), {"stranger", "both cells"}),  # that cell's own members
         ((Who.CELL_LEADER, Who.SECRETARY_OF_MEMBER), set()),
     ):
         routes = [r for r in ROUTES if r.who in whos and "{session_id}" not in r.path]
-        found = await let_in_by(world, routes, cell="c")
-        assert set(map(frozenset, found.values())) == {frozenset(may)}
+        admitted = await let_in_by(world, routes, cell="c")
+        assert set(map(frozenset, admitted.values())) == {frozenset(may)}
 
 
 @pytest.mark.parametrize("who", [Who.CELL_LEADER, Who.CELL_KEEPER])
-async def test_a_sibling_cell_is_led_by_its_own_leader_alone(world: World, who: Who) -> None:
+async def test_sibling_cells_leader_routes_admit_only_its_own_leader(
+    world: World, who: Who
+) -> None:
     routes = [r for r in ROUTES if r.who is who]
-    found = await let_in_by(world, routes, cell="b")
+    admitted = await let_in_by(world, routes, cell="b")
     also = ADMINISTRATORS if who is Who.CELL_KEEPER else set()
-    assert set(map(frozenset, found.values())) == {frozenset({"sibling secretary"} | also)}
+    assert set(map(frozenset, admitted.values())) == {frozenset({"sibling secretary"} | also)}
 
 
-async def test_a_member_of_a_sibling_cell_is_kept_by_that_cells_leader(world: World) -> None:
+async def test_sibling_cells_member_is_managed_only_by_its_leader(world: World) -> None:
     for who, allowed in (
         (Who.SECRETARY_OF_MEMBER, {"sibling secretary"}),
         (Who.KEEPER_OF_MEMBER, {"sibling secretary"} | ADMINISTRATORS),
@@ -422,11 +426,11 @@ async def test_a_member_of_a_sibling_cell_is_kept_by_that_cells_leader(world: Wo
 
 
 async def test_every_kind_of_permission_has_its_expected_callers() -> None:
-    """A new kind of relation must be given its row here before a route may use it."""
+    """A new permission must be added to MAY before a route may use it."""
     assert {route.who for route in ROUTES} <= set(MAY)
 
 
-async def test_every_handler_is_annotated_with_the_body_model_of_its_route() -> None:
+async def test_handler_annotations_match_route_request_models() -> None:
     """The type checker trusts the annotation; only the route table decides what arrives."""
     wrong = []
     for route in ROUTES:
@@ -438,7 +442,7 @@ async def test_every_handler_is_annotated_with_the_body_model_of_its_route() -> 
     assert wrong == []
 
 
-async def test_what_one_may_not_know_of_is_not_found(world: World) -> None:
+async def test_inaccessible_session_returns_404_to_outsiders(world: World) -> None:
     show = next(r for r in ROUTES if r.path == "/api/sessions/{session_id}/view")
     for caller, session, expected in (
         ("sibling", "held", 404),
@@ -454,7 +458,7 @@ async def test_what_one_may_not_know_of_is_not_found(world: World) -> None:
         assert status == expected, (caller, session)
 
 
-async def test_a_changing_request_needs_our_page_and_our_token(world: World) -> None:
+async def test_mutating_request_needs_same_origin_and_csrf_token(world: World) -> None:
     member, path = world.browsers["member"], "/api/sessions/held/reply"
     body = {"coming": True}
     good = await member("POST", path, body)
@@ -475,7 +479,7 @@ async def test_a_changing_request_needs_our_page_and_our_token(world: World) -> 
 
 
 @pytest.mark.parametrize("method", sorted({r.method for r in ROUTES} - {"GET", "HEAD", "WS"}))
-async def test_every_changing_method_needs_our_token(world: World, method: str) -> None:
+async def test_every_mutating_http_method_needs_csrf_token(world: World, method: str) -> None:
     route = next(
         r
         for r in STATELESS
@@ -485,7 +489,7 @@ async def test_every_changing_method_needs_our_token(world: World, method: str) 
     assert (answer.status_code, answer.json()["code"]) == (403, "wrong_csrf")
 
 
-async def test_a_socket_of_another_site_is_refused(world: World) -> None:
+async def test_cross_origin_websocket_is_refused(world: World) -> None:
     live = next(r for r in ROUTES if r.method == "WS")
     evil = {"origin": "https://evil.example"}
     assert (
@@ -494,7 +498,7 @@ async def test_a_socket_of_another_site_is_refused(world: World) -> None:
     )
 
 
-async def test_a_signed_request_of_a_peer_counts_once_and_only_unchanged(world: World) -> None:
+async def test_signed_peer_request_is_refused_if_replayed_or_altered(world: World) -> None:
     path, body = "/api/peer/schedule", b"{}"
     await world.services.database.write(pair_for, next(r for r in ROUTES if r.path == path))
     keys, ours = world.peer_keys["peer"], world.services.keys.installation_id
@@ -525,8 +529,8 @@ async def test_a_signed_request_of_a_peer_counts_once_and_only_unchanged(world: 
     assert await post(new) == (401, "peer_unknown")
 
 
-async def test_what_gives_power_or_trust_asks_for_a_fresh_second_factor() -> None:
-    """A phone that is signed in and lost must not make anybody administrator or committee."""
+async def test_granting_roles_or_trusting_peers_needs_fresh_second_factor() -> None:
+    """Otherwise a lost, signed-in phone could appoint an administrator or pair a committee."""
     who = {(route.method, route.path): route.who for route in ROUTES}
     for method, path in (
         ("POST", "/api/admin/peers/{peer_id}/confirm"),
@@ -547,7 +551,7 @@ async def test_holding_or_destroying_a_recording_asks_for_a_fresh_second_factor(
     assert who["/api/admin/recordings/{session_id}"] is Who.ADMINISTRATOR_STEPPED_UP
 
 
-async def test_too_large_and_unreadable_bodies_are_refused_before_the_handler(world: World) -> None:
+async def test_oversized_and_malformed_requests_are_refused_before_handler(world: World) -> None:
     member, path = world.browsers["member"], "/api/sessions/held/reply"
     headers = {"Origin": ORIGIN, "X-CSRF": member.csrf}
 
@@ -571,14 +575,14 @@ async def test_too_large_and_unreadable_bodies_are_refused_before_the_handler(wo
     assert missing.json()["message"].startswith("Chưa có gì được ghi. Mời đồng chí xem lại: thiếu")
 
 
-async def test_a_motion_that_is_too_long_is_refused_in_vietnamese() -> None:
+async def test_overlong_motion_is_refused_with_vietnamese_message() -> None:
     with pytest.raises(Refused) as refused:
         validate_body(ProposeMotion, b'{"text": "%s"}' % (b"a" * 5000))
     assert "nội dung quá dài (tối đa 2000 ký tự)" in refused.value.message
 
 
 def everything(conn: Connection) -> str:
-    """All rows but those that note that somebody asked, or that the application lives."""
+    """Dumps all database rows, except bookkeeping tables that any request or job changes."""
     kept = [table for table in t.metadata.sorted_tables if table.name not in NOTED]
     return "\n".join(repr(conn.execute(table.select()).all()) for table in kept)
 

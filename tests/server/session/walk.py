@@ -1,6 +1,6 @@
-"""Deciding about people by chance: slips, double presses, people who come and go, dying instances.
+"""Takes random steps in secret votes, with mistakes, repeats, departures and crashes.
 
-Commands drawn blindly seldom get as far as a count, so this leans towards the next step.
+It favours the suggested next step, because purely random commands seldom reach a count.
 """
 
 import random
@@ -35,7 +35,7 @@ class Walk:
         self.m, self.chance = m, chance
 
     def attempt(self, actor: str, command: str, **body: Any) -> None:
-        """Now and then by somebody else, or twice, or to an instance that dies."""
+        """Gives a command, sometimes as another person, twice, or to a server that crashes."""
         if self.chance.random() < 0.03:
             actor = self.anybody()
         for _ in range(1 + (self.chance.random() < 0.1)):
@@ -84,14 +84,18 @@ class Walk:
 
     def propose(self, purpose: str | None) -> None:
         chance = self.chance
-        offered = [one for one in matter_offers(self.m.state) if purpose in (None, one.purpose)]
-        weights = [1 if one.refused else 20 if one.of or one.asks_seats else 4 for one in offered]
+        offered = [
+            offer for offer in matter_offers(self.m.state) if purpose in (None, offer.purpose)
+        ]
+        weights = [
+            1 if offer.refused else 20 if offer.of or offer.asks_seats else 4 for offer in offered
+        ]
         [offer] = chance.choices(offered, weights)
         number = min(chance.randint(2, 4), offer.most, len(offer.people))
         names = chance.sample(offer.people, number) + [self.anybody()] * (chance.random() < 0.1)
-        asked = {"purpose": offer.purpose, "names": names, "seats": max(0, number - 1)}
+        fields = {"purpose": offer.purpose, "names": names, "seats": max(0, number - 1)}
         item = self.m.state.current or "i1"
-        self.attempt(self.m.state.chair, "propose-matter", item=item, of=offer.of, **asked)
+        self.attempt(self.m.state.chair, "propose-matter", item=item, of=offer.of, **fields)
 
     def count(self, motion: Motion) -> None:
         assert motion.slip
@@ -106,7 +110,7 @@ class Walk:
             self.attempt(person, "confirm-count", **confirmation(self.m, person))
 
     def work_on_box(self, m: BoxHall) -> None:
-        """What phones and servers do while the chair waits. Raises Unlawful."""
+        """Plays the devices' and servers' next part in an encrypted vote. May raise Unlawful."""
         box, chance = m.box, self.chance
         if box.stage == "keying" and set(box.board) <= set(m.keys):
             m.keyed()
@@ -117,7 +121,7 @@ class Walk:
         elif e.COMMITTEE_TRUSTEE in box.shares:
             m.report(m.count_of())
         elif box.stage != "keying":
-            able = [one for one in box.all_trustees if one in m.keys or one not in box.board]
+            able = [who for who in box.all_trustees if who in m.keys or who not in box.board]
             for trustee in chance.sample(able, len(able)):
                 with suppress(Unlawful):
                     m.shared(trustee)
@@ -144,11 +148,11 @@ class Walk:
 
 
 def decided_once(m: Meeting) -> None:
-    """No result is told twice, no seat given twice, and the naive counting agrees."""
+    """Asserts that no result or seat is awarded twice and that a recount agrees."""
     state, log = m.state, [line.logged() for line in m.entries]
     assert all(recounted(m))
-    told = [x.event.motion for x in log if isinstance(x.event, e.CountAnnounced | e.VoteAnnounced)]
-    assert len(told) == len(set(told))
+    ids = [x.event.motion for x in log if isinstance(x.event, e.CountAnnounced | e.VoteAnnounced)]
+    assert len(ids) == len(set(ids))
     for office in ELECTIONS:
         seats = [matter.seats for _, matter in standing_matters(state, office) if matter.of is None]
         assert len(seats) <= 1

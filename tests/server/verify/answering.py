@@ -1,4 +1,4 @@
-"""Sessions for the verdict's three answers, and those answers."""
+"""Builds test sessions and computes the verdict's answers: lawful, unchanged, witnesses."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
@@ -21,10 +21,10 @@ ASKED = Outside(asked=True)
 
 def manifest(seen: Iterable[str] = (), heard: Iterable[str] = ()) -> list[dict[str, Any]]:
     span = {"start_utc_ms": START.timestamp() * 1000 - 600_000, "duration_ms": 600_000}
-    tracks = [(one, {"kind": "video", "source": "camera"}) for one in seen]
-    tracks += [(one, {"kind": "audio", "source": "microphone"}) for one in heard]
+    tracks = [(who, {"kind": "video", "source": "camera"}) for who in seen]
+    tracks += [(who, {"kind": "audio", "source": "microphone"}) for who in heard]
     return [
-        {"type": "segment", "participant": f"{one}.1", **track, **span} for one, track in tracks
+        {"type": "segment", "participant": f"{who}.1", **track, **span} for who, track in tracks
     ]
 
 
@@ -37,21 +37,21 @@ def answers(
     findings, data = Findings(), lines(m.entries)
     log = read_log(data.splitlines(), findings)
     read_session(log, findings)
-    found = [*findings.found, *replay_findings(data), *more]
-    return answer(log, found, outside, manifest(ALL, ALL) if recording is None else recording)
+    checks = [*findings.found, *replay_findings(data), *more]
+    return answer(log, checks, outside, manifest(ALL, ALL) if recording is None else recording)
 
 
 def confirmed(*who: str, way: Any = "device") -> Outside:
     return Outside(statements=dict.fromkeys(who, Statement("confirmed", way)), asked=True)
 
 
-def said(one: Answer, code: str) -> Ground:
-    (ground,) = (ground for ground in one.grounds if ground.code == code)
+def said(of: Answer, code: str) -> Ground:
+    (ground,) = (ground for ground in of.grounds if ground.code == code)
     return ground
 
 
 def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Meeting:
-    """Seven voters at the vote on m1. The last `hindered` are said to be unable to meet."""
+    """Returns a session of seven voters at a vote; `hindered` of them cannot meet in person."""
     first = convened(official=7, probationary=0, **settings)
     roster = [
         replace(row, circumstance="none") if n < 7 - hindered else row
@@ -59,7 +59,7 @@ def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Me
     ]
     claim = replace(first.eligibility, cannot_meet=hindered)
     m = Meeting(replace(first, roster=tuple(roster), eligibility=claim))
-    remote = [one for one in ALL if one not in in_room]
+    remote = [person for person in ALL if person not in in_room]
     m.gather(*remote).open().give("p01", "start-roll-call")
     for person in remote:
         m.check_in(person)
@@ -69,7 +69,7 @@ def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Me
 
 
 def split(yes: int, of: int = 7) -> dict[str, str]:
-    return {one: YES if n < yes else NO for n, one in enumerate(ALL[:of])}
+    return {person: YES if n < yes else NO for n, person in enumerate(ALL[:of])}
 
 
 def cast(m: Meeting, choices: Mapping[str, str], on: str = "m1") -> Meeting:

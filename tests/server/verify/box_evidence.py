@@ -1,4 +1,4 @@
-"""An election on devices as an export, and what the verifier finds in it."""
+"""Builds and exports an election by encrypted ballots, and runs the verifier on it."""
 
 from collections.abc import Mapping, Sequence
 from functools import cache
@@ -19,7 +19,7 @@ KEPT = [0, 0, None]  # the third name is struck
 
 
 def at_election() -> BoxHall:
-    """Five voters, three names for two seats; p04 and p05 are to hold the key."""
+    """Returns a session of five voters about to elect two of three candidates on devices."""
     m = online("elect_committee", 5)
     m.propose("delegates", *people(1, 3), seats=2).board("p04", "p05")
     return m
@@ -27,7 +27,10 @@ def at_election() -> BoxHall:
 
 @cache
 def elected() -> BoxHall:
-    """p01 votes twice, p04 strikes every name, p05 does not vote. Change nothing in it."""
+    """Returns a finished election on devices. It is cached, so callers must not change it.
+
+    p01 votes twice, p04 strikes every name, and p05 does not vote.
+    """
     m = at_election().opened().mark("p01", [None, None, 0])
     m.marked(KEPT, KEPT, KEPT, [None] * 3).press()
     m.counted().press().closed()
@@ -35,12 +38,12 @@ def elected() -> BoxHall:
 
 
 def counted_ballots(m: BoxHall) -> dict[str, str]:
-    boxes = [one.box for one in m.state.motions.values() if one.box]
+    boxes = [motion.box for motion in m.state.motions.values() if motion.box]
     return {digest: m.stored[digest] for box in boxes for _, digest in box.counted}
 
 
 def checked(m: BoxHall, entries: Sequence[Entry] = (), **evidence: object) -> Findings:
-    """Of its log, or of a forgery of it."""
+    """Verifies the session's log, or the forged `entries`, including its ballot boxes."""
     findings = Findings()
     log = read_log(lines(list(entries or m.entries)).splitlines(), findings)
     read_session(log, findings)

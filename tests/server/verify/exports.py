@@ -13,12 +13,12 @@ SEAL, RECORDER, COMMITTEE = (PrivateKey.generate() for _ in range(3))
 
 
 def stated(head: str) -> bytes:
-    """What the recorder states once all is recorded."""
+    """Returns the recorder's status statement for that manifest head."""
     return json.dumps({"session_id": "s1", "state": "recording", "seq": 3, "head": head}).encode()
 
 
 def written(folder: Path, entries: list[Entry]) -> Path:
-    """The evidence of these entries with a recording of two files."""
+    """Writes an export of these log entries, with a two-segment recording, into the folder."""
     last = entries[-1]
     head = {"session": "s1", "seq": last.seq, "hash": last.hash, "time": last.time}
     export = {
@@ -26,11 +26,11 @@ def written(folder: Path, entries: list[Entry]) -> Path:
         "session": "s1",
         "head": {**head, "key_id": SEAL.key_id, "signature": SEAL.sign(head)},
     }
-    named = [
+    public = [
         {"key_id": k.key_id, "spki": to_base64url(k.public.spki)}
         for k in (SEAL, RECORDER, COMMITTEE)
     ]
-    keys = {"installation": named[0], "recorder": named[1], "committees": [named[2]]}
+    keys = {"installation": public[0], "recorder": public[1], "committees": [public[2]]}
     (folder / "recording/segments").mkdir(parents=True)
     records, prev = [], "0" * 64
     for n, kind in enumerate(("begin", "segment", "segment")):

@@ -21,7 +21,7 @@ Data = dict[str, Any]
 
 
 def manifest_heads() -> list[str]:
-    """The chain of the recording that `written` lays down."""
+    """Returns the manifest's hash after each record of the recording that `written` makes."""
     heads, prev = [], "0" * 64
     for n, kind in enumerate(("begin", "segment", "segment")):
         record: Data = {"seq": n, "prev": prev, "type": kind}
@@ -35,7 +35,7 @@ def manifest_heads() -> list[str]:
 
 @cache
 def whole() -> tuple[list[Entry], bytes]:
-    """The log and the sealed report of a session with everything in it."""
+    """Returns the log and sealed report of a session that has every kind of evidence."""
     m = Meeting(convened(official=5, seal=SEAL)).gather().open().roll_call().to_items().to_vote()
     heads = manifest_heads()
     point = {"manifest_seq": 3, "manifest_head": heads[2], "nonce": "", "tracks": 1}
@@ -47,8 +47,8 @@ def whole() -> tuple[list[Entry], bytes]:
     sealed = e.ReportSealed(package.sha256, (), package.key_id, package.signature)
     m.append([sealed], e.SYSTEM)
     head = (m.state.seq, m.state.head)
-    said = statements.countersignature("s1", *head, m.now)
-    by_upper = (COMMITTEE.key_id, COMMITTEE.sign(said))
+    statement = statements.countersignature("s1", *head, m.now)
+    by_upper = (COMMITTEE.key_id, COMMITTEE.sign(statement))
     m.append([e.HeadWitnessed(*head, to_text(m.now), *by_upper)], e.UPPER)
     name = "Đảng ủy xã Thử"
     receipt = statements.receipt("s1", package.sha256, "BN 0001", name, m.now)
@@ -61,7 +61,7 @@ def whole() -> tuple[list[Entry], bytes]:
 
 
 def line_of(kind: str) -> int:
-    return next(one.seq for one in whole()[0] if one.type == kind)
+    return next(entry.seq for entry in whole()[0] if entry.type == kind)
 
 
 def lay(folder: Path, entries: list[Entry]) -> Path:
@@ -71,7 +71,7 @@ def lay(folder: Path, entries: list[Entry]) -> Path:
 
 
 def broken(path: Path) -> list[str]:
-    return [one.sentence for one in verify(path).found if one.level == "broken"]
+    return [finding.sentence for finding in verify(path).found if finding.level == "broken"]
 
 
 def rows(evidence: Path) -> list[Data]:
@@ -84,7 +84,7 @@ def put(evidence: Path, changed: list[Data]) -> None:
 
 
 def altered(tmp_path: Path) -> Path:
-    """An export in which somebody without any key wrote other words after the last ballot."""
+    """Writes an export whose conclusion was rewritten after the last signed ballot."""
 
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "concluded":

@@ -1,4 +1,4 @@
-"""The three answers: each abuse is named, and the honest session that resembles it is not."""
+"""Tests that the verdict flags each abuse, but not the honest session that resembles it."""
 
 import zipfile
 from collections.abc import Iterable, Mapping
@@ -45,53 +45,57 @@ def five_to_two() -> Meeting:
 # ---- who bears witness
 
 
-def test_an_ordinary_session_is_lawful_unchanged_and_not_confirmed_yet(five_to_two: Meeting):
-    found = answers(five_to_two)
-    three = [(one.tone, one.headline) for one in (found.lawful, found.intact, found.witnesses)]
+def test_ordinary_session_is_lawful_intact_and_unconfirmed(five_to_two: Meeting):
+    verdict = answers(five_to_two)
+    three = [
+        (part.tone, part.headline) for part in (verdict.lawful, verdict.intact, verdict.witnesses)
+    ]
     assert three == [
         ("good", "Đúng, chưa kiểm giấy phép"),
         ("good", "Nguyên vẹn"),
         ("open", "Chưa xác nhận"),
     ]
-    assert found.lawful.sentence == (
+    assert verdict.lawful.sentence == (
         "Có nêu văn bản cho phép, chưa đối chiếu; 7/7 đồng chí có mặt, đủ tỷ lệ."
     )
-    (vote,) = found.votes
+    (vote,) = verdict.votes
     assert (vote.in_favour, vote.signed, vote.by_hand, vote.label) == (5, 5, 0, "Còn thiếu 4")
 
 
-def test_a_session_that_one_person_could_have_played_is_a_doubt(five_to_two: Meeting):
-    found = answers(five_to_two, recording=manifest(heard=["p01"]))
-    assert (found.intact.tone, found.witnesses.tone) == ("good", "doubt")
-    assert found.witnesses.sentence == (
+def test_session_with_only_one_recorded_person_is_flagged(five_to_two: Meeting):
+    verdict = answers(five_to_two, recording=manifest(heard=["p01"]))
+    assert (verdict.intact.tone, verdict.witnesses.tone) == ("good", "doubt")
+    assert verdict.witnesses.sentence == (
         "0/7 người có hình, 1/7 có tiếng; mọi khóa máy chỉ do chi bộ chứng nhận."
     )
-    assert (found.votes[0].unseen, found.votes[0].stands_without_doubtful) == (4, False)
-    assert "bản kê" in said(found.witnesses, "manifest_only").sentence
+    assert (verdict.votes[0].unseen, verdict.votes[0].stands_without_doubtful) == (4, False)
+    assert "bản kê" in said(verdict.witnesses, "manifest_only").sentence
 
 
-def test_a_shared_screen_is_no_face(five_to_two: Meeting):
-    screens = [one | {"source": "screen_share"} for one in manifest(seen=ALL)]
+def test_screen_share_does_not_count_as_being_on_camera(five_to_two: Meeting):
+    screens = [segment | {"source": "screen_share"} for segment in manifest(seen=ALL)]
     assert answers(five_to_two, recording=screens).witnesses.sentence.startswith(
         "0/7 người có hình"
     )
 
 
-def test_empty_tracks_do_not_count_once_their_content_is_known(five_to_two: Meeting):
-    examined = Outside(presence={one: Presence(False, one == "p01") for one in ALL})
-    found = answers(five_to_two, examined).witnesses
-    assert found.sentence.startswith("0/7 người có hình, 1/7 có tiếng")
-    assert "manifest_only" not in [one.code for one in found.grounds]
+def test_tracks_found_to_be_empty_do_not_prove_presence(five_to_two: Meeting):
+    examined = Outside(presence={person: Presence(False, person == "p01") for person in ALL})
+    witnesses = answers(five_to_two, examined).witnesses
+    assert witnesses.sentence.startswith("0/7 người có hình, 1/7 có tiếng")
+    assert "manifest_only" not in [ground.code for ground in witnesses.grounds]
 
 
 @pytest.mark.parametrize("recording", [manifest(heard=ALL), manifest(heard=ALL[:3]), []])
-def test_cameras_off_silent_listeners_or_no_manifest_accuse_nobody(five_to_two: Meeting, recording):
+def test_cameras_off_silent_listeners_or_missing_manifest_are_not_flagged(
+    five_to_two: Meeting, recording
+):
     assert answers(five_to_two, recording=recording).witnesses.tone == "open"
 
 
-def test_a_result_that_needs_silent_members_says_so_unfolded(five_to_two: Meeting):
-    found = answers(five_to_two, recording=manifest(heard=ALL[:2])).witnesses
-    assert found.sentence == (
+def test_summary_says_when_result_depends_on_unrecorded_members(five_to_two: Meeting):
+    witnesses = answers(five_to_two, recording=manifest(heard=ALL[:2])).witnesses
+    assert witnesses.sentence == (
         "Chưa ai báo sai; 1 kết quả còn chờ thêm 4 đồng chí xác nhận trực tiếp. "
         "Bản ghi chỉ có hình hoặc tiếng của 2/7 người."
     )
@@ -106,20 +110,20 @@ def test_a_result_that_needs_silent_members_says_so_unfolded(five_to_two: Meetin
         (3, people(1, 6), "open", "Còn thiếu 1"),
     ],
 )
-def test_only_those_who_carry_a_result_make_it_green(yes, witnesses, tone, label):
-    found = answers(seven().voted(**split(yes)).to_close(), confirmed(*witnesses))
-    assert (found.witnesses.tone, found.votes[0].label) == (tone, label)
-    assert found.witnesses.headline == f"{len(witnesses)}/7 người dự họp"
+def test_result_is_confirmed_only_by_enough_voters_on_winning_side(yes, witnesses, tone, label):
+    verdict = answers(seven().voted(**split(yes)).to_close(), confirmed(*witnesses))
+    assert (verdict.witnesses.tone, verdict.votes[0].label) == (tone, label)
+    assert verdict.witnesses.headline == f"{len(witnesses)}/7 người dự họp"
 
 
 @pytest.mark.parametrize("way", ["cell_contact", "verified_contact", "call"])
-def test_only_an_enrolled_device_makes_a_direct_witness(five_to_two: Meeting, way: str):
-    found = answers(five_to_two, confirmed(*ALL, way=way))
-    assert (found.witnesses.tone, found.votes[0].confirmed) == ("open", 0)
-    assert said(found.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
+def test_only_confirmation_from_enrolled_device_counts_as_direct(five_to_two: Meeting, way: str):
+    verdict = answers(five_to_two, confirmed(*ALL, way=way))
+    assert (verdict.witnesses.tone, verdict.votes[0].confirmed) == ("open", 0)
+    assert said(verdict.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
 
 
-def test_a_dispute_changes_the_third_answer_alone(five_to_two: Meeting):
+def test_dispute_changes_only_witnesses_answer_of_verdict(five_to_two: Meeting):
     calm = confirmed(*people(1, 6))
     disputed = calm | Outside(statements={"p07": Statement("disputed", "cell_contact")})
     before, after = answers(five_to_two, calm), answers(five_to_two, disputed)
@@ -127,14 +131,14 @@ def test_a_dispute_changes_the_third_answer_alone(five_to_two: Meeting):
     assert (after.lawful, after.intact) == (before.lawful, before.intact)
 
 
-def test_a_session_without_votes_needs_most_of_those_who_attended():
+def test_session_without_votes_needs_confirmation_by_most_attendees():
     m = seven().give("p01", "abandon", reason="Mất điện")
     assert answers(m, confirmed(*people(1, 3))).witnesses.tone == "open"
-    found = answers(m, confirmed(*people(1, 4)))
-    assert (found.witnesses.tone, found.lawful.headline) == ("good", "Họp chưa xong")
+    verdict = answers(m, confirmed(*people(1, 4)))
+    assert (verdict.witnesses.tone, verdict.lawful.headline) == ("good", "Họp chưa xong")
 
 
-def test_a_paper_ballot_needs_a_majority_from_the_room_and_shows_no_choice():
+def test_paper_vote_needs_confirmation_by_majority_in_room():
     m = hall("elect_committee", afar=("p09",)).propose("committee", *people(1, 4), seats=3).board()
     m.on_paper([8], [6], [5], [2])
     vote = answers(m, confirmed(*people(1, 4), "p09")).votes[-1]
@@ -147,19 +151,19 @@ def voted_again(yes: int, choice: str, new_key: bool = True, **settings: Any) ->
     return announced((m.certify("p07") if new_key else m).cast("p07", choice))
 
 
-def test_a_new_key_that_reversed_a_ballot_and_the_result_is_named():
+def test_decisive_ballot_change_by_new_device_key_is_flagged():
     m = voted_again(3, YES)
-    found = answers(m)
-    assert (found.witnesses.tone, found.witnesses.headline) == ("doubt", "Có phiếu bị đảo")
+    verdict = answers(m)
+    assert (verdict.witnesses.tone, verdict.witnesses.headline) == ("doubt", "Có phiếu bị đảo")
     assert "tạo trong lúc biểu quyết đã đảo phiếu của đồng chí Đảng viên 07 và làm đổi kết quả" in (
-        found.witnesses.sentence
+        verdict.witnesses.sentence
     )
-    assert (found.votes[0].replaced, found.votes[0].stands_without_doubtful) == (1, False)
+    assert (verdict.votes[0].replaced, verdict.votes[0].stands_without_doubtful) == (1, False)
     assert answers(m, confirmed(*people(1, 6))).witnesses.tone == "doubt"
     assert answers(m, confirmed(*ALL)).witnesses.tone == "good"
 
 
-def test_a_confirmation_clears_no_ballot_that_the_member_was_not_shown():
+def test_confirmation_does_not_clear_suspect_ballot_hidden_from_member():
     first, second, third = convened().items
     m = voted_again(4, YES, items=(first, replace(second, decision="admit_member"), third))
     assert answers(m, confirmed(*ALL)).witnesses.tone == "doubt"
@@ -170,10 +174,10 @@ def test_a_confirmation_clears_no_ballot_that_the_member_was_not_shown():
     [(3, NO, True, 0), (5, YES, True, 1), (3, YES, False, 0)],
     ids=["the same choice", "not deciding", "the same device"],
 )
-def test_voting_again_is_otherwise_neutral(yes, choice, new_key, replaced):
-    found = answers(voted_again(yes, choice, new_key))
-    assert (found.witnesses.tone, found.votes[0].replaced) == ("open", replaced)
-    assert not any("Đảng viên 07" in one.sentence for one in found.witnesses.grounds)
+def test_harmless_ballot_change_is_not_flagged(yes, choice, new_key, replaced):
+    verdict = answers(voted_again(yes, choice, new_key))
+    assert (verdict.witnesses.tone, verdict.votes[0].replaced) == ("open", replaced)
+    assert not any("Đảng viên 07" in ground.sentence for ground in verdict.witnesses.grounds)
 
 
 @pytest.fixture(scope="module")
@@ -185,30 +189,30 @@ def five_hands() -> Meeting:
     return announced(m)
 
 
-def test_hands_in_a_room_that_was_not_recorded_are_the_secretarys_word(five_hands: Meeting):
-    found = answers(five_hands, recording=manifest(heard=["p01", "p03"]))
-    assert found.witnesses.tone == "doubt"
-    assert found.witnesses.sentence.endswith(
+def test_decisive_hands_in_unrecorded_room_are_flagged(five_hands: Meeting):
+    verdict = answers(five_hands, recording=manifest(heard=["p01", "p03"]))
+    assert verdict.witnesses.tone == "doubt"
+    assert verdict.witnesses.sentence.endswith(
         "5/7 ý kiến do thư ký ghi, phòng họp không được ghi lại; "
         "bỏ số này thì không đủ để thông qua."
     )
-    assert (found.votes[0].signed, found.votes[0].by_hand) == (2, 5)
+    assert (verdict.votes[0].signed, verdict.votes[0].by_hand) == (2, 5)
 
 
-def test_hands_count_if_the_room_was_recorded_at_the_vote(five_hands: Meeting):
+def test_hands_are_trusted_if_room_was_recorded_during_vote(five_hands: Meeting):
     *leaders, room = manifest(heard=["p01", "p03", "room"])
-    found = answers(five_hands, recording=[*leaders, room])
-    assert (found.witnesses.tone, found.votes[0].stands_without_doubtful) == ("open", True)
+    verdict = answers(five_hands, recording=[*leaders, room])
+    assert (verdict.witnesses.tone, verdict.votes[0].stands_without_doubtful) == ("open", True)
     earlier = room | {"start_utc_ms": room["start_utc_ms"] - 1_800_000}
     assert answers(five_hands, recording=[*leaders, earlier]).witnesses.tone == "doubt"
 
 
-def test_hands_in_a_session_of_one_room_are_no_doubt():
+def test_hands_in_fully_in_room_session_are_not_flagged():
     m = cast(seven(in_room=people(4, 7), mode="in_room").open_vote(), split(3, 3))
     for person in people(4, 7):
         m.give("p03", "enter-hand", motion="m1", person=person, choice=YES)
-    found = answers(announced(m), recording=[])
-    assert (found.lawful.tone, found.witnesses.tone) == ("good", "open")
+    verdict = answers(announced(m), recording=[])
+    assert (verdict.lawful.tone, verdict.witnesses.tone) == ("good", "open")
 
 
 # ---- was it lawful
@@ -220,25 +224,25 @@ def voided(choices: Mapping[str, str], dropped: Iterable[str] = ()) -> Meeting:
     return m.give("p01", "void-vote", motion="m1", reason="Lỗi đường truyền").connect(*ALL)
 
 
-def test_a_repeat_that_reverses_a_lost_vote_is_named_with_both_figures():
+def test_repeat_reversing_lost_vote_is_flagged_with_both_counts():
     m = voided(split(3))
     for person in ("p06", "p07"):
         noted = {"standing": "suspended", "since": "2026-12-01", "document": "05-QĐ/ĐU"}
         m.give("p01", "note-standing", person=person, **noted)
-    found = answers(repeated(m, split(3, 5))).lawful
-    assert (found.tone, found.headline) == ("doubt", "Kết quả bị đảo khi làm lại")
-    assert "(3/7 tán thành, 4 không tán thành, cần 4)" in found.sentence
-    assert "đảo ngược: 3/5, cần 3: thông qua" in found.sentence
-    assert said(found, "put_out").sentence.endswith("có thể làm đổi kết quả.")
+    lawful = answers(repeated(m, split(3, 5))).lawful
+    assert (lawful.tone, lawful.headline) == ("doubt", "Kết quả bị đảo khi làm lại")
+    assert "(3/7 tán thành, 4 không tán thành, cần 4)" in lawful.sentence
+    assert "đảo ngược: 3/5, cần 3: thông qua" in lawful.sentence
+    assert said(lawful, "put_out").sentence.endswith("có thể làm đổi kết quả.")
 
 
-def test_a_repeat_after_a_real_line_fault_is_a_note():
-    found = answers(repeated(voided(split(3, 5), dropped=("p06", "p07")), split(5))).lawful
-    assert found.tone == "good"
-    assert "(3/7 tán thành, 2 không tán thành, cần 4)" in said(found, "repeated").sentence
+def test_vote_repeated_after_real_disconnection_is_only_noted():
+    lawful = answers(repeated(voided(split(3, 5), dropped=("p06", "p07")), split(5))).lawful
+    assert lawful.tone == "good"
+    assert "(3/7 tán thành, 2 không tán thành, cần 4)" in said(lawful, "repeated").sentence
 
 
-def test_a_passed_vote_that_was_voided_and_dropped_is_a_doubt():
+def test_passed_vote_voided_without_repeat_is_flagged():
     assert answers(voided(split(5))).lawful.headline == "Có kết quả bị hủy"
 
 
@@ -258,65 +262,65 @@ def without(out: Iterable[str], yes: int) -> Answer:
         (["p07"], 5, "good", "không đủ làm đổi"),
     ],
 )
-def test_who_was_put_out_before_a_vote_is_named_with_the_effect(out, yes, tone, effect):
-    found = without(out, yes)
-    sentence = said(found, "put_out").sentence
-    assert found.tone == tone
+def test_verdict_names_members_removed_before_vote_and_effect(out, yes, tone, effect):
+    lawful = without(out, yes)
+    sentence = said(lawful, "put_out").sentence
+    assert lawful.tone == tone
     assert effect in sentence
-    assert all(f"Đảng viên {one[1:]}" in sentence for one in out)
+    assert all(f"Đảng viên {person[1:]}" in sentence for person in out)
 
 
-def test_more_in_the_room_than_the_claim_allows_is_a_doubt(five_hands: Meeting):
-    found = answers(five_hands).lawful
-    assert found.tone == "doubt"
-    assert found.sentence == (
+def test_in_room_attendance_contradicting_online_eligibility_is_flagged(five_hands: Meeting):
+    lawful = answers(five_hands).lawful
+    assert lawful.tone == "doubt"
+    assert lawful.sentence == (
         "Chi bộ khai 7/7 đồng chí không thể họp tập trung, nhưng 5 người trong số đó dự tại phòng "
         "họp. Còn 2, trong khi cần 4 mới được họp trực tuyến."
     )
 
 
 @pytest.mark.parametrize(("room", "hindered"), [(["p02"], 4), (["p02", "p07"], 5)])
-def test_a_room_that_leaves_enough_members_afar_is_lawful(room: list[str], hindered: int):
+def test_hybrid_session_with_enough_remote_members_is_lawful(room: list[str], hindered: int):
     m = seven(in_room=room, hindered=hindered)
-    m.voted(**{one: YES for one in ALL if one not in room}).to_close()
+    m.voted(**{person: YES for person in ALL if person not in room}).to_close()
     assert answers(m).lawful.tone == "good"
 
 
-def test_an_election_that_got_no_further_than_its_board_is_no_doubt():
+def test_election_stopped_after_choosing_board_is_only_unfinished():
     m = hall("elect_committee", mode="in_room")
     m.propose("committee", *people(1, 4), seats=3).board()
     assert answers(m, recording=[]).lawful.headline == "Họp chưa xong"
 
 
-def test_a_member_added_minutes_before_is_a_note():
+def test_member_added_just_before_session_is_only_noted():
     m = Meeting(convened())
     added = amendment(m.state, {"p07": {"name": "Vi Văn Mới"}, "p04": None})
     m.append(amend_summons(m.state, "p01", added), "p01")
     m.gather().open().roll_call().to_items().to_vote().voted(p01=YES, p02=YES, p07=YES)
-    found = answers(m.to_close()).lawful
-    assert found.tone == "good"
-    assert [one.tone for one in found.grounds if "Vi Văn Mới" in one.sentence] == ["info"]
+    lawful = answers(m.to_close()).lawful
+    assert lawful.tone == "good"
+    assert [ground.tone for ground in lawful.grounds if "Vi Văn Mới" in ground.sentence] == ["info"]
 
 
-def test_the_committees_word_on_the_permit_replaces_the_logs(five_to_two: Meeting):
-    ours = Outside(lawful=[Ground("good", "permit_ours", "Đúng văn bản của cấp trên.")])
-    found = answers(five_to_two, ours).lawful
-    assert found.headline == "Đúng"
-    assert found.sentence.startswith("Có văn bản cho phép họp trực tuyến; 7/7")
-    assert not any("chưa đối chiếu" in one.sentence for one in found.grounds)
+def test_committees_permit_check_replaces_unverified_permit_caveat(five_to_two: Meeting):
+    checked = Outside(lawful=[Ground("good", "permit_ours", "Đúng văn bản của cấp trên.")])
+    lawful = answers(five_to_two, checked).lawful
+    assert lawful.headline == "Đúng"
+    assert lawful.sentence.startswith("Có văn bản cho phép họp trực tuyến; 7/7")
+    assert not any("chưa đối chiếu" in ground.sentence for ground in lawful.grounds)
 
 
-def test_the_headline_mentions_a_passed_signature(five_to_two: Meeting):
+def test_verdict_headline_mentions_substitute_signer(five_to_two: Meeting):
     passed = Finding("note", "Đồng chí B ký thay.", "lawful", code=SIGNATURE_PASSED)
-    found = answers(five_to_two, more=[passed]).lawful
-    assert (found.tone, found.headline) == ("good", "Đúng, có đổi người ký")
+    lawful = answers(five_to_two, more=[passed]).lawful
+    assert (lawful.tone, lawful.headline) == ("good", "Đúng, có đổi người ký")
 
 
-def test_an_entry_that_the_law_refuses_is_unlawful():
+def test_forbidden_log_entry_makes_verdict_unlawful():
     m = seven()
     m.append([e.RecessBegun()], "p04", "command-forged")
-    found = answers(m)
-    assert (found.lawful.headline, found.intact.tone) == ("Sai thủ tục", "bad")
+    verdict = answers(m)
+    assert (verdict.lawful.headline, verdict.intact.tone) == ("Sai thủ tục", "bad")
 
 
 # ---- is it unchanged
@@ -331,42 +335,50 @@ def test_an_entry_that_the_law_refuses_is_unlawful():
         ("broken", ("open", "bad", "open")),
     ],
 )
-def test_no_answer_says_more_than_was_checked(five_to_two: Meeting, level: Any, tones):
-    found = answers(five_to_two, confirmed(*ALL), more=[Finding(level, "Một tệp.")])
-    assert (found.lawful.tone, found.intact.tone, found.witnesses.tone) == tones
+def test_unchecked_or_broken_findings_downgrade_verdict(five_to_two: Meeting, level: Any, tones):
+    verdict = answers(five_to_two, confirmed(*ALL), more=[Finding(level, "Một tệp.")])
+    assert (verdict.lawful.tone, verdict.intact.tone, verdict.witnesses.tone) == tones
 
 
-def test_a_dispute_is_shown_even_if_the_log_makes_no_sense(five_to_two: Meeting):
+def test_dispute_is_shown_even_with_inconsistent_log(five_to_two: Meeting):
     entries = forged(five_to_two.entries, lambda entry, _: entry.type != "motion-proposed")
     log = read_log(lines(entries).splitlines(), Findings())
-    found = answer(log, (), Outside(statements={"p07": Statement("disputed", "device")}))
-    assert (found.lawful.tone, found.intact.tone, found.witnesses.tone) == ("open", "open", "bad")
+    verdict = answer(log, (), Outside(statements={"p07": Statement("disputed", "device")}))
+    assert (verdict.lawful.tone, verdict.intact.tone, verdict.witnesses.tone) == (
+        "open",
+        "open",
+        "bad",
+    )
 
 
-def test_the_command_says_what_it_could_not_ask(five_to_two: Meeting, tmp_path: Path, capsys):
+def test_verify_command_states_what_it_cannot_check_offline(
+    five_to_two: Meeting, tmp_path: Path, capsys
+):
     path = tmp_path / "log.jsonl"
     path.write_bytes(lines(five_to_two.entries))
     assert main([str(path)], replay_findings) == 0
-    told = capsys.readouterr().out
-    assert "Đúng thủ tục? Đúng, chưa kiểm giấy phép." in told
-    assert "Còn nguyên vẹn? Chưa kiểm được hết. Nhật ký tự khớp, nhưng không kèm chữ ký" in told
-    assert "Ai xác nhận? Chưa xác nhận. Ở đây không hỏi được đảng viên" in told
-    assert "5/7 tán thành, cần 4, thông qua; 5 tự ký trên máy riêng, 0 do thư ký ghi." in told
+    output = capsys.readouterr().out
+    assert "Đúng thủ tục? Đúng, chưa kiểm giấy phép." in output
+    assert "Còn nguyên vẹn? Chưa kiểm được hết. Nhật ký tự khớp, nhưng không kèm chữ ký" in output
+    assert "Ai xác nhận? Chưa xác nhận. Ở đây không hỏi được đảng viên" in output
+    assert "5/7 tán thành, cần 4, thông qua; 5 tự ký trên máy riêng, 0 do thư ký ghi." in output
 
 
 @pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
-def test_a_released_session_is_answered(release: Path):
-    """In that of 0.2.0, half of those who were said to be unable to meet did sit in the room."""
-    found = verify(release / "report.zip", replay_findings).answers
-    assert found
-    assert (found.intact.tone, found.witnesses.tone) == ("good", "open")
-    doubts = [one.code for one in found.lawful.grounds if one.tone not in ("good", "info")]
+def test_sessions_from_earlier_releases_get_expected_verdict(release: Path):
+    """In the 0.2.0 session, half of those declared unable to meet sat in the meeting room."""
+    verdict = verify(release / "report.zip", replay_findings).answers
+    assert verdict
+    assert (verdict.intact.tone, verdict.witnesses.tone) == ("good", "open")
+    doubts = [
+        ground.code for ground in verdict.lawful.grounds if ground.tone not in ("good", "info")
+    ]
     assert doubts == (["eligibility_contradicted"] if release.name == "0.2.0" else [])
     with zipfile.ZipFile(release / "report.zip") as file:
-        assert len(found.votes) == file.read("log.jsonl").count(b'-announced"') > 0
+        assert len(verdict.votes) == file.read("log.jsonl").count(b'-announced"') > 0
 
 
-def test_an_unchanged_recording_that_lacks_speech_says_both(five_to_two: Meeting) -> None:
+def test_intact_verdict_also_mentions_lost_speech(five_to_two: Meeting) -> None:
     lost = Finding("note", "Bản ghi thiếu 6 giây.", code=SPEECH_LOST)
     intact = answers(five_to_two, more=[lost, Finding("note", "Một ghi chú khác.")]).intact
     assert intact.headline == "Nguyên vẹn"
