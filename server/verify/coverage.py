@@ -46,59 +46,59 @@ MAX_NAMED = 5  # of each kind
 Record = Mapping[str, Any]
 
 
-def interruption_findings(held: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
-    """Nothing only if the recording goes through the whole session, as far as its log can tell."""
-    segments = [one for one in records if one["type"] == "segment"]
-    gaps = [one for one in records if one["type"] == "gap"]
-    whole = merge_spans(_span(one) for one in gaps if not one["track"])
-    yield from _outside(held, segments)
-    held = _while_people_were_there(held, segments)
-    yield from _ended_early(held, records)
-    yield from _unreported_heads(held, whole)
-    yield from _hidden_gaps(held, records, whole)
-    yield from _votes_unrecorded(held, whole)
-    yield from _empty(held, segments, whole)
-    for begin, end in subtract_spans(held.stops, whole)[:MAX_NAMED]:
+def interruption_findings(times: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
+    """Yields findings on every part of the session that the recording does not cover."""
+    segments = [record for record in records if record["type"] == "segment"]
+    gaps = [record for record in records if record["type"] == "gap"]
+    whole = merge_spans(_span(gap) for gap in gaps if not gap["track"])
+    yield from _outside(times, segments)
+    times = _while_people_were_there(times, segments)
+    yield from _ended_early(times, records)
+    yield from _unreported_heads(times, whole)
+    yield from _hidden_gaps(times, records, whole)
+    yield from _votes_unrecorded(times, whole)
+    yield from _empty(times, segments, whole)
+    for begin, end in subtract_spans(times.stops, whole)[:MAX_NAMED]:
         if end - begin > SLACK:
             yield Finding("note", f"Nhật ký không có tin của máy ghi {_from_to(begin, end)}.")
 
 
 def late_manifest_findings(
-    held: SessionTimeline, came: datetime | None, excused: timedelta = timedelta(0)
+    times: SessionTimeline, arrived: datetime | None, excused: timedelta = timedelta(0)
 ) -> Iterator[Finding]:
-    """`came` is when somebody else than the cell's server had the end of the manifest."""
-    if came is not None and (came - excused).timestamp() > held.ended + SOON:
-        last = max((at for at in held.heads if at <= held.ended), default=held.opened)
+    """Reports if the recording's manifest reached another party too long after the session."""
+    if arrived is not None and (arrived - excused).timestamp() > times.ended + SOON:
+        last = max((at for at in times.heads if at <= times.ended), default=times.opened)
         yield Finding(
             "unchecked",
             f"Đoạn ghi từ {format_clock(last)} đến khi họp xong mãi lúc "
-            f"{format_moment(came.timestamp())} mới "
+            f"{format_moment(arrived.timestamp())} mới "
             "được xác nhận, như khi một máy chủ tắt hoặc mất mạng: không có gì sớm hơn để đối "
             "chiếu.",
         )
 
 
-def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> Iterator[Finding]:
-    """Turns that are not heard. They name nobody: not everybody finds the button."""
+def silent_turn_findings(times: SessionTimeline, records: Iterable[Record]) -> Iterator[Finding]:
+    """Reports speaking turns with little or no recorded audio, without naming the speaker."""
     audio_spans = defaultdict[str, list[Span]](list)
     lost, microphones = defaultdict[str, list[Span]](list), defaultdict[str, set[str]](set)
-    for one in records:
-        if one["type"] == "segment" and one["kind"] == "audio":
-            microphones[person_of(one)].add(one["track"])
-            audio_spans[person_of(one)].extend(_possible_spans(one))
-        elif one["type"] == "gap" and one["track"]:
-            lost[one["track"]].append(_span(one))
+    for record in records:
+        if record["type"] == "segment" and record["kind"] == "audio":
+            microphones[person_of(record)].add(record["track"])
+            audio_spans[person_of(record)].extend(_possible_spans(record))
+        elif record["type"] == "gap" and record["track"]:
+            lost[record["track"]].append(_span(record))
     voices = {person: merge_spans(spans) for person, spans in audio_spans.items()}
     silent = []
-    for turn in held.turns:
-        off = merge_spans([*held.stops, *held.pauses.get(turn.person, ())])
+    for turn in times.turns:
+        off = merge_spans([*times.stops, *times.pauses.get(turn.person, ())])
         recorded = total_seconds(subtract_spans([(turn.begin, turn.end)], off))
         sources = [turn.person, "room"] if turn.in_room else [turn.person]
-        sound = (clip_spans(voices.get(one, ()), turn.begin, turn.end) for one in sources)
+        sound = (clip_spans(voices.get(who, ()), turn.begin, turn.end) for who in sources)
         audio_seconds = total_seconds(merge_spans(span for spans in sound for span in spans))
         if recorded > SLACK and audio_seconds < recorded * LEAST:
             silent.append((turn, audio_seconds))
-    silent.sort(key=lambda one: one[0].begin - one[0].end)
+    silent.sort(key=lambda pair: pair[0].begin - pair[0].end)
     for turn, audio_seconds in silent[:MAX_NAMED]:
         when = _from_to(turn.begin, turn.end)
         message = f"Có một lượt phát biểu {when} mà bản ghi"
@@ -116,24 +116,24 @@ def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> It
             )
 
 
-def _while_people_were_there(held: SessionTimeline, segments: Sequence[Record]) -> SessionTimeline:
-    """After a power cut a session is broken off when nobody has been there for long."""
-    if held.closed or not segments:
-        return held
-    acts = [*held.results, *(turn.end for turn in held.turns if turn.end < held.ended)]
-    last = max(*acts, *(span_of(one)[1] for one in segments), held.opened)
-    if last >= held.ended:
-        return held
-    return replace(held, ended=last, working=clip_spans(held.working, held.opened, last))
+def _while_people_were_there(times: SessionTimeline, segments: Sequence[Record]) -> SessionTimeline:
+    """Trims a broken-off session's timeline to its last activity, as after a power cut."""
+    if times.closed or not segments:
+        return times
+    acts = [*times.results, *(turn.end for turn in times.turns if turn.end < times.ended)]
+    last = max(*acts, *(span_of(segment)[1] for segment in segments), times.opened)
+    if last >= times.ended:
+        return times
+    return replace(times, ended=last, working=clip_spans(times.working, times.opened, last))
 
 
-def _outside(held: SessionTimeline, segments: Sequence[Record]) -> Iterator[Finding]:
-    early, late = held.gathered - SOON, held.ended + SOON
+def _outside(times: SessionTimeline, segments: Sequence[Record]) -> Iterator[Finding]:
+    early, late = times.gathered - SOON, times.ended + SOON
     # A recorder goes on until the application, which may be down, tells it of the end.
-    run = span_containing(merge_spans(map(span_of, segments), SOON), held.ended)
+    run = span_containing(merge_spans(map(span_of, segments), SOON), times.ended)
     foreign, misdated, afterwards = list[float](), 0, 0
-    for one in segments:
-        (begin, end), written = span_of(one), one.get("time_ms", 0) / 1000
+    for segment in segments:
+        (begin, end), written = span_of(segment), segment.get("time_ms", 0) / 1000
         if end >= early and begin <= late:
             continue
         if early <= written <= late and abs(written - end) < CLOCK_STEP:
@@ -159,33 +159,33 @@ def _outside(held: SessionTimeline, segments: Sequence[Record]) -> Iterator[Find
         yield Finding("note", f"Máy ghi nhận tin họp xong muộn nên còn ghi tiếp đến {until}.")
 
 
-def _ended_early(held: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
-    """By the log, or by the recorder's own clock."""
+def _ended_early(times: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
+    """Reports if the log or the recorder's clock shows the recording ended before the session."""
     # When the clock is set back the log's time stands still, so the latest time counts.
     ended = bool(records) and records[-1]["type"] == "end"
-    closed = max(one.get("time_ms", 0) for one in records) / 1000 if ended else None
-    early = [held.stopped_for_good] if held.stopped_for_good < held.ended - SLACK else []
-    early += [closed] if closed is not None and closed < held.ended - SOON else []
+    closed = max(record.get("time_ms", 0) for record in records) / 1000 if ended else None
+    early = [times.stopped_for_good] if times.stopped_for_good < times.ended - SLACK else []
+    early += [closed] if closed is not None and closed < times.ended - SOON else []
     if early:
         yield Finding(
             "broken",
             f"Việc ghi đã kết thúc lúc {format_clock(min(early))}, "
             "trong khi nhật ký ghi buổi họp còn đến "
-            f"{format_clock(held.ended)}.",
+            f"{format_clock(times.ended)}.",
         )
 
 
-def _unreported_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
-    """Where the log went on and the recorder reported nothing, though no stop is logged."""
-    until = min(held.ended, held.stopped_for_good)
-    heads = sorted({held.opened, *(at for at in held.heads if at <= until + BACK_WITHIN)})
+def _unreported_heads(times: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
+    """Reports periods without a recorder checkpoint for which the log declares no stop."""
+    until = min(times.ended, times.stopped_for_good)
+    heads = sorted({times.opened, *(at for at in times.heads if at <= until + BACK_WITHIN)})
     hidden = []
-    for at in held.lines:
+    for at in times.lines:
         place = bisect_right(heads, at)
         # An application that is back may end the session before the recorder has found it again.
-        before, after = heads[place - 1], heads[place] if place < len(heads) else held.ended
+        before, after = heads[place - 1], heads[place] if place < len(heads) else times.ended
         late = at - before > HEADS_APART and after - at > BACK_WITHIN
-        if late and at <= until and not clip_spans(held.stops, at - 1, at + 1):
+        if late and at <= until and not clip_spans(times.stops, at - 1, at + 1):
             hidden.append((before, min(after, until)))
     hidden = merge_spans(hidden)
     for begin, end in hidden[:MAX_NAMED]:
@@ -197,8 +197,10 @@ def _unreported_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[
     # Where the log has no entry either, the application itself was down.
     ends = [*(at for at in heads if at < until), until]
     intervals = [pair for pair in pairwise(ends) if pair[1] - pair[0] > HEADS_APART]
-    intervals = subtract_spans(subtract_spans(subtract_spans(intervals, hidden), held.stops), whole)
-    intervals = [one for one in intervals if one[1] - one[0] > HEADS_APART]
+    intervals = subtract_spans(
+        subtract_spans(subtract_spans(intervals, hidden), times.stops), whole
+    )
+    intervals = [span for span in intervals if span[1] - span[0] > HEADS_APART]
     for begin, end in intervals[:MAX_NAMED]:
         level: Level = "note" if end - begin <= A_WHILE else "unchecked"
         message = f"Nhật ký không có dòng nào {_from_to(begin, end)}"
@@ -206,34 +208,34 @@ def _unreported_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[
 
 
 def _hidden_gaps(
-    held: SessionTimeline, records: Sequence[Record], whole: Sequence[Span]
+    times: SessionTimeline, records: Sequence[Record], whole: Sequence[Span]
 ) -> Iterator[Finding]:
-    """Gaps of the recorder's own account that the log does not have: it reports each by number."""
-    tracks = {one["track"]: one for one in records if one["type"] == "segment"}
-    restarts = sorted(one["time_ms"] / 1000 for one in records if one["type"] == "resume")
-    found, unplayable, forgotten = [], list[Span](), list[Span]()
-    for number, gap in enumerate((one for one in records if one["type"] == "gap"), 1):
+    """Reports gaps that are in the recorder's manifest but missing from the log."""
+    tracks = {row["track"]: row for row in records if row["type"] == "segment"}
+    restarts = sorted(row["time_ms"] / 1000 for row in records if row["type"] == "resume")
+    hidden, unplayable, forgotten = [], list[Span](), list[Span]()
+    for number, gap in enumerate((row for row in records if row["type"] == "gap"), 1):
         begin, end = _span(gap)
-        same = held.gaps.get(number) == (gap["track"], gap["from_ms"], gap["to_ms"])
+        same = times.gaps.get(number) == (gap["track"], gap["from_ms"], gap["to_ms"])
         # Before the opening and after the end the log keeps none, and a recorder that dies before
         # it has reported one forgets it.
-        untellable = end <= held.opened + SLACK or end >= held.ended - SLACK
+        untellable = end <= times.opened + SLACK or end >= times.ended - SLACK
         died = any(start <= end + SLACK for start, _ in clip_spans(whole, end, end + SLACK))
-        missing = subtract_spans([(max(begin, held.opened), end)], held.stops)
+        missing = subtract_spans([(max(begin, times.opened), end)], times.stops)
         if same or untellable or (gap["track"] and died) or total_seconds(missing) <= SLACK:
             continue
         if gap["track"] and gap.get("reason") == "unplayable":  # the recorder never reports these
             unplayable.append((begin, end))
-        elif number not in held.gaps and not _could_report(held, gap, restarts):
+        elif number not in times.gaps and not _could_report(times, gap, restarts):
             forgotten.append((begin, end))
         else:
-            found.append((begin, end, gap))
-    for begin, end, gap in sorted(found, key=lambda one: one[0] - one[1])[:MAX_NAMED]:
+            hidden.append((begin, end, gap))
+    for begin, end, gap in sorted(hidden, key=lambda row: row[0] - row[1])[:MAX_NAMED]:
         what = "hình, tiếng"
         if gap["track"]:
-            one = tracks.get(gap["track"], gap)
-            kind = {"audio": "tiếng", "video": "hình"}.get(str(one.get("kind")), what)
-            what = f"{kind} của {held.name(person_of(one))}"
+            row = tracks.get(gap["track"], gap)
+            kind = {"audio": "tiếng", "video": "hình"}.get(str(row.get("kind")), what)
+            what = f"{kind} của {times.name(person_of(row))}"
         message = f"Bản ghi thiếu {what} {_from_to(begin, end)}, mà nhật ký không ghi là gián đoạn"
         yield Finding("broken", message + ".")
     causes = (
@@ -245,28 +247,29 @@ def _hidden_gaps(
             yield Finding("note", f"Bản ghi thiếu một đoạn {_from_to(begin, end)}: {cause}.")
 
 
-def _could_report(held: SessionTimeline, gap: Record, restarts: Sequence[float]) -> bool:
-    """Whether a statement reached the log after the gap was written, from the same run of the
-    recorder: only that run knows the gap to be unreported."""
+def _could_report(times: SessionTimeline, gap: Record, restarts: Sequence[float]) -> bool:
+    """Whether the same recorder process logged a checkpoint after this gap, so could report it."""
     written = gap.get("time_ms", gap["to_ms"]) / 1000
-    until = min(held.ended, *restarts[bisect_right(restarts, written) :], float("inf"))
-    return any(written + SHORT < at < until for at in held.heads)
+    until = min(times.ended, *restarts[bisect_right(restarts, written) :], float("inf"))
+    return any(written + SHORT < at < until for at in times.heads)
 
 
-def _votes_unrecorded(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
-    """The law announces no result while nothing is recorded. Where nobody sent anything a gap seems
-    to begin early: then the recorder's own statement shows that it was there."""
-    for at in held.results:
+def _votes_unrecorded(times: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
+    """Reports vote results that were announced during a gap in the recording.
+
+    If nobody sent media a gap seems to begin early; a checkpoint then shows that the recorder ran.
+    """
+    for at in times.results:
         gap = span_containing(whole, at)
         if gap is None or not gap[0] + SLACK / 2 < at < gap[1] - SLACK / 2:
             continue
         since = max(gap[0], at - HEADS_APART)
-        place = bisect_left(held.heads, since)
-        if place < len(held.heads) and held.heads[place] <= at + SLACK:
+        place = bisect_left(times.heads, since)
+        if place < len(times.heads) and times.heads[place] <= at + SLACK:
             continue
         # Or the log does: it had a head within the last minute, and the stop only after the result.
-        recent = bisect_right(held.heads, at) > bisect_left(held.heads, at - HEADS_APART)
-        stopped_later = any(at - SLACK / 2 <= begin <= gap[1] for begin, _ in held.stops)
+        recent = bisect_right(times.heads, at) > bisect_left(times.heads, at - HEADS_APART)
+        stopped_later = any(at - SLACK / 2 <= begin <= gap[1] for begin, _ in times.stops)
         if recent and stopped_later:
             yield Finding(
                 "note",
@@ -283,20 +286,19 @@ def _votes_unrecorded(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[
 
 
 def _empty(
-    held: SessionTimeline, segments: Sequence[Record], whole: Sequence[Span]
+    times: SessionTimeline, segments: Sequence[Record], whole: Sequence[Span]
 ) -> Iterator[Finding]:
-    """Stretches without any picture or sound. Of a session that is hardly recorded there is
-    little to check."""
-    media = merge_spans((span for one in segments for span in _possible_spans(one)), SHORT)
-    paused = merge_spans(span for spans in held.pauses.values() for span in spans)
-    missing = subtract_spans(subtract_spans(held.working, media), paused)
+    """Reports long stretches without video or audio, and a session that is hardly recorded."""
+    media = merge_spans((span for segment in segments for span in _possible_spans(segment)), SHORT)
+    paused = merge_spans(span for spans in times.pauses.values() for span in spans)
+    missing = subtract_spans(subtract_spans(times.working, media), paused)
     empty = [
-        one
-        for one in subtract_spans(subtract_spans(missing, whole), held.stops)
-        if one[1] - one[0] >= QUIET
+        span
+        for span in subtract_spans(subtract_spans(missing, whole), times.stops)
+        if span[1] - span[0] >= QUIET
     ]
-    total, lacking = total_seconds(held.working), total_seconds(missing)
-    spans = ", ".join(_from_to(*one) for one in empty[:MAX_NAMED])
+    total, lacking = total_seconds(times.working), total_seconds(missing)
+    spans = ", ".join(_from_to(*span) for span in empty[:MAX_NAMED])
     if lacking > A_WHILE / 3 and lacking > total / 2:
         there, of = format_duration(total - lacking), format_duration(total)
         rest = f", không có gì {spans}" if spans else ""
@@ -306,18 +308,20 @@ def _empty(
     if empty:
         yield Finding("note", f"Bản ghi không có hình, tiếng nào {spans}.")
     # Minutes are read out before the close, and not in silence.
-    if media and empty and empty[-1][1] == held.ended and empty[-1][1] - empty[-1][0] > LONG_TURN:
+    if media and empty and empty[-1][1] == times.ended and empty[-1][1] - empty[-1][0] > LONG_TURN:
         last = f"Hình, tiếng cuối cùng của bản ghi là lúc {format_clock(empty[-1][0])}"
         yield Finding(
             "unchecked",
-            f"{last}, còn nhật ký ghi họp đến {format_clock(held.ended)}: "
+            f"{last}, còn nhật ký ghi họp đến {format_clock(times.ended)}: "
             "chưa kiểm được đoạn cuối.",
         )
 
 
 def _possible_spans(segment: Record) -> list[Span]:
-    """Segments are dated by a clock that never steps. If the server's clock, which the log follows,
-    was set meanwhile, the time at which a segment was written places it in the log."""
+    """Returns a segment's time span, plus a shifted one if the server's clock was reset.
+
+    Segments are dated by a monotonic clock, while the log follows the server's clock.
+    """
     begin, end = span_of(segment)
     step = segment.get("time_ms", 0) / 1000 - end
     stepped = QUIET < abs(step) < CLOCK_STEP and segment.get("closed") == "cut"

@@ -1,4 +1,4 @@
-"""Verifies certificates of destruction: that a recording was destroyed under a rule.
+"""Verifies that recordings and files were destroyed under a rule, after their retention.
 
 A certificate counts only with the upper committee's signature, because a cell's
 operator holds the cell's signing key. The format is in docs/specifications/recording-format.md.
@@ -39,7 +39,7 @@ _CERTIFICATE: Shape = {
 
 
 def months_after(time: datetime, months: int) -> date:
-    """The same day in Vietnam so many months on, or that month's last."""
+    """Returns the date in Vietnam `months` later, clamped to the end of that month."""
     day = time.astimezone(_VIETNAM).date()
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     if year > date.max.year:
@@ -57,7 +57,7 @@ def consent_statement(certificate: Certificate) -> dict[str, Any]:
 
 
 def signed_certificate_fault(certificate: Any) -> str:
-    """What is wrong with it as its maker signed it; empty if nothing."""
+    """Returns a destruction certificate's fault in form, signature or two-person rule, or ""."""
     if shape_mismatch(certificate, _CERTIFICATE) is not None:
         return "không đúng mẫu"
     statement = certificate["statement"]
@@ -76,13 +76,13 @@ def signed_certificate_fault(certificate: Any) -> str:
 
 
 def certificate_fault(certificate: Any) -> str:
-    """The same, and of the consent that a cell's needs."""
+    """Returns a destruction certificate's fault, including missing committee consent, or ""."""
     if (fault := signed_certificate_fault(certificate)) or certificate["statement"][
         "side"
     ] != "cell":
         return fault
-    given = shape_mismatch(certificate, _CONSENT) is None
-    if given and _signs(certificate["consent"], consent_statement(certificate)):
+    has_consent = shape_mismatch(certificate, _CONSENT) is None
+    if has_consent and _signs(certificate["consent"], consent_statement(certificate)):
         return ""
     return "không có chữ ký đồng ý của cấp trên"
 
@@ -94,15 +94,17 @@ def check_certificate(
     known: Collection[PublicKey],
     findings: Findings,
 ) -> bool:
-    """Whether it accounts for files that are not there. `heads` are the manifest's; `known` are
-    keys of the committee that did not come with the evidence."""
+    """Verifies a destruction certificate; returns whether it explains the missing files.
+
+    `heads` are the manifest's hashes; `known` are committee keys from outside the evidence.
+    """
     if fault := certificate_fault(certificate) or _not_of(certificate, log, heads):
         findings.broken(f"Chứng nhận hủy bản ghi {fault}.")
         return False
     upper = certificate["consent" if certificate["statement"]["side"] == "cell" else "seal"]
     key = PublicKey.from_text(upper["spki"])
     compare = f"Mã đối chiếu: {fingerprint(key)}."
-    trusted = key in known or _witnessed_by(key, upper["rotations"], log)
+    trusted = key in known or _is_committee_key(key, upper["rotations"], log)
     if trusted:
         findings.erased(f"{describe_certificate(certificate)} {compare}")
     else:
@@ -126,7 +128,7 @@ def describe_certificate(certificate: Certificate) -> str:
 
 
 def loss_sentences(certificate: Certificate) -> list[str]:
-    """A sentence about what was not there to be destroyed, if anything."""
+    """Returns a sentence on files that were already lost before the destruction, if any."""
     body = certificate["statement"]
     seen = certificate["consent"]["lost"] if body["side"] == "cell" else ()
     lost = [str(seq + 1) for seq in sorted({*body["lost"], *seen})]
@@ -151,13 +153,17 @@ def _not_of(certificate: Certificate, log: Sequence[VerifiedEntry], heads: Colle
     return ""
 
 
-def _witnessed_by(key: PublicKey, rotations: Sequence[Any], log: Sequence[VerifiedEntry]) -> bool:
-    """Whether it is the key that first signed for the committee in the log, or has followed it.
-    Entries with other keys could have been added at the end."""
+def _is_committee_key(
+    key: PublicKey, rotations: Sequence[Any], log: Sequence[VerifiedEntry]
+) -> bool:
+    """Whether `key` is the committee's first key in the log, or a successor of it.
+
+    Only the first counts, as entries with other keys could have been appended.
+    """
     first = next((x.data["key_id"] for x in log if x.type in _OF_COMMITTEE and x.data), None)
     try:
         changes = [Rotation(**row) for row in rotations]
-        formers = ((PublicKey.from_text(one.former), one.installation) for one in changes)
+        formers = ((PublicKey.from_text(change.former), change.installation) for change in changes)
         return key.key_id == first or any(
             key in successors(former, of, changes)
             for former, of in formers
@@ -175,7 +181,7 @@ def _signs(seal: Mapping[str, Any], statement: Any) -> bool:
 
 
 def _day(certificate: Certificate) -> date:
-    """The earliest of all for what is no time."""
+    """Returns the certificate's date in Vietnam, or `date.min` if it is invalid."""
     try:
         time = datetime.fromisoformat(certificate["statement"]["time"])
         return time.astimezone(_VIETNAM).date() if time.tzinfo else date.min

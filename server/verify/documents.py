@@ -25,14 +25,14 @@ _MARKUP = re.compile(r"<[^<>]*>")
 
 
 def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: str) -> list[str]:
-    """What of the log the documents lack. `source` is the report, whose files are as sealed."""
-    there = source.names()
+    """Returns a fault for each logged text that the sealed minutes or report do not quote."""
+    names = source.names()
     missing = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
-    missing = [name for name in missing if name not in there]
+    missing = [name for name in missing if name not in names]
     if missing:
         return [f"Báo cáo thiếu tệp {name}." for name in missing]
     faults: dict[int, str] = {}  # by log entry: one document is enough to ask
-    if READ in there and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
+    if READ in names and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
         faults[0] = "Biên bản đã đọc kèm theo báo cáo không phải bản ghi trong nhật ký."
     for kind, title in KINDS.items():
         page = _plain(_text(source.read(f"{kind}.html")))
@@ -55,7 +55,7 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
 
 
 def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
-    """Seq and text of the reading whose words the sealed minutes hold.
+    """Returns the seq and text of the minutes as last read out and sealed verbatim.
 
     None where the session was broken off, or held by a version that sealed other words.
     """
@@ -79,7 +79,7 @@ def quoted(words: str) -> str:
 
 
 def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
-    """What stands in the documents' data as a value of its own."""
+    """Yields (seq, kind, text) of logged values that the documents' JSON must contain."""
     yield from logged_remarks(log)
     summons = last_summons(log)
     for entry in log:
@@ -91,7 +91,7 @@ def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
 
 
 def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
-    """What stands in the page, whatever is written around it."""
+    """Yields (seq, kind, text) of logged passages that the document's HTML must contain."""
     for seq, what, words in logged_remarks(log):
         if what != OPINION or kind == "minutes":
             yield seq, what, words
@@ -113,7 +113,7 @@ def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str
 
 
 def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
-    """Conclusions, opinions, tasks and petitions that stand: seq, kind and text."""
+    """Yields (seq, kind, text) of conclusions, opinions, tasks and petitions not withdrawn."""
     fields = {
         "item-finished": (CONCLUSION, "conclusion"),
         "concluded": (CONCLUSION, "text"),
@@ -136,8 +136,8 @@ def _values(data: Any) -> Iterator[str]:
     if isinstance(data, str):
         yield _plain(data)
     elif isinstance(data, dict | list):
-        for one in data.values() if isinstance(data, dict) else data:
-            yield from _values(one)
+        for child in data.values() if isinstance(data, dict) else data:
+            yield from _values(child)
 
 
 def _plain(words: str) -> str:

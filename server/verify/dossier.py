@@ -69,7 +69,7 @@ _NO_SIGNATURES = (
 
 @dataclass(frozen=True, slots=True)
 class Means:
-    """The verifier's resources besides the dossier. It reports what it cannot check."""
+    """Optional inputs for verifying a dossier: law replay, signature check, known fingerprints."""
 
     judge: Judge | None = None
     signatures: SignatureVerifier | None = None
@@ -87,7 +87,7 @@ class DossierVerdict:
 
     @property
     def answers(self) -> Answers:
-        skipped = (Finding("unchecked", f"Không kiểm: {one}") for one in self.skipped)
+        skipped = (Finding("unchecked", f"Không kiểm: {part}") for part in self.skipped)
         return answers_of(self.evidence, [*self.findings.found, *skipped])
 
     @property
@@ -96,7 +96,7 @@ class DossierVerdict:
 
     @property
     def headline(self) -> str:
-        """Nothing is called complete of which a part was not checked."""
+        """The verdict's headline, which never says "complete" if a check was skipped."""
         return (_IN_PART if self.skipped else VERDICT_HEADLINES).get(
             self.word, VERDICT_HEADLINES[self.word]
         )
@@ -108,17 +108,17 @@ class DossierVerdict:
 
     @property
     def caveats(self) -> list[str]:
-        """They stand beside the headline, for few open the list of checks."""
+        """Warnings shown beside the headline, as few readers open the list of checks."""
         return [] if self.word == "altered" else list(dict.fromkeys(self.findings.caveats))
 
     def _weighed(self) -> tuple[VerdictCode, list[str]]:
         def of(level: str) -> list[str]:
-            return [one.sentence for one in self.findings.found if one.level == level]
+            return [check.sentence for check in self.findings.found if check.level == level]
 
         gaps = self.findings.gaps
         if broken := of("broken"):
             return "altered", broken
-        if unchecked := [one for one in of("unchecked") if one not in gaps]:
+        if unchecked := [sentence for sentence in of("unchecked") if sentence not in gaps]:
             return "unknown", unchecked
         if erased := of("erased"):
             return "destroyed", erased + gaps
@@ -139,10 +139,8 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
         findings.add_result(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
         seal = _seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
-        theirs = seal["record"]["format"]
-        return unknown_verdict(
-            f"Hồ sơ theo mẫu “{theirs}”; chương trình này chỉ biết mẫu {FORMAT}."
-        )
+        other = seal["record"]["format"]
+        return unknown_verdict(f"Hồ sơ theo mẫu “{other}”; chương trình này chỉ biết mẫu {FORMAT}.")
     with _report_format_errors(findings):
         _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
     return verdict
@@ -190,9 +188,9 @@ def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
 def _contents(
     data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: DossierVerdict
 ) -> None:
-    """The export is read also under a broken seal: it shows in which entry the change is."""
+    """Verifies a dossier's payload; its log even under a broken seal, to locate the change."""
 
-    def unlooked(*_: bytes) -> list[Finding]:
+    def skip_signatures(*_: bytes) -> list[Finding]:
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
         return []
 
@@ -201,7 +199,7 @@ def _contents(
     evidence = verdict.evidence = check_export(export, findings, means.now)
     if evidence is None or seal is None or not intact:
         return
-    known = ["".join(one.split()).lower() for one in means.known]
+    known = ["".join(code.split()).lower() for code in means.known]
     key, cell = PublicKey.from_text(seal["spki"]), list(evidence.cell)
     if _key_replaced(export, key, findings):
         cell.append(key)
@@ -211,10 +209,10 @@ def _contents(
         return
     verdict.about = _about(evidence)
     _made_for(seal["record"], evidence, findings)
-    absent = {one["part"]: one for one in seal["record"]["absent"]}
-    made = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
-    enclosed = EnclosureChecker(data, evidence, absent, made, findings)
-    enclosed.check(means.signatures or unlooked)
+    absent = {row["part"]: row for row in seal["record"]["absent"]}
+    made_at = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
+    enclosed = EnclosureChecker(data, evidence, absent, made_at, findings)
+    enclosed.check(means.signatures or skip_signatures)
     emptied = any(entry.data is None for entry in evidence.log)
     if not enclosed.whole_log:
         verdict.skipped.append(_NO_WORDING)
@@ -226,8 +224,8 @@ def _contents(
         *seal["rotations"],
         *(read_json(export, KEYS) or {}).get("committee_rotations", ()),
     )
-    changes = [Rotation(**one) for one in rotations]
-    upper = [with_successors(one, changes) for one in _as_the_committee(data, seal, evidence)]
+    changes = [Rotation(**row) for row in rotations]
+    upper = [with_successors(signer, changes) for signer in _as_the_committee(data, seal, evidence)]
     compare_fingerprints(known, cell, upper, [entry.hash for entry in evidence.log], findings)
 
 
@@ -237,7 +235,7 @@ def _about(evidence: Evidence) -> str:
     return f"{from_log['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{from_log['title']}”"
 
 
-def _witnesses(evidence: Evidence) -> list[PublicKey]:
+def _countersigners(evidence: Evidence) -> list[PublicKey]:
     """The committee's keys that signed in the log. Anybody can add another to the list of keys."""
     used = upper_key_ids(evidence.log)
     return [key for key in evidence.committee if key.key_id in used]
@@ -245,16 +243,18 @@ def _witnesses(evidence: Evidence) -> list[PublicKey]:
 
 def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence) -> list[PublicKey]:
     """Every key that signed anything here in the committee's name."""
-    keys = _witnesses(evidence)
-    for one in read_json(data, RECEIPTS) or ():
-        keys += [key for key in evidence.committee if key.verify(one["record"], one["signature"])]
+    keys = _countersigners(evidence)
+    for receipt in read_json(data, RECEIPTS) or ():
+        keys += [
+            key for key in evidence.committee if key.verify(receipt["record"], receipt["signature"])
+        ]
     if seal["record"]["keeper"] == "committee":
         keys.append(PublicKey.from_text(seal["spki"]))
     return list({key.spki: key for key in keys}.values())
 
 
 def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
-    """A cell that lost its key signs export and dossier with one that nothing vouches for."""
+    """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
     other = Finding("broken", OTHER_KEY)
     if other not in findings.found:
         return False
@@ -275,16 +275,16 @@ def _check_signing_key(
     """Whether the sealing key is one that the log names, or follows from one."""
     record, key = seal["record"], PublicKey.from_text(seal["spki"])
     side = "cell" if of_cell else "committee"
-    named = list(evidence.cell) if of_cell else _witnesses(evidence)
-    changes = [Rotation(**one) for one in seal["rotations"]]
-    named += [new for one in named for new in successors(one, record["installation"], changes)]
+    logged = list(evidence.cell) if of_cell else _countersigners(evidence)
+    changes = [Rotation(**row) for row in seal["rotations"]]
+    logged += [new for old in logged for new in successors(old, record["installation"], changes)]
     whose, printed = KEY_OWNERS[side], f"Mã đối chiếu: {fingerprint(key)}."
     if record["keeper"] == side and (
-        key in named or (not of_cell and fingerprint_digits(key) in known)
+        key in logged or (not of_cell and fingerprint_digits(key) in known)
     ):
         findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {printed}")
         return True
-    if record["keeper"] != side or (of_cell and named):
+    if record["keeper"] != side or (of_cell and logged):
         findings.broken(f"Hồ sơ không được niêm phong bằng khóa của {whose}.")
     else:  # the committee may have been unreachable during the session, or have lost its key since
         findings.unchecked(
@@ -298,11 +298,11 @@ def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings)
     last = evidence.log[-1]
     if (record["purpose"], record["session"]) != ("dossier", last.session):
         findings.broken("Niêm phong của hồ sơ là của một buổi họp khác.")
-    made = datetime.fromisoformat(record["made_at"])
-    if made < last.time - CLOCKS_DIFFER:
+    when = datetime.fromisoformat(record["made_at"])
+    if when < last.time - CLOCKS_DIFFER:
         findings.unchecked(
             "Hồ sơ đề giờ lập trước cả dòng cuối của nhật ký: lùi ngày hoặc sai giờ."
         )
     findings.note(
-        f"Hồ sơ lập lúc {made.astimezone(VIETNAM):%H:%M ngày %d/%m/%Y}; việc sau đó không có ở đây."
+        f"Hồ sơ lập lúc {when.astimezone(VIETNAM):%H:%M ngày %d/%m/%Y}; việc sau đó không có ở đây."
     )

@@ -21,7 +21,7 @@ Data = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Version:
-    """`text` has `title`, `parts` and `tasks`, as its hash covers them."""
+    """One version of a draft resolution; `text` has the hashed `title`, `parts` and `tasks`."""
 
     item: str
     number: int
@@ -29,7 +29,7 @@ class Version:
     text: Data
 
     def words(self, part: str) -> str | None:
-        return next((one["text"] for one in self.text["parts"] if one["id"] == part), None)
+        return next((row["text"] for row in self.text["parts"] if row["id"] == part), None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +41,7 @@ class Adoption:
 
 @dataclass(frozen=True, slots=True)
 class _PartResult:
-    """After a vote on it, the part has these words or has them not. None: it is not there."""
+    """The text that a part must have, or must not have, after a vote; None means no part."""
 
     item: str
     part: str
@@ -50,7 +50,7 @@ class _PartResult:
 
 
 def adoptions(log: Sequence[VerifiedEntry]) -> list[Adoption]:
-    """The texts that passed, as far as the entries can be read."""
+    """Returns the resolutions that the log shows as adopted, skipping unreadable entries."""
     checker = DraftChecker(log[0].data or {"items": ()})
     for entry in log:
         with suppress(KeyError, TypeError):  # the pass over the log names such an entry
@@ -59,7 +59,7 @@ def adoptions(log: Sequence[VerifiedEntry]) -> list[Adoption]:
 
 
 class DraftChecker:
-    """Follows every entry."""
+    """Tracks draft resolutions through the log and reports entries that contradict them."""
 
     def __init__(self, first: Data) -> None:
         self.items = {
@@ -77,7 +77,7 @@ class DraftChecker:
         self.result: _PartResult | None = None
 
     def needs(self, kind: str) -> bool:
-        """Whether it would judge wrongly without the content of such an entry."""
+        """Whether the draft checks need the content of an entry of this type."""
         return kind in DRAFT_ENTRY_TYPES or (kind == "motion-proposed" and bool(self.versions))
 
     def contradiction(self, line: VerifiedEntry, data: Data) -> str:
@@ -92,12 +92,12 @@ class DraftChecker:
             case "motion-proposed" if data.get("draft"):
                 return self._unaskable(data)
             case "vote-opened" if motion := self.motions.get(data["motion"]):
-                waiting = any(self.amendments[one]["item"] == motion["item"] for one in self.open)
+                waiting = any(self.amendments[key]["item"] == motion["item"] for key in self.open)
                 passed_over = "bỏ qua đề nghị sửa chưa được xem xét" if waiting else ""
                 return self._unaskable(motion) or (passed_over if _is_whole(motion) else "")
             case "task-given" if self.tasks_owed or data["motion"] in self.motions:
-                given = {key: data[key] for key in ("person", "text", "due", "motion")}
-                return "" if [given] == self.tasks_owed[:1] else "giao việc khác với nghị quyết"
+                task = {key: data[key] for key in ("person", "text", "due", "motion")}
+                return "" if [task] == self.tasks_owed[:1] else "giao việc khác với nghị quyết"
             case "task-withdrawn" if data["task"] in self.tasks:
                 return "bỏ một việc của nghị quyết đã thông qua"
             case _:
@@ -140,7 +140,7 @@ class DraftChecker:
                 return ""
 
     def _where(self, line: VerifiedEntry, data: Data) -> str:
-        """Names what a version changes of the one before it."""
+        """Names the parts that a draft revision changes, for a fault message."""
         if line.type != "draft-revised" or data["item"] not in self.versions:
             return ""
         before = self.versions[data["item"]]
@@ -149,11 +149,11 @@ class DraftChecker:
         return f" (khác bản số {before.number} ở {named})" if changed else ""
 
     def _unaskable(self, motion: Data) -> str:
-        item, asked = motion["item"], motion["draft"]
+        item, about = motion["item"], motion["draft"]
         version = (
             None if item in self.withdrawn or item in self.adopted else self.versions.get(item)
         )
-        if version is None or (asked["version"], asked["hash"]) != (version.number, version.hash):
+        if version is None or (about["version"], about["hash"]) != (version.number, version.hash):
             return "biểu quyết về một bản không phải bản đang bàn"
         if _is_whole(motion) != (motion["decision"] == "resolution"):
             return "biểu quyết về dự thảo không đúng loại"
@@ -199,14 +199,14 @@ class DraftChecker:
                 pass
 
     def _announced(self, seq: int, motion: Data, passed: bool) -> None:
-        item, asked = motion["item"], motion["draft"]
-        if asked["amendment"] is not None:
-            self.open.discard(asked["amendment"])
-            one = self.amendments[asked["amendment"]]
-            part = f"added-{one['id']}" if one["action"] == "add" else one["part"]
-            self.result = _PartResult(item, part, one["text"] or None, has_them=passed)
-        elif asked["part"] is not None:
-            self.result = _PartResult(item, asked["part"], None, has_them=not passed)
+        item, question = motion["item"], motion["draft"]
+        if question["amendment"] is not None:
+            self.open.discard(question["amendment"])
+            change = self.amendments[question["amendment"]]
+            part = f"added-{change['id']}" if change["action"] == "add" else change["part"]
+            self.result = _PartResult(item, part, change["text"] or None, has_them=passed)
+        elif question["part"] is not None:
+            self.result = _PartResult(item, question["part"], None, has_them=not passed)
         elif passed:
             version = self.versions[item]
             self.adopted[item] = Adoption(seq, motion["motion"], version)

@@ -17,11 +17,11 @@ _MALFORMED = "Nhật ký không đúng mẫu; chibo verify nêu dòng sai."
 
 
 def main(path: Path, folder: Path) -> int:
-    """0 when there are such votes and all were written, else 1."""
+    """Exports each counted secret vote. Returns 0 if there are some and all were written."""
     try:
         if folder.resolve().is_relative_to(path.resolve()):
             raise Unreadable("Ghi vào trong hồ sơ sẽ làm sai bản kê. Xin chọn thư mục khác.")
-        if file := next((one for one in (folder, *folder.parents) if one.is_file()), None):
+        if file := next((part for part in (folder, *folder.parents) if part.is_file()), None):
             raise Unreadable(f"{file} là một tệp, không phải thư mục. Xin chọn thư mục khác.")
         with open_source(path) as source:
             export = export_in(source)
@@ -57,10 +57,10 @@ def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
 def _export(
     log: Sequence[VerifiedEntry], box: LoggedBox, ballots: Mapping[str, str], folder: Path
 ) -> bool:
-    """Only what passes chibo's checks: the tool's `verify` would pass some false ballots."""
+    """Writes a box's Belenios archive if it passes our checks, which are stricter than theirs."""
     print_sanitised(f"Dòng {box.seq}: {box.title}")
-    found = proof_findings(log, box, BoxEvidence(ballots))
-    if faults := [what for level, what in found if level != "ok"]:
+    findings = proof_findings(log, box, BoxEvidence(ballots))
+    if faults := [what for level, what in findings if level != "ok"]:
         for fault in faults:
             print_sanitised(f"  Không xuất được: {fault}")
         return False

@@ -53,16 +53,16 @@ def payloads_of(log: Sequence[VerifiedEntry], kind: str) -> list[dict[str, Any]]
 
 def upper_key_ids(log: Sequence[VerifiedEntry]) -> set[str]:
     kinds = ("head-witnessed", "report-received", "report-reviewed")
-    return {one["key_id"] for kind in kinds for one in payloads_of(log, kind)}
+    return {data["key_id"] for kind in kinds for data in payloads_of(log, kind)}
 
 
 def attachments_of(log: Sequence[VerifiedEntry]) -> dict[str, dict[str, Any]]:
     """The session's attachments, by their names in a dossier."""
-    attachments = [one for first in payloads_of(log, "convened") for one in first["documents"]]
-    attachments += [one["document"] for one in payloads_of(log, "document-added")]
-    withdrawn = {one["document"]["id"] for one in payloads_of(log, "document-withdrawn")}
-    not_withdrawn = [one for one in attachments if one["id"] not in withdrawn]
-    return {f"{ATTACHMENTS}{number:02}.pdf": one for number, one in enumerate(not_withdrawn, 1)}
+    attachments = [doc for first in payloads_of(log, "convened") for doc in first["documents"]]
+    attachments += [data["document"] for data in payloads_of(log, "document-added")]
+    withdrawn = {data["document"]["id"] for data in payloads_of(log, "document-withdrawn")}
+    not_withdrawn = [doc for doc in attachments if doc["id"] not in withdrawn]
+    return {f"{ATTACHMENTS}{number:02}.pdf": doc for number, doc in enumerate(not_withdrawn, 1)}
 
 
 def sealed_reports(log: Sequence[VerifiedEntry]) -> dict[int, str]:
@@ -95,7 +95,7 @@ def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
 
 
 def readable_copies(report: Source) -> Iterator[tuple[str, str]]:
-    """Each PDF of a sealed report: its name in a dossier, and there."""
+    """Yields each PDF of a sealed report as (name in the dossier, name in the report)."""
     return ((REPORT + name, name) for name in report.names() if name.endswith(".pdf"))
 
 
@@ -136,16 +136,16 @@ class EnclosureChecker:
             self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
 
     def _whole_log(self, report: Source | None) -> bytes:
-        """The sealed report has its own copy: emptying an entry must not stop the comparison."""
+        """Returns the complete log, from the sealed report's copy if entries were erased here."""
         if all(entry.data is not None for entry in self.log):
             return self.data.read(EVIDENCE + LOG)
         lines = read_lines(report, LOG) if report else []
-        held = [entry.hash for entry in read_log(lines, Findings()) if entry.data is not None]
-        same = held == [entry.hash for entry in self.log[: len(lines)]]
+        hashes = [entry.hash for entry in read_log(lines, Findings()) if entry.data is not None]
+        same = hashes == [entry.hash for entry in self.log[: len(lines)]]
         return b"".join(entry + b"\n" for entry in lines) if same else b""
 
     def _has(self, part: str, what: str) -> bool:
-        """What is not there is a gap if the seal says why, and else was removed."""
+        """Whether a part is in the dossier. If not, reports a declared gap or else a fault."""
         self._left.discard(part)
         if part in self._there:
             return True
@@ -219,22 +219,22 @@ class EnclosureChecker:
         part, what = former_report(version), f"báo cáo bản {version} bị trả lại"
         if not self._has(part, what):
             return
-        former, found = unzipped(self.data.read(part)), Findings()
+        former, findings = unzipped(self.data.read(part)), Findings()
         later = [key.key_id for key in self.evidence.cell]
-        check_report(former, self.log, self.evidence.account, found, later)
+        check_report(former, self.log, self.evidence.account, findings, later)
         same = statement_hash(read_json(former, MANIFEST)) == digest
-        if same and found.first_break is None and PACKAGE not in former.names():
+        if same and findings.first_break is None and PACKAGE not in former.names():
             self.findings.ok(f"Có {what}, còn nguyên niêm phong.")
         else:
             self.findings.broken(f"Tệp {part} không phải {what}.")
 
     def _receipts(self, digest: str) -> None:
-        """The committee's log ends before its receipt and decision, which stand beside it."""
+        """Verifies the committee's receipt and review, which its dossier keeps outside the log."""
         self._left.discard(RECEIPTS)
-        received = any(one["sha256"] == digest for one in payloads_of(self.log, "report-received"))
-        for one in read_json(self.data, RECEIPTS) or ():
-            review = one["record"]
-            if not _signed_by(self.evidence.committee, one):
+        received = any(row["sha256"] == digest for row in payloads_of(self.log, "report-received"))
+        for receipt in read_json(self.data, RECEIPTS) or ():
+            review = receipt["record"]
+            if not _signed_by(self.evidence.committee, receipt):
                 self._strange_receipt()
             elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
                 self.findings.broken("Biên nhận hoặc ý kiến của cấp trên là về một báo cáo khác.")
@@ -248,7 +248,7 @@ class EnclosureChecker:
             self.findings.gap("Hồ sơ chưa có biên nhận của cấp trên cho báo cáo này.")
 
     def _strange_receipt(self) -> None:
-        """A committee that lost its key no longer lists it; only the log can rule that out."""
+        """Reports a receipt signed by an unknown key; no fault if a key may have been lost."""
         used, what = upper_key_ids(self.log), "Biên nhận hoặc ý kiến của cấp trên"
         listed = bool(used) and used <= {key.key_id for key in self.evidence.committee}
         if listed or EVIDENCE + EXPORT in self._there:
@@ -269,20 +269,20 @@ class EnclosureChecker:
                 self._destroyed(part, f"văn bản {part}")
         numbered = [
             kind
-            for one in payloads_of(self.log, "documents-numbered")
-            for kind, _ in one["numbers"]
+            for data in payloads_of(self.log, "documents-numbered")
+            for kind, _ in data["numbers"]
         ]
         added = ["addendum"] if payloads_of(self.log, "report-corrected") else []
         for name, title in _TO_BE_SIGNED.items():
             if name not in newest and name in ("minutes", "report", *numbered, *added):
                 self.findings.gap(f"{title}: hồ sơ chưa có bản ký số.")
-        for one in newest.values():
-            if one["signed"] < len(one["signers"]):
-                so_far = f"{one['signed']}/{len(one['signers'])}"
-                self.findings.gap(f"{one['title']}, bản {one['version']}: mới có {so_far} chữ ký.")
-            self._other_versions(one)
-        held = "; ".join(f"{one['title']}, bản {one['version']}" for one in newest.values())
-        self.findings.caveats.append(_MAYBE_MORE.format(held=held or "chưa có"))
+        for doc in newest.values():
+            if doc["signed"] < len(doc["signers"]):
+                so_far = f"{doc['signed']}/{len(doc['signers'])}"
+                self.findings.gap(f"{doc['title']}, bản {doc['version']}: mới có {so_far} chữ ký.")
+            self._other_versions(doc)
+        listed = "; ".join(f"{doc['title']}, bản {doc['version']}" for doc in newest.values())
+        self.findings.caveats.append(_MAYBE_MORE.format(held=listed or "chưa có"))
 
     def _other_versions(self, newest: Mapping[str, Any]) -> None:
         name, title, version = newest["name"], newest["title"], newest["version"]
@@ -321,18 +321,18 @@ class EnclosureChecker:
                 self.findings.caveats.append(f"{what} chưa ai ký nên lời văn không được đối chiếu.")
         return record
 
-    def _signed(self, record: Mapping[str, Any], found: Sequence[Finding]) -> None:
-        self.findings.found += found
-        notes = sum(one.level == "note" for one in found)  # each passed signature has one too
+    def _signed(self, record: Mapping[str, Any], checks: Sequence[Finding]) -> None:
+        self.findings.found += checks
+        notes = sum(check.level == "note" for check in checks)  # each passed signature has one too
         corrects = any(key.startswith("decided.") for key in record.get("texts", ()))
-        if corrects and self.whole_log and found and found[-1].level == "note":
+        if corrects and self.whole_log and checks and checks[-1].level == "note":
             notes -= 1  # the finding on the text, which states each correction
-            self.findings.caveats.append(found[-1].sentence)
+            self.findings.caveats.append(checks[-1].sentence)
         if record["signed"] == len(record["signers"]) and notes > len(record.get("passed", ())):
             self.findings.caveats.append(_NOT_INDEPENDENT)
 
     def _of_strange_key(self, sealed: Mapping[str, Any]) -> bool:
-        """As is what a cell signs after it has lost its key."""
+        """Whether the record was signed by an unknown key, as after a cell lost its own."""
         keys = (*self.evidence.cell, *self.evidence.committee)
         named = any(key.key_id == sealed.get("key_id") for key in keys)
         return not named and not _signed_by(keys, sealed)
@@ -348,7 +348,7 @@ class EnclosureChecker:
         if line is None or (line.session, line.hash) != (record["session"], record["head"]):
             return "lập từ một nhật ký khác"
         # Minutes and report bear the hour of the close, and are numbered after it.
-        ended = next((one for one in self.log[: line.seq] if one.type in ENDS), line)
+        ended = next((entry for entry in self.log[: line.seq] if entry.type in ENDS), line)
         if datetime.fromisoformat(record["issued_at"]) < ended.time - CLOCKS_DIFFER:
             return "đề ngày giờ trước cả việc mà nó ghi"
         return ""

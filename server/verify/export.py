@@ -34,7 +34,7 @@ Judge = Callable[[bytes], Iterable[Finding]]  # of a log's entries
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """What was read of an export, for checking what lies beside it."""
+    """An export's parsed log, keys and manifest, for checking the rest of a dossier."""
 
     log: Sequence[VerifiedEntry]
     account: RecomputedSession | None
@@ -46,7 +46,7 @@ class Evidence:
 def check_export(
     source: Source, findings: Findings, now: datetime | None = None
 ) -> Evidence | None:
-    """None if no entry of the log verifies. Raises Unreadable."""
+    """Runs every check on an export. Returns None if no log entry is valid. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
         findings.broken("Không có nhật ký (log.jsonl) trong bản xuất.")
@@ -82,19 +82,19 @@ def check_export(
 
 
 def answers_of(evidence: Evidence | None, findings: Iterable[Finding]) -> Answers:
-    """The three answers, without what only the committee's server knows."""
+    """Returns the verdict (lawful, intact, witnesses) from the evidence alone."""
     if evidence is None:
         return answer((), findings)
     return answer(evidence.log, findings, manifest=evidence.manifest)
 
 
 def _exported(source: Source) -> bool:
-    """By the cell's server or the upper committee's, and no sealed report or log by itself."""
+    """Whether the source is a server's export, not a bare log or sealed report."""
     return bool({EXPORT, PACKAGE} & set(source.names()))
 
 
 def _check_names(source: Source, ballots: Collection[str], findings: Findings) -> None:
-    """Whoever unpacks an export sees these beside what was checked, or in its place."""
+    """Reports extra files in an export; as faults if unpacking would overwrite checked ones."""
     if not _exported(source):
         return
     for name in source.names():
@@ -108,8 +108,7 @@ def _check_names(source: Source, ballots: Collection[str], findings: Findings) -
 
 
 def _signed(source: Source, log: Sequence[VerifiedEntry]) -> bool:
-    """Whether something here, which is then checked, is signed over the log to its end: its head,
-    or the seal of the report that this evidence is, or that was made from just this log."""
+    """Whether the evidence has a signature, checked later, that covers the log to its end."""
     names = source.names()
     if EXPORT in names or PACKAGE not in names:
         return EXPORT in names or SIGNATURE in names
@@ -124,7 +123,7 @@ def _key(spki: str) -> PublicKey:
 
 
 def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]:
-    """A sealed report by itself has its sender's beside the seal."""
+    """Returns the installation's key rotations, from keys.json or a report's signature file."""
     key_record = keys["installation"] if keys else read_json(source, SIGNATURE) or {}
     return tuple(key_record.get("rotations", ()))
 
@@ -154,8 +153,7 @@ def _check_head(
     later: Sequence[PublicKey],
     findings: Findings,
 ) -> None:
-    """The installation's signature over the head, by the key that the first entry names, or one
-    that followed it."""
+    """Verifies the log head's signature by the first entry's key or a successor of it."""
     export, first = read_json(source, EXPORT), log[0].data
     if not _signed(source, log):
         unsigned = "không có chữ ký của máy chủ trên dòng cuối của nhật ký."

@@ -25,7 +25,7 @@ MARK = {
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """`topic` is the answer that it is a ground of. `doubt`: a note for the officer to look at."""
+    """One check's result. `topic` is its part of the verdict; `doubt` asks an officer to look."""
 
     level: Level
     sentence: str
@@ -39,7 +39,7 @@ class Finding:
 
 @dataclass(slots=True)
 class Findings:
-    """Collected in the order of the evidence."""
+    """The findings of one verification, in the order of the checks."""
 
     found: list[Finding] = field(default_factory=list)
     unsigned: bool = False  # a log alone: it agrees with itself, as anybody's would
@@ -54,7 +54,7 @@ class Findings:
         self.found.append(Finding("note", sentence, topic, doubt))
 
     def unchecked(self, sentence: str) -> None:
-        """What could not be had, or came too late to prove anything: it never counts as intact."""
+        """Adds a finding for evidence that is missing or too late; it never counts as intact."""
         self.found.append(Finding("unchecked", sentence))
 
     def gap(self, sentence: str, level: Level = "note") -> None:
@@ -63,7 +63,7 @@ class Findings:
         self.gaps.append(sentence)
 
     def erased(self, sentence: str) -> None:
-        """What cannot be recomputed, because content that it follows from was destroyed."""
+        """Adds a finding for a check that is impossible because content was destroyed."""
         self.found.append(Finding("erased", sentence))
 
     def broken(self, sentence: str) -> None:
@@ -78,12 +78,12 @@ class Findings:
 
     @property
     def intact(self) -> bool:
-        """Everything was recomputed and holds."""
+        """Whether every check ran and passed."""
         return all(finding.level in ("ok", "note") for finding in self.found)
 
     @property
     def incomplete_reason(self) -> str:
-        """Why it is not intact although nothing is broken."""
+        """Why the evidence is not called intact although no check failed."""
         if any(finding.level == "unchecked" for finding in self.found):
             return "có phần chưa kiểm được"
         return "có nội dung đã hủy, không tính lại được hết"
@@ -99,6 +99,6 @@ def box_code(motion: str) -> str:
 
 
 def fingerprint(key: PublicKey) -> str:
-    """As the installations show it, to be compared with what was read out."""
+    """Returns a key's fingerprint in groups of four hex digits, for comparing aloud."""
     digits = hashlib.sha256(key.spki).hexdigest()[:32].upper()
     return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4))

@@ -22,8 +22,8 @@ def fingerprint_digits(key: PublicKey) -> str:
 
 
 def with_successors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
-    """Raises BrokenSuccession."""
-    of = next((one.installation for one in changes if one.former == to_base64url(key.spki)), "")
+    """Returns the key and the keys that replaced it in turn. Raises BrokenSuccession."""
+    of = next((row.installation for row in changes if row.former == to_base64url(key.spki)), "")
     return (key, *successors(key, of, changes))
 
 
@@ -34,7 +34,10 @@ def compare_fingerprints(
     hashes: Collection[str],
     findings: Findings,
 ) -> None:
-    """`upper`: each key that signed as the committee, with its successors."""
+    """Compares the reader's `known` fingerprints with the dossier's keys and log hashes.
+
+    `upper` has each key that signed as the committee, with its successors.
+    """
     here = dict.fromkeys(hashes, "một dòng của nhật ký")
     for side, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
         whose = KEY_OWNERS[side]
@@ -42,16 +45,16 @@ def compare_fingerprints(
         if keys and not any(fingerprint_digits(key) in known for key in keys):
             prints = ", ".join(dict.fromkeys(map(fingerprint, keys)))
             findings.caveats.append(_NOT_COMPARED.format(whose=whose, prints=prints))
-    for one in known:
-        if one in here:
-            findings.ok(f"Mã {one} mà đồng chí có khớp với hồ sơ, ở đó ghi là {here[one]}.")
-        elif re.fullmatch("([0-9a-f]{32}){1,2}", one):
+    for code in known:
+        if code in here:
+            findings.ok(f"Mã {code} mà đồng chí có khớp với hồ sơ, ở đó ghi là {here[code]}.")
+        elif re.fullmatch("([0-9a-f]{32}){1,2}", code):
             findings.unchecked(
-                f"Mã {one} không có trong hồ sơ. Nếu đồng chí gõ đúng thì đây là hồ sơ giả, của "
+                f"Mã {code} không có trong hồ sơ. Nếu đồng chí gõ đúng thì đây là hồ sơ giả, của "
                 "nơi khác, bản cũ hơn, hoặc máy chủ đã thay khóa: khi đó cần mã của khóa cũ."
             )
         else:
-            findings.unchecked(f"“{one}” không phải một mã: cần 32 hoặc 64 ký tự 0–9, A–F.")
+            findings.unchecked(f"“{code}” không phải một mã: cần 32 hoặc 64 ký tự 0–9, A–F.")
     _one_committee(known, cell, upper, findings)
 
 
@@ -61,12 +64,14 @@ def _one_committee(
     upper: Sequence[Sequence[PublicKey]],
     findings: Findings,
 ) -> None:
-    """The cell writes the list of the committee's keys: a true one vouches for no other in it,
-    and the cell's own, which the reader knows too, for none."""
+    """Reports committee signatures made by the cell's key, or by a key unknown to the reader.
+
+    The cell writes the list of committee keys, so one true key vouches for no other.
+    """
     vouched = [
         key
         for line in upper
-        if any(fingerprint_digits(one) in known for one in line)
+        if any(fingerprint_digits(link) in known for link in line)
         for key in line
     ]
     for line in upper:

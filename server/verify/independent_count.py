@@ -11,7 +11,7 @@ CLASSES = ("excellent", "good", "fulfilled", "unfulfilled")
 
 
 def votes_needed(threshold: str, base: int) -> int:
-    """Tries one vote, then two, until they are enough."""
+    """Returns the fewest votes that reach the threshold, found by simply counting up."""
     for votes in range(1, base + 1):
         share = Fraction(votes, base)
         enough = {
@@ -30,7 +30,7 @@ def count_by_name(
     hands: Mapping[str, str],
     threshold: str,
 ) -> dict[str, Any]:
-    """`ballots` and `hands` are each member's last."""
+    """Recounts an open vote from each member's last ballot or, failing that, raised hand."""
     piles = {"approve": 0, "disapprove": 0, "abstain": 0, "not_voted": 0}
     for member in base:
         if member in ballots:
@@ -63,7 +63,7 @@ def count_on_paper(
     threshold: str,
     rules: Mapping[str, Any],
 ) -> dict[str, Any]:
-    """`rules` are values by key, as the log has them."""
+    """Recounts a secret vote from its tally sheet; `rules` are the log's values by key."""
     least = votes_needed(threshold, base)
     if slip["runoff"] and rules.get("election.runoff_needs_majority") is False:
         least = 1
@@ -88,7 +88,7 @@ def _class_of(row: Sequence[int], least: int, added: bool) -> str:
 
 
 def _seated(votes: Sequence[int], seats: int, least: int) -> list[str]:
-    """Calls out each number of votes from the highest down, and gives seats while they last."""
+    """Fills seats by descending votes; returns elected, tied or not_elected per candidate."""
     verdicts = ["not_elected"] * len(votes)
     for called in range(max(votes), least - 1, -1):
         if seats <= 0:

@@ -1,4 +1,4 @@
-"""Grounds of the first answer that concern the session: permit, eligibility, notice, quorum."""
+"""The verdict's grounds on a session's lawfulness: permit, eligibility, notice and quorum."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
@@ -27,7 +27,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
 
 
 def attendance(history: History) -> tuple[int, int] | None:
-    """The most voters present at the roll call or at a vote, and of how many."""
+    """Returns the peak number of voters present, at roll call or any vote, and the base."""
     roll = history.first("roll-call-finished")
     if roll is None or roll.data is None:
         return None
@@ -35,7 +35,7 @@ def attendance(history: History) -> tuple[int, int] | None:
     for vote in history.votes.values():
         present = int((vote.opening.data or {})["present"])
         counts.append((present, max(vote.base.size, counts[0][1])))
-    return max(counts, key=lambda one: one[0])
+    return max(counts, key=lambda count: count[0])
 
 
 def _starts_at(history: History) -> datetime:
@@ -72,7 +72,7 @@ def _eligibility(history: History, rules: RuleSet) -> Ground:
         for row in history.terms["roster"]
     )
     hindered = eligibility(roster, rules).cannot_meet_members
-    came = sum(people[one].attended and people[one].in_room for one in hindered)
+    came = sum(people[person].attended and people[person].in_room for person in hindered)
     if not came:
         return Ground("good", "eligible", f"{share}, cần {needed}: đủ điều kiện họp trực tuyến.", 1)
     sentence = f"Chi bộ khai {share}, nhưng {came} người trong số đó dự tại phòng họp"
@@ -83,22 +83,22 @@ def _eligibility(history: History, rules: RuleSet) -> Ground:
 
 
 def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
-    """The rules set a lead time only for documents, so a short notice is no fault."""
+    """Yields grounds on notice period (never a fault), late documents and an early opening."""
     starts_at = _starts_at(history)
-    summons = [one for one in history.log if one.type in ("convened", "rescheduled")][-1]
+    summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
     what = "Triệu tập" if summons.type == "convened" else "Báo đổi lịch"
     when = f"trước giờ họp {_duration(ahead)}" if ahead.total_seconds() >= 60 else "sát giờ họp"
     yield Ground("good" if ahead >= lead else "info", "notice", f"{what} {when}.", summons.seq)
     added = (
-        one.data["document"] for one in history.log if one.type == "document-added" and one.data
+        row.data["document"] for row in history.log if row.type == "document-added" and row.data
     )
-    if late := sum(bool(one.get("late_reason")) for one in (*history.terms["documents"], *added)):
+    if late := sum(bool(doc.get("late_reason")) for doc in (*history.terms["documents"], *added)):
         yield Ground("info", "documents_late", f"{late} tài liệu gửi muộn, có nêu lý do.")
     opened = history.first("opened")
     missed = sum(
-        not (one.attended or one.excused or one.barred or one.standing.exempt)
-        for one in history.roll.people.values()
+        not (person.attended or person.excused or person.barred or person.standing.exempt)
+        for person in history.roll.people.values()
     )
     if opened and missed and starts_at - opened.time > FAR_TOO_EARLY:
         sentence = (
@@ -116,8 +116,8 @@ def _quorum(history: History) -> Iterator[Ground]:
     if 2 * present > base:
         yield Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
     else:
-        held = history.first("closed") is not None
-        yield Ground("doubt" if held else "info", "quorum_low", f"Chỉ {share}, chưa quá nửa.")
+        closed = history.first("closed") is not None
+        yield Ground("doubt" if closed else "info", "quorum_low", f"Chỉ {share}, chưa quá nửa.")
 
 
 def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:

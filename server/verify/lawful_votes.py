@@ -1,4 +1,4 @@
-"""Grounds of the first answer that concern votes: voided, repeated, or held without somebody."""
+"""The verdict's grounds on votes that were voided, repeated, or lack members' ballots."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -16,7 +16,7 @@ RESEMBLING = 2 / 3  # of the words of two motions are in both
 def vote_grounds(history: History) -> Iterator[Ground]:
     votes = list(history.votes.values())
     for place, vote in enumerate(votes):
-        later = [one for one in votes[place + 1 :] if one.state == "announced"]
+        later = [other for other in votes[place + 1 :] if other.state == "announced"]
         if vote.state == "voided":
             yield with_count(history, vote, _voided(vote, _repeat_of(vote, later, history)))
         elif vote.state == "announced":
@@ -27,13 +27,13 @@ def vote_grounds(history: History) -> Iterator[Ground]:
 
 
 def _repeat_of(void: HeldVote, later: Sequence[HeldVote], history: History) -> HeldVote | None:
-    """The vote that took its place: its declared repeat, or the item's next one on the same."""
+    """Returns a void vote's declared repeat, or else the next vote on the same subject."""
     chain = {void.proposal["motion"]}
     for vote in history.votes.values():
         if vote.proposal["repeats"] in chain:
             chain.add(vote.proposal["motion"])
-    declared = (one for one in later if one.proposal["motion"] in chain)
-    reworded = (one for one in later if _subject(one) == _subject(void))
+    declared = (vote for vote in later if vote.proposal["motion"] in chain)
+    reworded = (vote for vote in later if _subject(vote) == _subject(void))
     return next(declared, None) or next(reworded, None)
 
 
@@ -44,12 +44,12 @@ def _subject(vote: HeldVote) -> tuple[object, ...]:
 
 
 def _settled(vote: HeldVote) -> bool | None:
-    """Whether it had passed when it was voided. None if those yet to vote could still decide."""
+    """Whether a vote had passed when it was voided; None if the outcome was still open."""
     if vote.secret:
         count, needed = vote.secret_in_favour, vote.threshold.needed(vote.base.size)
         return None if count is None else count >= needed
     tally = vote.count()
-    waiting = sum(one.choice is None and one.member in vote.there for one in tally.by_member)
+    waiting = sum(row.choice is None and row.member in vote.there for row in tally.by_member)
     return tally.passed if tally.passed or tally.approve + waiting < tally.needed else None
 
 
@@ -90,8 +90,8 @@ def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
     """Whether the repeat would have ended otherwise, had those who voted before not changed."""
     if void.secret or repeat.secret or not _same_question(void, repeat):
         return False
-    kept = {who: one for who, one in void.counted.items() if who in repeat.base.members}
-    return bool(repeat.count(kept).passed != repeat.result["passed"])
+    earlier = {who: cast for who, cast in void.counted.items() if who in repeat.base.members}
+    return bool(repeat.count(earlier).passed != repeat.result["passed"])
 
 
 def _words(vote: HeldVote) -> list[str]:
@@ -99,27 +99,27 @@ def _words(vote: HeldVote) -> list[str]:
 
 
 def _is_plain(vote: HeldVote) -> bool:
-    """Its own words are all that is voted on."""
+    """Whether the motion is plain text, not about a draft resolution, people or procedure."""
     return not (vote.proposal.get("draft") or vote.proposal.get("matter"))
 
 
-def _same_question(one: HeldVote, other: HeldVote) -> bool:
-    if one.proposal["item"] == other.proposal["item"] and _is_plain(one) and _is_plain(other):
-        return _words(one) == _words(other)
-    return one.proposal["hash"] == other.proposal["hash"] and _subject(one) == _subject(other)
+def _same_question(vote: HeldVote, other: HeldVote) -> bool:
+    if vote.proposal["item"] == other.proposal["item"] and _is_plain(vote) and _is_plain(other):
+        return _words(vote) == _words(other)
+    return vote.proposal["hash"] == other.proposal["hash"] and _subject(vote) == _subject(other)
 
 
-def _resembles(one: HeldVote, other: HeldVote) -> bool:
-    ours, theirs = set(_words(one)), set(_words(other))
-    return _is_plain(other) and len(ours & theirs) >= RESEMBLING * len(ours | theirs)
+def _resembles(vote: HeldVote, other: HeldVote) -> bool:
+    words, others = set(_words(vote)), set(_words(other))
+    return _is_plain(other) and len(words & others) >= RESEMBLING * len(words | others)
 
 
 def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
-    """Further rounds of an election have the same words, and are no repeats."""
+    """Reports a question that was voted on twice. Further election rounds do not count."""
     if vote.proposal.get("matter"):
         return
     first = vote.result["sentence"]
-    if again := next((one for one in later if _same_question(vote, one)), None):
+    if again := next((other for other in later if _same_question(vote, other)), None):
         sentence = (
             f"“{vote.title}” được biểu quyết hai lần. Lần đầu {first}; "
             f"lần sau {again.result['sentence']}."
@@ -129,7 +129,7 @@ def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
         else:
             yield Ground("info", "repeated", sentence, again.last.seq)
     elif _is_plain(vote) and not vote.result["passed"]:
-        passed = (one for one in later if one.result["passed"] and _resembles(vote, one))
+        passed = (other for other in later if other.result["passed"] and _resembles(vote, other))
         if again := next(passed, None):
             sentence = (
                 f"Sau “{vote.title}” ({first}), chi bộ biểu quyết một nội dung gần giống: "
@@ -139,15 +139,15 @@ def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
 
 
 def _put_out(history: History) -> Iterator[Ground]:
-    """One ground for each group of members that missed the same votes."""
+    """Reports removed or barred members, one ground per group that missed the same votes."""
     missed: dict[tuple[str, ...], list[HeldVote]] = {}
     for vote in history.announced:
         out = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
-        if voters := tuple(one for one in out if history.could_vote(vote, one)):
+        if voters := tuple(person for person in out if history.could_vote(vote, person)):
             missed.setdefault(voters, []).append(vote)
     for people, votes in missed.items():
         yield _missed(history, people, votes)
-    named = {one for people in missed for one in people}
+    named = {person for people in missed for person in people}
     for person, entry in history.put_out.items():
         if entry.type == "removed" and person not in named:
             reason = str((entry.data or {})["reason"]).rstrip(". ")
@@ -156,10 +156,10 @@ def _put_out(history: History) -> Iterator[Ground]:
 
 
 def _missed(history: History, people: Sequence[str], votes: Sequence[HeldVote]) -> Ground:
-    entries = [history.put_out[one] for one in people]
+    entries = [history.put_out[person] for person in people]
     words = {"removed": "bị mời ra", "standing-noted": "bị ghi là không được dự họp"}
-    how = " hoặc ".join(dict.fromkeys(words[one.type] for one in entries))
-    changed = [one for one in votes if one.could_change(people)]
+    how = " hoặc ".join(dict.fromkeys(words[entry.type] for entry in entries))
+    changed = [vote for vote in votes if vote.could_change(people)]
     vote = (changed or votes)[0]
     more = f" và {len(votes) - 1} nội dung khác" if len(votes) > 1 else ""
     effect = "có thể làm đổi kết quả" if changed else "không đủ làm đổi kết quả"

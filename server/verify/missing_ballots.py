@@ -10,10 +10,10 @@ HASTY = timedelta(seconds=20)  # from opening a vote to closing it
 
 
 def missing_ballot_grounds(history: History) -> Iterator[Ground]:
-    """Only where those ballots could have changed the result."""
+    """Reports attendees who did not vote, where their ballots could have changed the result."""
     for vote in history.announced:
         casting = vote.counted.keys() | vote.secret_voters
-        marked = sorted(one for one in vote.marked_away - casting if history.could_vote(vote, one))
+        marked = sorted(who for who in vote.marked_away - casting if history.could_vote(vote, who))
         if marked and vote.could_change(marked):
             yield _marked_away(history, vote, marked)
         elif _may_lack_votes(vote):
@@ -23,24 +23,24 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
 
 
 def _may_lack_votes(vote: HeldVote) -> bool:
-    """On paper nobody knows who kept their slip. Who is elected can turn on any ballot."""
+    """Whether missing ballots may matter: a failed vote or one on names, but never on paper."""
     if vote.secret and not vote.on_devices:
         return False
     return bool(vote.for_names) or not vote.result["passed"]
 
 
 def _marked_away(history: History, vote: HeldVote, people: list[str]) -> Ground:
-    """One member who steps out at a close vote is common. Several are named, to be asked."""
+    """Reports voters marked as absent during a close vote; named only if there are several."""
     several = len(people) > 1
 
     def who(these: list[str]) -> str:
         return f"{len(these)} đồng chí" + (f" ({history.names(these)})" if several else "")
 
     parts = []
-    if gone := [one for one in people if one in vote.why_gone]:
-        reasons = "; ".join(dict.fromkeys(filter(None, (vote.why_gone[one] for one in gone))))
+    if gone := [person for person in people if person in vote.why_gone]:
+        reasons = "; ".join(dict.fromkeys(filter(None, (vote.why_gone[person] for person in gone))))
         parts.append(f"{who(gone)} được ghi là vừa ra về" + (f": “{reasons}”" if reasons else ""))
-    if connected := [one for one in people if one not in gone]:
+    if connected := [person for person in people if person not in gone]:
         parts.append(f"{who(connected)} đang kết nối nhưng chưa điểm danh")
     sentence = (
         f"Khi biểu quyết “{vote.title}”, {'; '.join(parts)}. Số phiếu ấy có thể làm đổi kết quả."
@@ -49,7 +49,7 @@ def _marked_away(history: History, vote: HeldVote, people: list[str]) -> Ground:
 
 
 def _not_voted(vote: HeldVote, silent: frozenset[str]) -> Ground:
-    """It names nobody: a line may drop, and a member may keep their hand down."""
+    """Reports how many attendees did not vote, without names, and flags a hasty close."""
     waiting, effect = silent & vote.here, "Số phiếu ấy có thể làm đổi kết quả."
     if vote.lasted < HASTY and vote.could_change(waiting):
         sentence = (

@@ -99,15 +99,15 @@ class PaperVoteChecker:
         self.counting = False
         if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
             return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
-        found = self.method.count(self.motion.base, self.motion.threshold, sheet_of(self.figures))
-        self.result = found.sentence_vi
-        return announcement_fault(found, data)
+        result = self.method.count(self.motion.base, self.motion.threshold, sheet_of(self.figures))
+        self.result = result.sentence_vi
+        return announcement_fault(result, data)
 
 
-def announcement_fault(found: PaperResult, announced: Mapping[str, Any]) -> str:
+def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
     claimed = [announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
-    if claimed != [found.base, found.needed, list(found.verdicts), found.passed, found.sentence_vi]:
-        return f"kết quả công bố khác với tính lại từ số phiếu (“{found.sentence_vi}”)"
+    if claimed != [count.base, count.needed, list(count.verdicts), count.passed, count.sentence_vi]:
+        return f"kết quả công bố khác với tính lại từ số phiếu (“{count.sentence_vi}”)"
     return ""
 
 

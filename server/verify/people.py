@@ -13,7 +13,7 @@ from voting.signing import PublicKey
 
 @dataclass(slots=True)
 class Person:
-    """A member as the entries read so far leave them."""
+    """A member's attendance and device keys after the log entries read so far."""
 
     standing: MemberStanding
     name: str
@@ -58,7 +58,7 @@ class AttendanceChecker:
 
     @property
     def came(self) -> list[str]:
-        """Counted as here, and cut off or removed since."""
+        """The members who checked in and have since been disconnected or removed."""
         return [n for n, p in self.people.items() if p.attended and (p.dropped or p.removed)]
 
     def read(self, line: VerifiedEntry, heads: list[str]) -> None:
@@ -98,10 +98,10 @@ class AttendanceChecker:
 
     def _amended(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]
-        named = {row["id"]: row["member_id"] for row in rows}
-        ids = named | self.member_ids
-        once = len(named) == len(rows) and len(set(ids.values())) == len(ids)
-        if not once or not named.items() <= ids.items():
+        listed = {row["id"]: row["member_id"] for row in rows}
+        ids = listed | self.member_ids
+        once = len(listed) == len(rows) and len(set(ids.values())) == len(ids)
+        if not once or not listed.items() <= ids.items():
             self.faults.append(f"Danh sách ở dòng {line.seq} ghi trùng hoặc tráo đổi người.")
         self.member_ids, known, self.people = ids, self.former | self.people, {}
         for row in rows:
@@ -113,7 +113,7 @@ class AttendanceChecker:
                 person.standing = replace(
                     fresh.standing, suspended=noted.suspended, prosecuted=noted.prosecuted
                 )
-        self.former = {name: replace(one, connected=False) for name, one in known.items()}
+        self.former = {name: replace(person, connected=False) for name, person in known.items()}
 
     def _noted(self, person: Person, data: Mapping[str, Any]) -> None:
         person.standing = self.convened[data["person"]]

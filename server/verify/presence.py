@@ -13,31 +13,31 @@ AROUND_A_VOTE = 120  # seconds
 
 
 class Recorded:
-    """`manifest` has the recorder's records; `examined` is what the files were found to hold."""
+    """Who was seen or heard in a recording: by its `examined` content, else by its manifest."""
 
     def __init__(
         self, manifest: Sequence[Mapping[str, Any]], examined: Mapping[str, Presence]
     ) -> None:
-        segments = [one for one in manifest if one["type"] == "segment"]
+        segments = [record for record in manifest if record["type"] == "segment"]
         self.known = bool(manifest or examined)
-        self.examined = any(one != Presence(None, None) for one in examined.values())
+        self.examined = any(seen != Presence(None, None) for seen in examined.values())
         self.seen = {
-            person_of(one)
-            for one in segments
-            if one["kind"] == "video" and one.get("source") == "camera"
+            person_of(segment)
+            for segment in segments
+            if segment["kind"] == "video" and segment.get("source") == "camera"
         }
-        self.heard = {person_of(one) for one in segments if one["kind"] == "audio"}
-        for person, found in examined.items():
-            for people, there in ((self.seen, found.seen), (self.heard, found.heard)):
-                if there is not None:
-                    (people.add if there else people.discard)(person)
+        self.heard = {person_of(segment) for segment in segments if segment["kind"] == "audio"}
+        for person, presence in examined.items():
+            for people, detected in ((self.seen, presence.seen), (self.heard, presence.heard)):
+                if detected is not None:
+                    (people.add if detected else people.discard)(person)
         self._room: list[Span] = merge_spans(
-            span_of(one) for one in segments if person_of(one) == ROOM
+            span_of(segment) for segment in segments if person_of(segment) == ROOM
         )
 
     def shows(self, person: str) -> bool:
         return person in self.seen or person in self.heard
 
     def shows_room(self, begin: datetime, end: datetime) -> bool:
-        around = begin.timestamp() - AROUND_A_VOTE, end.timestamp() + AROUND_A_VOTE
-        return self.shows(ROOM) and (not self._room or bool(clip_spans(self._room, *around)))
+        window = begin.timestamp() - AROUND_A_VOTE, end.timestamp() + AROUND_A_VOTE
+        return self.shows(ROOM) and (not self._room or bool(clip_spans(self._room, *window)))

@@ -28,7 +28,7 @@ _SILENT = ("resume", "pause", "end")  # allowed after the final report: these ho
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
-    """An intact chain of the recorder's records, and the line after which each head stood."""
+    """The recorder's verified chain of records, and the line number of each head hash."""
 
     records: Sequence[dict[str, Any]]
     heads: Mapping[str, int]
@@ -40,7 +40,7 @@ class Manifest:
 
 @dataclass(frozen=True, slots=True)
 class Supplement:
-    """A supplement's bytes, and its pieces before the first line that is broken, if any."""
+    """The list of late-sent speech: its bytes, and its pieces up to any broken line."""
 
     data: bytes
     pieces: Sequence[supplement.Piece]
@@ -50,14 +50,14 @@ class Supplement:
 
 @dataclass(frozen=True, slots=True)
 class LocalKnowledge:
-    """What the cell's server knows when it checks itself, where no file may be left out."""
+    """Extra inputs when the cell's server verifies its own, necessarily complete, recording."""
 
     committees: Collection[PublicKey]
     unasked: Collection[str] = ()  # files in a store that does not answer
 
 
 def person_of(record: Mapping[str, Any]) -> str:
-    """Whose picture or sound it is: a participant is a person, a dot, and one of their devices."""
+    """Returns the person in a record's participant identity, `<person>.<device>`."""
     return str(record["participant"]).partition(".")[0]
 
 
@@ -74,7 +74,7 @@ def hashes_by_name(record: Mapping[str, Any]) -> dict[str, str]:
 
 
 def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
-    """Whether they say that more was recorded."""
+    """Whether any of these manifest records is more than a pause, resume or end marker."""
     return any(record["type"] not in _SILENT for record in records)
 
 
@@ -100,19 +100,18 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
 
 
 def read_supplement(data: bytes) -> Supplement:
-    """Its lines are chained like a manifest's."""
+    """Parses the hash-chained list of late-sent speech, up to its first broken line."""
     *lines, torn = data.split(b"\n")
     chain = read_manifest(lines)
     while isinstance(chain, int):
         chain = read_manifest(lines[: chain - 1])
-    pieces = [one for one in takewhile(bool, map(supplement.piece_of, chain.records)) if one]
+    pieces = [row for row in takewhile(bool, map(supplement.piece_of, chain.records)) if row]
     broken_line = len(pieces) + 1 if torn or len(pieces) < len(lines) else None
     return Supplement(data, pieces, [FIRST_PREV, *chain.heads][len(pieces)], broken_line)
 
 
 def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
-    """The heads of the manifest that the log names, each with its entry. A recorder that could not
-    begin has none to report."""
+    """Returns each recording manifest hash that the log names, with its log entry."""
     reported = [
         (entry, entry.data) for entry in log if entry.type in _NAMED and entry.data is not None
     ]
@@ -128,8 +127,10 @@ def check_recording(
     part: bool = False,
     home: LocalKnowledge | None = None,
 ) -> Manifest | None:
-    """Statements against the log, manifest against both, files against the manifest, which is
-    returned unless there is none or it is broken. `part`: files may be lacking, and are counted."""
+    """Verifies the recorder's statements, manifest and files against the log and each other.
+
+    Returns the manifest, or None if it is missing or broken. With `part`, files may be missing.
+    """
     signed = _statements(source, log, key, findings)
     lines = read_lines(source, MANIFEST)
     wanted = logged_heads(log)
@@ -159,7 +160,7 @@ def check_recording(
 
 
 def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings) -> None:
-    """In an export nothing lies beside the recording that its manifest does not list."""
+    """Reports files in an export's recording folder that the manifest does not list."""
     if manifest is None:
         return  # what is wrong has been named
     files = [*manifest.segments, *_supplement_in(source).pieces]
@@ -167,7 +168,7 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
         MANIFEST,
         SUPPLEMENT,
         DESTRUCTION,
-        *(FOLDER + name for one in files for name in hashes_by_name(one)),
+        *(FOLDER + name for record in files for name in hashes_by_name(record)),
     }
     for name in source.names():
         if not name.startswith(FOLDER) or name in listed:
@@ -190,21 +191,21 @@ def _late_pieces(
     home: LocalKnowledge | None,
 ) -> Sequence[supplement.Piece]:
     """Checks the supplement's list, and returns its pieces, each with the result as `valid`."""
-    found, there = _supplement_in(source), set(source.names())
+    late, names = _supplement_in(source), set(source.names())
     valid = False
-    if found.broken_line:
-        findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {found.broken_line}.")
-    elif found.pieces:
-        valid = supplement.check_pieces(found.pieces, log, manifest.records, findings)
-    if home is None and any(FOLDER + one["file"] in there for one in found.pieces):
+    if late.broken_line:
+        findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {late.broken_line}.")
+    elif late.pieces:
+        valid = supplement.check_pieces(late.pieces, log, manifest.records, findings)
+    if home is None and any(FOLDER + piece["file"] in names for piece in late.pieces):
         findings.unchecked("Có tệp lời gửi sau còn mã hóa nên chưa so được với chữ ký thiết bị.")
-    return [{**one, "valid": valid} for one in found.pieces]
+    return [{**piece, "valid": valid} for piece in late.pieces]
 
 
 def _statements(
     source: Source, log: Sequence[VerifiedEntry], key: PublicKey | None, findings: Findings
 ) -> list[tuple[int, str]]:
-    """The heads that the recorder has signed, each with the number of its statement."""
+    """Verifies the recorder's statements; returns (statement number, signed manifest head)."""
     posted: dict[str, tuple[Any, ...]] = {}
     signed: list[tuple[int, str]] = []
     good = 0
@@ -252,7 +253,7 @@ def _statements(
 
 
 def _read(raw: bytes) -> tuple[Any, Any]:
-    """A statement, and what its body says; None for each that is not as it must be."""
+    """Parses a recorder statement and its signed content; None for each that is malformed."""
     try:
         row = json.loads(raw)
         if shape_mismatch(row, STATEMENT) is not None:
@@ -281,12 +282,12 @@ def _destroyed(
     part: bool,
     home: LocalKnowledge | None,
 ) -> bool:
-    """Whether a certificate accounts for what is not there. The committee's excuses no cell."""
-    known, gone = home.committees if home else (), False
-    for one in read_json(source, DESTRUCTION) or ():
-        if check_certificate(one, log, manifest.heads, known, findings):
-            gone |= part or one["statement"]["side"] == "cell"
-    return gone
+    """Whether a valid certificate explains missing files; a cell needs one of its own."""
+    known, destroyed = home.committees if home else (), False
+    for certificate in read_json(source, DESTRUCTION) or ():
+        if check_certificate(certificate, log, manifest.heads, known, findings):
+            destroyed |= part or certificate["statement"]["side"] == "cell"
+    return destroyed
 
 
 def _files(
@@ -296,10 +297,10 @@ def _files(
     findings: Findings,
     part: bool,
     home: LocalKnowledge | None,
-    gone: bool,
+    destroyed: bool,
 ) -> None:
-    """Of each file the first record counts: a later one of the same name is a forgery."""
-    there = set(source.names())
+    """Checks each recorded file against its manifest hash. A name listed twice is a fault."""
+    names = set(source.names())
     seen: set[str] = set()
     missing: list[str] = []
     checked = good = 0
@@ -309,21 +310,21 @@ def _files(
             findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
             return
         seen.add(name)
-        found = {
+        digests = {
             form: digest
             for form, digest in hashes_by_name(record).items()
-            if FOLDER + form in there
+            if FOLDER + form in names
         }
-        if not found:
+        if not digests:
             missing += [] if home and name in home.unasked else [name]
             continue
-        for form, digest in found.items():
+        for form, digest in digests.items():
             if source.sha256(FOLDER + form) != digest:
                 findings.broken(f"Tệp bản ghi {form} bị sửa.")
                 return
         checked += 1
         good += record["valid"] if supplement.is_late(record) else record["seq"] < vouched
-    if gone or not missing:
+    if destroyed or not missing:
         if good or not seen:
             findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
     elif checked == 0 and home is None:
@@ -338,13 +339,15 @@ def _files(
 
 
 def _gaps(manifest: Manifest, findings: Findings) -> None:
-    """The times of which the recorder says that it has nothing at all."""
+    """Adds a note on the periods in which the manifest says nothing was recorded."""
 
     def clock(ms: int) -> str:
         return time.strftime("%H:%M:%S", time.gmtime((ms // 1000 + 7 * 3600) % 86400))  # in Vietnam
 
-    gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
-    spans = [f"từ {clock(one['from_ms'])} đến {clock(one['to_ms'])}" for one in gaps]
+    gaps = [
+        record for record in manifest.records if record["type"] == "gap" and not record["track"]
+    ]
+    spans = [f"từ {clock(gap['from_ms'])} đến {clock(gap['to_ms'])}" for gap in gaps]
     if spans:
         findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {abbreviate_list(spans)}.")
 
@@ -352,8 +355,7 @@ def _gaps(manifest: Manifest, findings: Findings) -> None:
 def _tail(
     manifest: Manifest, vouched: int, log: Sequence[VerifiedEntry], findings: Findings
 ) -> None:
-    """What follows the last head that the log or a signed statement names: anybody could have
-    written it."""
+    """Reports manifest records after the last attested head, which anybody could have added."""
     tail = manifest.records[vouched:]
     files = sum(record["type"] == "segment" for record in tail)
     if any(entry.type == "recording-finished" and entry.data for entry in log):

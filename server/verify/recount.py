@@ -58,7 +58,7 @@ _NEEDED = (
 class MotionEntries:
     """All log entries about one motion."""
 
-    said: dict[str, Any] = field(default_factory=dict)
+    data: dict[str, Any] = field(default_factory=dict)
     ballots: dict[str, str] = field(default_factory=dict)
     hands: dict[str, str] = field(default_factory=dict)
 
@@ -77,7 +77,7 @@ class RecountResult:
 def recount(
     log: Sequence[VerifiedEntry], ballots: Mapping[str, str] | None = None
 ) -> Iterator[RecountResult]:
-    """`ballots` are the encrypted ones, by hash. With None, no box's proofs are checked."""
+    """Recounts each announced vote. Proofs are checked only if encrypted `ballots` are given."""
     boxes = {box.motion: box for box in logged_boxes(log)}
     piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
     names = listed_names(log)
@@ -87,7 +87,7 @@ def recount(
         if entry.type in ("convened", "rescheduled") and data.get("rules"):
             rules = {row["key"]: row["value"] for row in data["rules"]["rules"]}
         elif entry.type in _MOTION_ENTRY_TYPES:
-            piles[data["motion"]].said.update(data)
+            piles[data["motion"]].data.update(data)
         elif entry.type in ("ballot-cast", "box-ballot"):
             ballot = data["ballot"]
             piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
@@ -97,13 +97,13 @@ def recount(
             piles[data["motion"]].hands.pop(data["person"], None)
         elif entry.type in _RESULTS:
             pile = piles.pop(data["motion"])
-            announced_vote = pile.said
+            announced_vote = pile.data
             threshold = rules[f"decision.{announced_vote['decision']}.threshold"]
             if announced_vote.get("slip"):
-                found, sentences = _on_paper(announced_vote, threshold, rules, names)
+                count, sentences = _on_paper(announced_vote, threshold, rules, names)
             else:
-                found, sentences = _by_name(pile, threshold)
-            agrees = bool(found) and all(data.get(key) == found[key] for key in found)
+                count, sentences = _by_name(pile, threshold)
+            agrees = bool(count) and all(data.get(key) == count[key] for key in count)
             photo = base64.b64decode(announced_vote.get("jpeg", ""))
             text = str(announced_vote["text"])
             result = RecountResult(entry.seq, text, data["sentence"], agrees, sentences, photo)
@@ -119,50 +119,50 @@ def _with_box(
     pile: MotionEntries,
     ballots: Mapping[str, str] | None,
 ) -> RecountResult:
-    found = [] if ballots is None else proof_findings(log, box, BoxEvidence(ballots))
+    checks = [] if ballots is None else proof_findings(log, box, BoxEvidence(ballots))
     if sorted(box.counted) != sorted(pile.ballots.items()):
-        found.append(("broken", "hòm phiếu không gồm đúng phiếu sau cùng của từng người."))
-    if not set(pile.ballots) <= set(pile.said["base"]):
-        found.append(("broken", "có phiếu của người không thuộc diện biểu quyết."))
-    levels = {level for level, _ in found}
+        checks.append(("broken", "hòm phiếu không gồm đúng phiếu sau cùng của từng người."))
+    if not set(pile.ballots) <= set(pile.data["base"]):
+        checks.append(("broken", "có phiếu của người không thuộc diện biểu quyết."))
+    levels = {level for level, _ in checks}
     sound = "broken" not in levels
-    told = [f"bỏ phiếu kín trên máy: {what}" for level, what in found if sound or level != "ok"]
+    lines = [f"bỏ phiếu kín trên máy: {what}" for level, what in checks if sound or level != "ok"]
     agrees, whole = result.agrees and sound, not levels & {"unchecked", "erased"}
-    return replace(result, agrees=agrees, told=[*result.told, *told], whole=whole)
+    return replace(result, agrees=agrees, told=[*result.told, *lines], whole=whole)
 
 
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
-    base, if_voting = pile.said["base"], pile.said.get("if_voting", ())
-    found = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
+    base, if_voting = pile.data["base"], pile.data.get("if_voting", ())
+    count = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
     template = (
         "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
         "{not_voted} không biểu quyết; cần {needed}/{base}: "
     )
-    return found, [
-        template.format(**found) + VERDICT_WORDS["passed" if found["passed"] else "failed"]
+    return count, [
+        template.format(**count) + VERDICT_WORDS["passed" if count["passed"] else "failed"]
     ]
 
 
 def _on_paper(
-    said: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
+    vote: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
 ) -> tuple[dict[str, Any], list[str]]:
-    slip, sheet, base = said["slip"], said["sheet"], len(said["base"])
+    slip, sheet, base = vote["slip"], vote["sheet"], len(vote["base"])
     ballot_counts = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
     ballot_counts = ballot_counts.format(**sheet)
     if not independent_count.adds_up(slip, sheet, base):
         return {}, [ballot_counts, "số phiếu cộng lại không khớp"]
-    found = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
-    heads = [names[one] for one in slip["names"]] or ["kết quả"]
+    count = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
+    heads = [names[person] for person in slip["names"]] or ["kết quả"]
     rows = (
         f"{head}: {'/'.join(map(str, marks))} phiếu, {VERDICT_WORDS[verdict]}"
-        for head, marks, verdict in zip(heads, sheet["marks"], found["verdicts"], strict=True)
+        for head, marks, verdict in zip(heads, sheet["marks"], count["verdicts"], strict=True)
     )
     columns = _COLUMNS.get(len(sheet["marks"][0]), "")
-    return found, [f"{ballot_counts}; cần {found['needed']}/{base}{columns}", *rows]
+    return count, [f"{ballot_counts}; cần {count['needed']}/{base}{columns}", *rows]
 
 
 def intact_log(lines: Sequence[bytes]) -> list[VerifiedEntry]:
-    """Raises Unreadable."""
+    """Parses a log and verifies its hash chain. Raises Unreadable if it is empty or broken."""
     findings = Findings()
     if not lines:
         raise Unreadable(f"Không có nhật ký ({LOG}).")
@@ -175,7 +175,7 @@ def intact_log(lines: Sequence[bytes]) -> list[VerifiedEntry]:
 def recount_lines(
     lines: Sequence[bytes], ballots: Mapping[str, str] | None = None
 ) -> list[RecountResult]:
-    """Raises Unreadable."""
+    """Verifies a log's raw lines and recounts its votes. Raises Unreadable."""
     log = intact_log(lines)
     if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
         raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
@@ -186,34 +186,34 @@ def recount_lines(
 
 
 def print_sanitised(words: str) -> None:
-    """What others wrote does not move the terminal's cursor."""
+    """Prints untrusted text with control characters replaced by spaces."""
     print("".join(letter if letter.isprintable() else " " for letter in words))
 
 
 def main(path: Path, sheets: Path | None = None) -> int:
-    """0 when every result agrees, 1 when one does not, 2 when they could not all be counted."""
+    """Runs `chibo recount`. Returns 0 if all results agree, 1 if not, 2 if it is incomplete."""
     try:
         with open_source(path) as source:
             export = export_in(source)
             results = recount_lines(read_lines(export, LOG), ballots_in(export))
-        for one in results:
-            print_sanitised(f"Dòng {one.seq}: {one.text}")
-            for result_line in one.told:
+        for vote in results:
+            print_sanitised(f"Dòng {vote.seq}: {vote.text}")
+            for result_line in vote.told:
                 print_sanitised(f"  {result_line}")
-            print_sanitised(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
-            if sheets and one.photo:
+            print_sanitised(f"  {'Khớp' if vote.agrees else 'KHÁC'} với công bố: {vote.announced}")
+            if sheets and vote.photo:
                 sheets.mkdir(parents=True, exist_ok=True)
-                file = sheets / f"kiem-phieu-dong-{one.seq}.jpg"
-                file.write_bytes(one.photo)
+                file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
+                file.write_bytes(vote.photo)
                 print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
     except (Unreadable, OSError, *DAMAGE) as error:
         print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
         return 2
-    agreeing = sum(one.agrees for one in results)
+    agreeing = sum(vote.agrees for vote in results)
     print(f"Kết luận: {agreeing}/{len(results)} kết quả khớp khi đếm lại.")
     print("Chữ ký và danh sách người được tính do chibo verify kiểm tra.")
     if agreeing < len(results):
         return 1
-    if partly := sum(not one.whole for one in results):
+    if partly := sum(not vote.whole for vote in results):
         print(f"{partly} kết quả bỏ phiếu kín không kèm phiếu nên chưa cộng lại được từ phiếu.")
     return 2 if partly else 0

@@ -25,10 +25,10 @@ def check_report(
     later: Collection[str] = (),
     words: bool = False,
 ) -> None:
-    """The report in this evidence, if there is one: it is `report.zip`, or the evidence itself.
+    """Verifies the sealed report, if there is one: `report.zip`, or the source itself.
 
-    `later` are ids of keys that lawfully followed the one which the convening names. `words`: also
-    look in its documents for what the log says; whoever makes them anew need not.
+    `later` are the ids of valid successors of the convening's key. With `words`, also checks that
+    the documents quote the log; a caller that renders them again need not.
     """
     if PACKAGE in source.names():
         try:
@@ -44,8 +44,7 @@ def check_report(
 
 
 def sealed_seq(source: Source) -> int:
-    """The seq at which the log of `report.zip` ends, as its manifest says; 0 if it cannot be
-    read, which is named where it is checked."""
+    """Returns the last log entry number that `report.zip` covers; 0 if it is unreadable."""
     try:
         with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
             manifest = read_json(ZipSource(file), MANIFEST)
@@ -110,13 +109,13 @@ def _seal_faults(
 
 def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[str]:
     listed = {file["name"]: file["sha256"] for file in manifest["files"]}
-    there = set(source.names()) - {MANIFEST, SIGNATURE}
-    faults = [f"Báo cáo thiếu tệp {name}." for name in sorted(set(listed) - there)]
-    faults += [f"Báo cáo có thêm tệp {name} ngoài bản kê." for name in sorted(there - set(listed))]
+    names = set(source.names()) - {MANIFEST, SIGNATURE}
+    faults = [f"Báo cáo thiếu tệp {name}." for name in sorted(set(listed) - names)]
+    faults += [f"Báo cáo có thêm tệp {name} ngoài bản kê." for name in sorted(names - set(listed))]
     return faults + [
         f"Tệp {name} của báo cáo bị sửa."
         for name, digest in sorted(listed.items())
-        if name in there and source.sha256(name) != digest
+        if name in names and source.sha256(name) != digest
     ]
 
 
@@ -126,11 +125,11 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
         return ["Báo cáo lập từ một nhật ký khác với nhật ký này."]
     if all(entry.type not in ENDS for entry in log[:seq]):
         return ["Báo cáo lập từ nhật ký bị cắt: không có dòng kết thúc buổi họp."]
-    made = [entry for entry in log[:seq] if entry.type == "report-corrected"]
-    last = (made[-1].data or {}) if made else {}
+    addenda = [entry for entry in log[:seq] if entry.type == "report-corrected"]
+    last = (addenda[-1].data or {}) if addenda else {}
     claimed = (manifest.get("version", 1), manifest.get("corrects", ""))
-    if made and made[-1].data is None:  # destroyed: only their number is left
-        last = {"version": 1 + len(made), "corrects": claimed[1]}
+    if addenda and addenda[-1].data is None:  # destroyed: only their number is left
+        last = {"version": 1 + len(addenda), "corrects": claimed[1]}
     if claimed != (last.get("version", 1), last.get("corrects", "")):
         return ["Số bản của báo cáo không khớp với các lần bổ sung trong nhật ký."]
     # A corrected report holds the entries that sealed the ones before; its own come after its head.

@@ -20,12 +20,15 @@ _KINDS = {
 def retention_violation(
     absent: Mapping[str, str], metadata: Mapping[str, Any], convened: datetime, by: datetime
 ) -> str:
-    """Why the file could not lawfully be destroyed by the time `by`; empty if it could."""
+    """Returns why a file could not lawfully be destroyed by the time `by`, or "".
+
+    Nobody countersigns that claim, so it is checked against the dossier's own retention periods.
+    """
     part = absent["part"]
     kind = next((kind for kind, names in _KINDS.items() if re.fullmatch(names, part)), None)
     if kind is None:
         return "phần này của hồ sơ không được hủy"
-    until = {one["kind"]: one["until"] for one in metadata.get("retention", ())}.get(kind)
+    until = {row["kind"]: row["until"] for row in metadata.get("retention", ())}.get(kind)
     until = absent.get("until", until)  # the term of that day: a body may have lengthened it since
     if until is None:
         return "phiếu thông tin không ghi ngày hết hạn lưu"

@@ -12,8 +12,7 @@ from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
 
 
 def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None:
-    """Only notes: whether a document says so is for people to look up, and a log may know newer
-    documents than this program."""
+    """Notes where the log's rules differ from the built-in ones; people must check the source."""
     decided = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
     for document, number in Counter(rule.source for rule in decided).items():
         findings.note(
@@ -29,29 +28,28 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None
             "lawful",
         )
     for rule in rules.entries:
-        ours = known.get(rule.key, rule)
-        if rule.value == ours.value or rule in UNSAID:
+        default = known.get(rule.key, rule)
+        if rule.value == default.value or rule in UNSAID:
             continue
-        if permitted := rule in decided and ours.adjustable:
+        if permitted := rule in decided and default.adjustable:
             who = "Quy định theo văn bản mà chi bộ dẫn, khác mức có sẵn"
         else:
             who = "Nhật ký ghi khác với văn bản mà chương trình kiểm tra này biết, cần hỏi lại"
-        sentence = f"{who}: {ours.note_vi}{_compared(rule.value, ours.value)}"
+        sentence = f"{who}: {default.note_vi}{_compared(rule.value, default.value)}"
         findings.note(sentence, "lawful", doubt=not permitted)
 
 
 def note_decision_mismatches(
     log: Iterable[VerifiedEntry], rules: RuleSet, findings: Findings
 ) -> None:
-    """An item that was convened for one kind of decision, and decided by the rule of another: half
-    may be enough then where two thirds are needed."""
+    """Notes items voted under another kind of decision, and so majority, than was convened."""
     payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
     results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
     announced = {(entry.data or {}).get("motion") for entry in results}
-    motions = [one for one in payloads[1:] if one.get("motion") in announced]
+    motions = [motion for motion in payloads[1:] if motion.get("motion") in announced]
     for item in payloads[0].get("items", ()) if payloads else ():
-        voted = [one for one in motions if one["item"] == item["id"]]
-        kinds = [one["decision"] for one in voted]
+        voted = [motion for motion in motions if motion["item"] == item["id"]]
+        kinds = [motion["decision"] for motion in voted]
         wanted = item.get("decision") or ""
         if wanted and kinds and wanted not in kinds:
             findings.note(
@@ -64,7 +62,7 @@ def note_decision_mismatches(
 
 
 def _preliminary(motion: Mapping[str, Any]) -> bool:
-    """A vote that leads up to the item's decision: on its counting board, or on part of a draft."""
+    """Whether a motion only prepares the item's decision: procedure, or part of a draft."""
     matter, draft = motion.get("matter") or {}, motion.get("draft") or {}
     on_part = bool(draft.get("amendment") or draft.get("part"))
     return on_part or matter.get("purpose") in (*OFFICES, *PROCEDURE)
@@ -72,7 +70,7 @@ def _preliminary(motion: Mapping[str, Any]) -> bool:
 
 def _majority(rules: RuleSet, decision: str) -> str:
     key = f"decision.{decision}.threshold"
-    return next((one.note_vi.rstrip(".") for one in rules.entries if one.key == key), decision)
+    return next((rule.note_vi.rstrip(".") for rule in rules.entries if rule.key == key), decision)
 
 
 _WORDS: Mapping[RuleValue, str] = {
@@ -90,11 +88,11 @@ _WORDS: Mapping[RuleValue, str] = {
 }
 
 
-def _compared(theirs: RuleValue, ours: RuleValue) -> str:
-    """Figures, terms and yes or no; of lists the log has the words."""
-    if isinstance(ours, tuple) or isinstance(theirs, tuple):
+def _compared(logged: RuleValue, default: RuleValue) -> str:
+    """Returns a sentence comparing a logged rule value with the default; "" for lists."""
+    if isinstance(default, tuple) or isinstance(logged, tuple):
         return ""
-    there, here = (_word(value) for value in (theirs, ours))
+    there, here = (_word(value) for value in (logged, default))
     return f" Trong nhật ký: {there}; mức có sẵn: {here}."
 
 

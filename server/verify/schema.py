@@ -67,20 +67,20 @@ FILES: Mapping[str, Shape] = {
 
 
 def shape_mismatch(value: Any, shape: Shape, at: str = "") -> str | None:
-    """Where the value is not of that shape, as `head.seq`; None if it is."""
+    """Returns the path (`head.seq`) at which a value violates the schema, or None if it fits."""
     if isinstance(shape, type):
         return None if type(value) is shape else at
     if isinstance(shape, tuple):
-        return None if any(shape_mismatch(value, one) is None for one in shape) else at
+        return None if any(shape_mismatch(value, option) is None for option in shape) else at
     parts: list[tuple[str, Any, Shape]]
     if isinstance(shape, list):
         if not isinstance(value, list):
             return at
-        parts = [(str(n), one, shape[0]) for n, one in enumerate(value, 1)]
+        parts = [(str(n), element, shape[0]) for n, element in enumerate(value, 1)]
     else:
         if not isinstance(value, dict):
             return at
-        wanted = [(name.removesuffix("?"), name, one) for name, one in shape.items()]
-        parts = [(n, value.get(n), one) for n, key, one in wanted if n in value or n == key]
-    found = (shape_mismatch(one, inner, f"{at}.{name}".lstrip(".")) for name, one, inner in parts)
-    return next((fault for fault in found if fault is not None), None)
+        wanted = [(name.removesuffix("?"), name, sub) for name, sub in shape.items()]
+        parts = [(n, value.get(n), sub) for n, key, sub in wanted if n in value or n == key]
+    faults = (shape_mismatch(sub, inner, f"{at}.{name}".lstrip(".")) for name, sub, inner in parts)
+    return next((fault for fault in faults if fault is not None), None)

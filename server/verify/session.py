@@ -61,7 +61,7 @@ class RecomputedSession:
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
-    """Recounts everything. None when the log's beginning was destroyed or cannot be used."""
+    """Recomputes attendance and votes from the log; None if its first entry is unusable."""
     first = log[0].data
     if first is None:
         findings.erased("Dòng triệu tập đã hủy nội dung nên không tính lại được người và phiếu.")
@@ -83,7 +83,7 @@ def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> Recomputed
 
 
 class SessionChecker:
-    """One pass over the log."""
+    """Checks attendance, votes, procedure and minutes in one pass over the log."""
 
     def __init__(self, log: Sequence[VerifiedEntry], rules: RuleSet) -> None:
         first = log[0].data or {}
@@ -126,10 +126,9 @@ class SessionChecker:
             self.faults.append(f"Nội dung dòng {line.seq} không đúng mẫu.")
 
     def note_erased(self, line: VerifiedEntry) -> None:
-        """The content of an entry that counts was destroyed: what disagrees from here on may do so
-        for that reason alone."""
+        """Notes an erased entry, so that later mismatches are not reported as tampering."""
         if not self.erased:
-            self.faults_before = {id(each): len(each) for each in self._faults()}
+            self.faults_before = {id(faults): len(faults) for faults in self._faults()}
         self.erased.append(line.seq)
         if line.type in ENDS:
             self.end = line
@@ -138,10 +137,10 @@ class SessionChecker:
         return self.roll.faults, self.count.faults, self.faults, self.course.faults
 
     def _verdict(self, findings: Findings, faults: list[str], fine: str) -> None:
-        sure = self.faults_before.get(id(faults), len(faults))
-        for fault in faults[:sure]:
+        certain = self.faults_before.get(id(faults), len(faults))
+        for fault in faults[:certain]:
             findings.broken(fault)
-        for fault in faults[sure:]:
+        for fault in faults[certain:]:
             findings.erased(f"Sau khi nội dung dòng {self.erased[0]} đã hủy: {fault}")
         if not faults:
             findings.ok(fine)
@@ -196,7 +195,7 @@ class SessionChecker:
                 pass
 
     def _noted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        """Whether the document says so is for people to look up."""
+        """Notes a member's suspension or reinstatement; people must check the cited document."""
         person, document = data["person"], data["document"]
         name = self.roll.people[person].name
         if data["standing"] == "as_convened":
@@ -212,7 +211,7 @@ class SessionChecker:
         )
 
     def _ruled(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        """From here on the session is measured by the rules of its new day."""
+        """Switches to the rules that a rescheduling brought, after checking their version."""
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
             self.faults.append(f"Bộ quy định ghi ở dòng {line.seq} không đúng phiên bản nêu ở đó.")
@@ -220,7 +219,7 @@ class SessionChecker:
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
     def _corrected(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        """An addendum answers a return, of the newest report, and counts on."""
+        """Checks that an addendum answers the latest report's return and has the next version."""
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
         if data["version"] != self.corrections + 1:
@@ -237,18 +236,18 @@ class SessionChecker:
         here = self.roll.present
         base = voting_base(standings, here, self.rules, came=self.roll.came)
         count = quorum(base, here, self.rules)
-        found = count.present
+        present = count.present
         if self.rules.share("quorum.of_summoned") and not count.floor_met:
             self.faults.append(f"Dòng {line.seq} kết thúc điểm danh khi chưa đủ tỷ lệ dự họp.")
-        if data["present"] != found:
+        if data["present"] != present:
             self.faults.append(
                 f"Dòng {line.seq} ghi {data['present']} đồng chí được biểu quyết có mặt; "
-                f"tính lại từ nhật ký là {found}."
+                f"tính lại từ nhật ký là {present}."
             )
 
     def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        found = self._counts()
-        for name, number in found.items():
+        counts = self._counts()
+        for name, number in counts.items():
             if data[name] != number:
                 self.faults.append(
                     f"Số liệu bế mạc ở dòng {line.seq} ghi {_NAMES[name]} {data[name]}; "
@@ -272,7 +271,7 @@ class SessionChecker:
         }
 
     def _guests(self) -> str:
-        """The figures of the close are of everybody on the roster."""
+        """Returns a phrase that splits the roster's total into own and temporary members."""
         guests = [p for p in self.roll.people.values() if p.standing.temporary_here]
         if not guests:
             return ""
@@ -352,10 +351,10 @@ def check_witness(
     findings: Findings,
     unknown: Level = "note",
 ) -> None:
-    """The upper committee's countersignatures and receipt, with those keys.
+    """Verifies the upper committee's countersignatures, receipt and review in the log.
 
-    `unknown` is what a signature by another key is: `broken` to the committee itself, which knows
-    all its keys.
+    `unknown` is the finding level for a signature by another key: `broken` at the committee, which
+    knows all its keys.
     """
     by_id = {key.key_id: key for key in keys}
     good, last, strange = 0, 0, list[int]()
@@ -415,7 +414,7 @@ def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
 
 
 def _signed(keys: int, check_ins: int) -> str:
-    """A zero would read as if no signature had been right."""
+    """Returns the sentence on valid device keys and check-ins, avoiding a misleading zero."""
     if not check_ins:
         return f"{keys} khóa máy có chữ ký đúng." if keys else "Không ai điểm danh trên máy riêng."
     return f"{keys} khóa máy và {check_ins} điểm danh có chữ ký đúng."

@@ -20,7 +20,7 @@ _NOT_BY_PEOPLE = ("recorder", "upper")
 
 @dataclass(frozen=True, slots=True)
 class FloorTurn:
-    """Somebody had the floor."""
+    """One member's turn to speak."""
 
     person: str
     begin: float
@@ -53,24 +53,24 @@ class SessionTimeline:
 
 
 def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
-    """None for a session that was never opened, or has no end yet."""
+    """Builds the session's timeline from its log; None if it never opened or has not ended."""
     opening = next((entry for entry in log if entry.type == "opened"), None)
     end = next((entry for entry in log if entry.type in ENDS), None)
     if opening is None or end is None:
         return None
     gathering = next((entry for entry in log if entry.type == "waiting-opened"), opening)
-    found = SessionTimeline(
+    times = SessionTimeline(
         gathering.time.timestamp(),
         opening.time.timestamp(),
         end.time.timestamp(),
         names_of(log),
     )
-    found.closed = end.type == "closed"
-    _record(found, log)
-    _people(found, log[: end.seq])
+    times.closed = end.type == "closed"
+    _record(times, log)
+    _people(times, log[: end.seq])
     for by_person in slip_pauses(log).values():
         for person, spans in by_person.items():
-            found.pauses[person] = merge_spans([*found.pauses.get(person, ()), *spans])
+            times.pauses[person] = merge_spans([*times.pauses.get(person, ()), *spans])
     breaks, since = list[Span](), None
     for entry in log[: end.seq]:
         if entry.type == "recess-begun":
@@ -78,21 +78,21 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
         elif entry.type == "resumed" and since is not None:
             breaks.append((since, entry.time.timestamp()))
             since = None
-    breaks += [(since, found.ended)] if since is not None else []
-    found.working = subtract_spans([(found.opened, found.ended)], merge_spans(breaks))
-    return found
+    breaks += [(since, times.ended)] if since is not None else []
+    times.working = subtract_spans([(times.opened, times.ended)], merge_spans(breaks))
+    return times
 
 
-def _record(found: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
-    """What the log says of the recorder."""
+def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
+    """Adds the recorder's logged checkpoints, gaps and stops to the timeline."""
     stops, since = list[Span](), None
     for entry in log:
         at, data = entry.time.timestamp(), entry.data or {}
         if entry.type in _HEADS:
-            found.heads.append(at)
-            found.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
+            times.heads.append(at)
+            times.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
         elif entry.type == "recording-gap" and data:
-            found.gaps[data["number"]] = (data["track"], data["from_ms"], data["to_ms"])
+            times.gaps[data["number"]] = (data["track"], data["from_ms"], data["to_ms"])
         elif entry.type in ("opened", "recorder-changed") and data:
             recording = data.get("recorder", data.get("state")) == "recording"
             if recording and since is not None:
@@ -101,17 +101,17 @@ def _record(found: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
             elif not recording and since is None:
                 earlier = data.get("since")
                 since = datetime.fromisoformat(earlier).timestamp() if earlier else at
-        if found.opened < at <= found.ended and entry.actor not in _NOT_BY_PEOPLE:
-            found.lines.append(at)
-    stops += [(since, found.ended)] if since is not None and since < found.ended else []
-    found.stops = merge_spans(stops)
+        if times.opened < at <= times.ended and entry.actor not in _NOT_BY_PEOPLE:
+            times.lines.append(at)
+    stops += [(since, times.ended)] if since is not None and since < times.ended else []
+    times.stops = merge_spans(stops)
 
 
 _OFF_THE_FLOOR = ("floor-ended", "left", "removed", "check-in-struck", "standing-noted")
 
 
-def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
-    """Who had the floor, and when results were announced."""
+def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
+    """Adds speaking turns and the times of announced results to the timeline."""
     in_room = set[str]()
     floor: tuple[str, float] | None = None
     for entry in log:
@@ -119,14 +119,14 @@ def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
         person = str(data.get("person", ""))
         gone = entry.type in _OFF_THE_FLOOR and floor and floor[0] == person
         if floor and (gone or entry.type in ("floor-given", *ENDS)):
-            found.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
+            times.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
             floor = None
         if entry.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
         elif entry.type == "floor-given":
             floor = (person, at)
         elif entry.type in ("vote-announced", "count-announced"):
-            found.results.append(at)
+            times.results.append(at)
 
 
 def slip_pauses(
@@ -137,26 +137,26 @@ def slip_pauses(
     A pause lies within its vote, whatever the log says. One that has not ended lasts `until` that
     time, or is left out.
     """
-    found, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
+    pauses, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
     voting = None
     for entry in log:
         at, data = entry.time.timestamp(), entry.data or {}
         person, ended = str(data.get("person")), list[str]()
-        ours = voting is not None and data.get("motion") == voting
-        if entry.type == "slip-shown" and ours:
+        in_vote = voting is not None and data.get("motion") == voting
+        if entry.type == "slip-shown" and in_vote:
             since.setdefault(person, at)
-        elif entry.type == "slip-hidden" and ours and person in since:
+        elif entry.type == "slip-hidden" and in_vote and person in since:
             ended = [person]
         over = entry.type in ("vote-opened", *ENDS)
-        over = over or (ours and entry.type in ("vote-closed", "vote-voided"))
-        for one in list(since) if over else ended:
-            found.setdefault(str(voting), {}).setdefault(one, []).append((since.pop(one), at))
+        over = over or (in_vote and entry.type in ("vote-closed", "vote-voided"))
+        for who in list(since) if over else ended:
+            pauses.setdefault(str(voting), {}).setdefault(who, []).append((since.pop(who), at))
         if over:
             voting = data["motion"] if entry.type == "vote-opened" and data.get("box") else None
     if until is not None:
         for person, at in since.items():
-            found.setdefault(str(voting), {}).setdefault(person, []).append((at, until))
-    return found
+            pauses.setdefault(str(voting), {}).setdefault(person, []).append((at, until))
+    return pauses
 
 
 def span_of(segment: Mapping[str, Any]) -> Span:
@@ -166,36 +166,35 @@ def span_of(segment: Mapping[str, Any]) -> Span:
 
 
 def merge_spans(spans: Iterable[Span], join: float = 0) -> list[Span]:
-    """Sorted; those that overlap, or are no further apart than `join`, are one."""
-    found = list[Span]()
+    """Sorts spans and merges those that overlap or are at most `join` apart."""
+    merged = list[Span]()
     for begin, end in sorted(spans):
-        if found and begin <= found[-1][1] + join:
-            found[-1] = (found[-1][0], max(found[-1][1], end))
+        if merged and begin <= merged[-1][1] + join:
+            merged[-1] = (merged[-1][0], max(merged[-1][1], end))
         elif end > begin:
-            found.append((begin, end))
-    return found
+            merged.append((begin, end))
+    return merged
 
 
 def subtract_spans(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
-    """What of `spans` is in none of `cut`. Both are as `merged` makes them."""
-    found = list[Span]()
+    """Returns the parts of `spans` outside `cut`. Both must be sorted and disjoint."""
+    remaining = list[Span]()
     for begin, end in spans:
-        for gone in _touching(cut, begin, end):
-            if gone[0] > begin:
-                found.append((begin, gone[0]))
-            begin = max(begin, gone[1])
+        for hole in _touching(cut, begin, end):
+            if hole[0] > begin:
+                remaining.append((begin, hole[0]))
+            begin = max(begin, hole[1])
         if end > begin:
-            found.append((begin, end))
-    return found
+            remaining.append((begin, end))
+    return remaining
 
 
 def clip_spans(spans: Sequence[Span], begin: float, end: float) -> list[Span]:
     """The parts of `spans` between the two times."""
-    return [(max(one[0], begin), min(one[1], end)) for one in _touching(spans, begin, end)]
+    return [(max(span[0], begin), min(span[1], end)) for span in _touching(spans, begin, end)]
 
 
 def span_containing(spans: Sequence[Span], at: float) -> Span | None:
-    """The one in which that time falls."""
     return next(iter(_touching(spans, at, at)), None)
 
 

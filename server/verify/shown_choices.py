@@ -8,10 +8,10 @@ from voting.decision import DecisionKind
 def choice_is_shown(
     secret_ballot: bool, has_matter: bool, decision: str, contents: Collection[str]
 ) -> bool:
-    """False for secret ballots, state secrets and matters about people.
+    """Whether a member who confirms the session is shown their own choice in this vote.
 
-    A confirmation of such a vote vouches for taking part and for the announced result, and not
-    for the member's ballot. `contents` is what the agenda item was declared to be about.
+    Not for secret ballots, state secrets or matters about people: a confirmation then covers only
+    taking part and the announced result. `contents` is the agenda item's declared content.
     """
     about_things = decision in (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
     return about_things and not (secret_ballot or has_matter or contents)

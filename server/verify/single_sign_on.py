@@ -14,7 +14,7 @@ _FACTORS = {
 
 
 def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> None:
-    """Adds nothing for a session in which everybody signed in with the password."""
+    """Reports who checked in after single sign-on, and who checked their second factor."""
     ways: dict[tuple[str, str], dict[str, None]] = {}
     for line in log:
         data = line.data or {}
@@ -28,8 +28,8 @@ def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> N
             findings.broken(f"Điểm danh ở dòng {line.seq} ghi cách đăng nhập không hợp lệ.")
     names = names_of(log) if ways else {}
     for (issuer, factor), people in ways.items():
-        named = ", ".join(names.get(one, one) for one in people)
-        findings.ok(f"Nhật ký ghi đã đăng nhập qua {issuer}, {_FACTORS[factor]}: {named}.")
+        listed = ", ".join(names.get(person, person) for person in people)
+        findings.ok(f"Nhật ký ghi đã đăng nhập qua {issuer}, {_FACTORS[factor]}: {listed}.")
         if factor == "provider":
             findings.note(
                 f"{len(people)} đồng chí điểm danh sau khi đăng nhập qua {issuer}, không nhập mã "

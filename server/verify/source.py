@@ -46,7 +46,7 @@ class FolderSource:
 
 
 class ZipSource:
-    """Raises Unreadable for two files of one name: which of them is meant differs by program."""
+    """Evidence in a ZIP file. Raises Unreadable for duplicate names, which are ambiguous."""
 
     def __init__(self, file: zipfile.ZipFile) -> None:
         self.file = file
@@ -57,12 +57,12 @@ class ZipSource:
             seen.add(name)
 
     def obstacle(self) -> str:
-        """Why its files cannot all be read, whatever they hold; empty if they can."""
+        """Returns why the ZIP cannot be read (password, compression method, size), or ""."""
         files, plain = self.file.infolist(), (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-        if any(one.flag_bits & 1 or one.compress_type not in plain for one in files):
+        if any(info.flag_bits & 1 or info.compress_type not in plain for info in files):
             return "Tệp có mật khẩu hoặc nén theo kiểu lạ. Mời đồng chí giải nén rồi nén lại."
         if (
-            sum(one.file_size for one in files)
+            sum(info.file_size for info in files)
             > MAX_READ_BYTES + MAX_COMPRESSION_RATIO * self.file.start_dir
         ):
             return "Tệp giải nén ra lớn bất thường. Mời đồng chí xin lại hồ sơ ở nơi lập."
@@ -101,7 +101,7 @@ class BareLogSource:
 
 @contextmanager
 def open_source(path: Path) -> Iterator[Source]:
-    """The evidence at that path. Raises Unreadable."""
+    """Opens a folder, ZIP file or bare log as evidence. Raises Unreadable."""
     try:
         if path.is_dir():
             yield FolderSource(path)
@@ -117,8 +117,7 @@ def open_source(path: Path) -> Iterator[Source]:
 
 
 def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
-    """What that file holds; None only if there is no such file. Raises Unreadable, also for what is
-    not as the format says: `null` is not the same as no file."""
+    """Parses and schema-checks a JSON file; None only if it is absent. Raises Unreadable."""
     if name not in source.names():
         return None
     try:
