@@ -82,7 +82,7 @@ async def _listen(
         await connection.execute(f"LISTEN {channel}")
         while True:
             await database.write(_notify, channel, ping)
-            first = [one async for one in connection.notifies(timeout=PING_TIMEOUT, stop_after=1)]
+            first = [n async for n in connection.notifies(timeout=PING_TIMEOUT, stop_after=1)]
             if not first:
                 raise ListenFailed
             await listening()

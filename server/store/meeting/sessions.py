@@ -62,7 +62,7 @@ _DOCUMENTS = (
 
 
 def running(conn: Connection) -> list[str]:
-    """Sessions between the first arrival and the end."""
+    """Returns the ids of the sessions that are running or whose waiting room is open."""
     return list(conn.execute(select(session.c.id).where(session.c.stage.in_(GOING_ON))).scalars())
 
 
@@ -72,28 +72,28 @@ def last_close(conn: Connection, until: datetime) -> datetime | None:
 
 
 def to_record(conn: Connection) -> list[str]:
-    """Those of them that are not held in one room."""
+    """Returns the ids of the active sessions to record: all except those held in one room."""
     query = select(session.c.id).where(session.c.stage.in_(GOING_ON), session.c.mode != ONE_ROOM)
     return list(conn.execute(query).scalars())
 
 
 def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
-    """Of the sessions in one of these stages, in the order of their hours."""
+    """Returns the titles of the sessions in these stages, by start time."""
     query = select(session.c.title).where(session.c.stage.in_(stages))
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
 
 
 def due(conn: Connection, now: datetime) -> list[str]:
-    """Titles of those that go on, or whose hour has come, in the order of their hours."""
+    """Returns the titles of the sessions that are active or due to start, by start time."""
     summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
     query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | summoned)
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
 
 
 def excuses(conn: Connection, session_ids: Sequence[str]) -> dict[str, dict[str, str]]:
-    """By session and person: the reasons of those who asked to be absent and were not refused."""
-    found = fetch_grouped(conn, _EXCUSES, session_ids)
-    return {one: dict(found[one]) for one in session_ids}
+    """Returns the reasons for unrefused absence requests, by session and person."""
+    rows = fetch_grouped(conn, _EXCUSES, session_ids)
+    return {session_id: dict(rows[session_id]) for session_id in session_ids}
 
 
 def held_since(conn: Connection, when: datetime) -> list[str]:
@@ -107,7 +107,7 @@ def documents(conn: Connection, session_ids: Sequence[str]) -> list[DocumentRow]
 
 
 def read_marks(conn: Connection, session_ids: Sequence[str]) -> list[ReadMark]:
-    """One for each member and document that the member has opened."""
+    """Returns how far each member has read each attachment that they opened in these sessions."""
     return fetch_all(conn, ReadMark, _READ_MARKS, {"keys": session_ids})
 
 
@@ -122,7 +122,7 @@ def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
 
 
 def report_kinds(conn: Connection, session_id: str) -> list[str]:
-    """Kinds of which at least one form is ready, e.g. minutes, report."""
+    """Returns the kinds of document rendered for a session, such as minutes and report."""
     query = select(report.c.kind).where(report.c.session_id == session_id).distinct()
     return sorted(conn.execute(query).scalars())
 
@@ -142,14 +142,14 @@ def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
 def certified_sign_ins(
     conn: Connection, session_ids: Sequence[str]
 ) -> Mapping[str, list[tuple[str, str]]]:
-    """Sign-ins and the keys certified by them; whether a key still counts is for the log to say."""
+    """Returns the (sign-in, device key) pairs by session, including keys revoked in the log."""
     return fetch_grouped(conn, _CERTIFIED, session_ids)
 
 
 def device_keys_of(
     conn: Connection, account_id: str, sign_in_id: str | None
 ) -> Sequence[CertifiedKey]:
-    """Keys of an account, or of one sign-in of it, in sessions not ended."""
+    """Returns the device keys of an account, or of one sign-in, in unfinished sessions."""
     query = (
         select(
             device_key.c.session_id,
@@ -182,8 +182,8 @@ def add_checkpoint(conn: Connection, values: dict[str, Any]) -> None:
 
 def last_checkpoints(conn: Connection, session_ids: Sequence[str]) -> list[CheckpointRow | None]:
     rows = fetch_all(conn, CheckpointRow, _LAST_CHECKPOINTS, {"keys": session_ids})
-    found = {row.session_id: row for row in rows}
-    return [found.get(one) for one in session_ids]
+    by_session = {row.session_id: row for row in rows}
+    return [by_session.get(session_id) for session_id in session_ids]
 
 
 def last_checkpoint(conn: Connection, session_id: str) -> CheckpointRow | None:
@@ -196,15 +196,15 @@ def checkpoints(conn: Connection, session_id: str) -> list[CheckpointRow]:
 
 
 def add_pairing(conn: Connection, values: dict[str, Any], now: datetime) -> None:
-    """A code not used yet is worth nothing after the next."""
-    of = room_device.c.session_id == values["session_id"]
+    """Stores a pairing code for a room device, invalidating the session's unused codes."""
+    same = room_device.c.session_id == values["session_id"]
     unused = room_device.c.paired_at.is_(None)
-    conn.execute(update(room_device).where(of, unused, _holds()).values(ended_at=now))
+    conn.execute(update(room_device).where(same, unused, _active()).values(ended_at=now))
     conn.execute(insert(room_device).values(**values))
 
 
 def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RoomDeviceRow | None:
-    """The pairing of an unused code that still holds, which this uses up; else None."""
+    """Consumes a valid, unused room pairing code and returns its row, or else None."""
     row = fetch_first(
         conn,
         RoomDeviceRow,
@@ -212,7 +212,7 @@ def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RoomDeviceRo
             room_device.c.code_hash == code_hash,
             room_device.c.expires_at > now,
             room_device.c.paired_at.is_(None),
-            _holds(),
+            _active(),
         ),
     )
     if row is None:
@@ -228,7 +228,7 @@ def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RoomDeviceRo
 def active_sign_ins(
     conn: Connection, session_ids: Sequence[str], now: datetime
 ) -> Mapping[str, list[tuple[str, str]]]:
-    """(person, sign-in) of everybody summoned who is still of the cell and signed in."""
+    """Returns, by session, the (person, sign-in id) pairs of signed-in summoned members."""
     query = (
         select(summons.c.session_id, summons.c.person, sign_in.c.id)
         .join(member, member.c.id == summons.c.member_id)
@@ -249,7 +249,7 @@ def active_sign_ins(
 def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]:
     """The meeting room's devices that are paired to these sessions, the oldest first."""
     query = select(room_device).where(
-        room_device.c.session_id.in_(session_ids), room_device.c.paired_at.is_not(None), _holds()
+        room_device.c.session_id.in_(session_ids), room_device.c.paired_at.is_not(None), _active()
     )
     return fetch_all(conn, RoomDeviceRow, query.order_by(room_device.c.paired_at))
 
@@ -257,28 +257,28 @@ def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]
 def paired_room(conn: Connection, device: str) -> RoomDeviceRow | None:
     """A meeting room's device; None if it is not paired."""
     query = select(room_device).where(
-        room_device.c.id == device, room_device.c.paired_at.is_not(None), _holds()
+        room_device.c.id == device, room_device.c.paired_at.is_not(None), _active()
     )
     return fetch_first(conn, RoomDeviceRow, query)
 
 
 def end_pairing(conn: Connection, session_id: str, device: str, now: datetime) -> bool:
-    """False when there is none such."""
+    """Unpairs a meeting room's device. Returns False if there is no such pairing."""
     done = conn.execute(
         update(room_device)
-        .where(room_device.c.id == device, room_device.c.session_id == session_id, _holds())
+        .where(room_device.c.id == device, room_device.c.session_id == session_id, _active())
         .values(ended_at=now)
     )
     return done.rowcount == 1
 
 
-def _holds() -> Any:
+def _active() -> Any:
     return room_device.c.ended_at.is_(None)
 
 
 def stages(conn: Connection, session_ids: Sequence[str]) -> list[str | None]:
-    found = {row.id: row.stage for row in conn.execute(_STAGES, {"keys": session_ids})}
-    return [found.get(one) for one in session_ids]
+    by_id = {row.id: row.stage for row in conn.execute(_STAGES, {"keys": session_ids})}
+    return [by_id.get(session_id) for session_id in session_ids]
 
 
 def stage(conn: Connection, session_id: str) -> str | None:

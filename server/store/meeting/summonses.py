@@ -11,7 +11,7 @@ REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "enter
 
 
 def add(conn: Connection, session_id: str, people: Mapping[str, str], now: datetime) -> None:
-    """`people` has the pseudonym of each member id."""
+    """Summons further members to a session. `people` maps member ids to pseudonyms."""
     rows = [
         {"session_id": session_id, "member_id": member_id, "person": person, "sent_at": now}
         for member_id, person in people.items()
@@ -21,12 +21,12 @@ def add(conn: Connection, session_id: str, people: Mapping[str, str], now: datet
 
 
 def remove(conn: Connection, session_id: str, member_ids: Collection[str]) -> None:
-    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
-    conn.execute(delete(summons).where(*theirs))
+    matching = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(delete(summons).where(*matching))
 
 
 def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: bool) -> None:
-    """Nobody has seen the changed summons yet. An answer holds only for the hour it was about."""
+    """Marks a session's summonses as newly sent, and clears the replies unless `keep_answers`."""
     cleared = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
     answers = {} if keep_answers else cleared
     renewed = update(summons).where(summons.c.session_id == session_id)
@@ -34,30 +34,35 @@ def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: boo
 
 
 def reply(
-    conn: Connection, session_id: str, member_id: str, said: str, reason: str, entered_by: str = ""
+    conn: Connection,
+    session_id: str,
+    member_id: str,
+    choice: str,
+    reason: str,
+    entered_by: str = "",
 ) -> bool:
-    """False when that member was not summoned. A changed reply needs a new answer."""
-    theirs = summons.c.session_id == session_id, summons.c.member_id == member_id
-    same = (summons.c.reply == said) & (summons.c.reason == reason)
+    """Stores a member's reply, resetting the leader's answer if changed. False if unsummoned."""
+    matching = summons.c.session_id == session_id, summons.c.member_id == member_id
+    same = (summons.c.reply == choice) & (summons.c.reason == reason)
     answer = case((same, summons.c.answer), else_="none")
-    values = {"reply": said, "reason": reason, "answer": answer, "entered_by": entered_by}
-    return conn.execute(update(summons).where(*theirs).values(values)).rowcount == 1
+    values = {"reply": choice, "reason": reason, "answer": answer, "entered_by": entered_by}
+    return conn.execute(update(summons).where(*matching).values(values)).rowcount == 1
 
 
-def answer(conn: Connection, session_id: str, member_ids: Collection[str], given: str) -> None:
-    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
-    conn.execute(update(summons).where(*theirs).values(answer=given))
+def answer(conn: Connection, session_id: str, member_ids: Collection[str], decision: str) -> None:
+    matching = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(update(summons).where(*matching).values(answer=decision))
 
 
 def drop_reply_notices(conn: Connection, session_id: str, account_ids: Collection[str]) -> None:
-    """These accounts' unread notices about their reply, which a newer one replaces."""
-    theirs = notice.c.account_id.in_(account_ids), notice.c.seen_at.is_(None)
+    """Deletes these accounts' unread notices about their reply to a summons."""
+    unread = notice.c.account_id.in_(account_ids), notice.c.seen_at.is_(None)
     about = notice.c.code.in_(REPLY_NOTICES), notice.c.params["session"].as_string() == session_id
-    conn.execute(delete(notice).where(*theirs, *about))
+    conn.execute(delete(notice).where(*unread, *about))
 
 
 def mark_reminded(
     conn: Connection, session_id: str, member_ids: Collection[str], now: datetime
 ) -> None:
-    theirs = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
-    conn.execute(update(summons).where(*theirs).values(reminded_at=now))
+    matching = summons.c.session_id == session_id, summons.c.member_id.in_(member_ids)
+    conn.execute(update(summons).where(*matching).values(reminded_at=now))

@@ -24,7 +24,7 @@ class DuesMarkRow:
 
 
 def marks_of_cell(conn: Connection, cell_id: str, first: str, last: str) -> Sequence[DuesMarkRow]:
-    """From month `first` to `last`, both included, the oldest first."""
+    """Returns a cell's dues records from month `first` to `last` inclusive, oldest first."""
     query = (
         select(dues_mark)
         .join(member, member.c.id == dues_mark.c.member_id)
@@ -34,7 +34,7 @@ def marks_of_cell(conn: Connection, cell_id: str, first: str, last: str) -> Sequ
 
 
 def paid_months(conn: Connection, member_id: str) -> dict[str, Mark]:
-    """Every month that is paid or exempt, the oldest first."""
+    """Returns the months whose dues the member has paid or is exempt from, oldest first."""
     query = select(dues_mark).filter_by(member_id=member_id).order_by(dues_mark.c.month)
     return {row.month: row.mark for row in fetch_all(conn, DuesMarkRow, query)}
 

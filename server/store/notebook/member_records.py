@@ -43,7 +43,7 @@ class Reader:
 
 
 def memberships(conn: Connection, account_id: str) -> list[str]:
-    """Ids of the members that this account is or was, the present ones first."""
+    """Returns the account's member ids, current memberships before former ones."""
     query = select(member.c.id).where(member.c.account_id == account_id)
     order = member.c.left_at.is_not(None), member.c.left_at.desc(), member.c.created_at
     return list(conn.execute(query.order_by(*order)).scalars())
@@ -54,7 +54,7 @@ def add_entry(conn: Connection, values: Values) -> None:
 
 
 def withdraw_entry(conn: Connection, member_id: str, entry_id: str, values: Values) -> bool:
-    """False if the member has no such entry."""
+    """Withdraws an entry from a member's record. Returns False if there is no such entry."""
     query = update(record_entry).filter_by(id=entry_id, member_id=member_id, withdrawn_at=None)
     return conn.execute(query.values(**values)).rowcount == 1
 
@@ -74,13 +74,13 @@ def add_request(conn: Connection, values: Values) -> None:
 
 
 def answer_request(conn: Connection, member_id: str, request_id: str, values: Values) -> bool:
-    """False if the member has no such request without an answer."""
+    """Answers a member's correction request. Returns False if unknown or already answered."""
     query = update(record_request).filter_by(id=request_id, member_id=member_id, answered_at=None)
     return conn.execute(query.values(**values)).rowcount == 1
 
 
 def requests(conn: Connection, member_id: str) -> list[NamedRequest]:
-    """The newest first."""
+    """Returns a member's requests to correct their record, newest first."""
     query = (
         select(*record_request.c["id", "text", "asked_at", "answer", "answered_at"])
         .add_columns(account.c.name.label("answered_by"))
@@ -91,7 +91,7 @@ def requests(conn: Connection, member_id: str) -> list[NamedRequest]:
 
 
 def waiting_members(conn: Connection, cell_id: str) -> dict[str, str]:
-    """By id, the names of those with an unanswered request, who has waited longest first."""
+    """Returns the names, by id, of members with an open correction request, oldest first."""
     query = (
         select(member.c.id, member.c.name)
         .join(record_request, record_request.c.member_id == member.c.id)
@@ -106,7 +106,7 @@ def log_reading(conn: Connection, member_id: str, account_id: str, now: dt.datet
 
 
 def readers(conn: Connection, member_id: str) -> list[Reader]:
-    """The latest first."""
+    """Returns who has read a member's record and how often, most recent first."""
     last = func.max(record_reading.c.read_at).label("last_at")
     query = (
         select(record_reading.c.account_id, account.c.name, func.count().label("times"), last)

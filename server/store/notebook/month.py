@@ -1,4 +1,4 @@
-"""Queries for the secretary's month."""
+"""Queries for the secretary's checklist."""
 
 from collections.abc import Sequence
 
@@ -13,11 +13,11 @@ _STAGES = ("draft", *map(str, Stage))
 
 
 def cell_sessions(conn: Connection, cell_id: str) -> Sequence[SessionRow]:
-    """With drafts and without rehearsals, in the order of their hours."""
+    """Returns a cell's sessions by start time, including drafts but not rehearsals."""
     query = select(session).where(session.c.cell_id == cell_id, session.c.stage.in_(_STAGES))
     return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at, session.c.created_at))
 
 
 def lock_cell(conn: Connection, cell_id: str) -> None:
-    """Until this transaction ends."""
+    """Locks the cell's row until the transaction ends."""
     conn.execute(select(cell.c.id).where(cell.c.id == cell_id).with_for_update(key_share=True))

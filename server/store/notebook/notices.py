@@ -74,7 +74,7 @@ class NoticeReportRow:
 
 def create(conn: Connection, row: CellNoticeRow, member_ids: Collection[str]) -> None:
     conn.execute(insert(cell_notice).values(**asdict(row)))
-    if rows := [{"notice_id": row.id, "member_id": one} for one in member_ids]:
+    if rows := [{"notice_id": row.id, "member_id": member_id} for member_id in member_ids]:
         conn.execute(insert(notice_recipient), rows)
 
 
@@ -86,20 +86,20 @@ def get(conn: Connection, notice_id: str) -> CellNoticeRow | None:
     return fetch_first(conn, CellNoticeRow, select(cell_notice).filter_by(id=notice_id))
 
 
-def of_cell(conn: Connection, cell_id: str, most: int) -> list[CellNoticeRow]:
-    """The newest first."""
+def of_cell(conn: Connection, cell_id: str, limit: int) -> list[CellNoticeRow]:
+    """Returns a cell's notices to members, newest first."""
     query = select(cell_notice).filter_by(cell_id=cell_id).order_by(cell_notice.c.sent_at.desc())
-    return fetch_all(conn, CellNoticeRow, query.limit(most))
+    return fetch_all(conn, CellNoticeRow, query.limit(limit))
 
 
 def recipients(conn: Connection, notice_ids: Collection[str]) -> list[Recipient]:
-    """Without those who left the cell before reading."""
+    """Returns the recipients of these notices, except those who left the cell before reading."""
     query = select(notice_recipient, member.c.name).join(member).where(_CURRENT | _READ)
     return fetch_all(conn, Recipient, query.where(notice_recipient.c.notice_id.in_(notice_ids)))
 
 
 def received(conn: Connection, account_id: str, most: int, unread: bool) -> list[ReceivedNotice]:
-    """What was sent to the account as a present member and not withdrawn; the newest first."""
+    """Returns the unwithdrawn notices sent to the account as a current member, newest first."""
     query = (
         select(*cell_notice.c["id", "issuer", "title", "sent_at"], notice_recipient.c.read_at)
         .select_from(notice_recipient.join(cell_notice).join(member, _of_member()))
@@ -114,15 +114,15 @@ def _of_member() -> Any:
 
 
 def mark_read(conn: Connection, notice_id: str, member_id: str, now: datetime) -> None:
-    """The first reading counts."""
-    theirs = update(notice_recipient).filter_by(notice_id=notice_id, member_id=member_id)
-    conn.execute(theirs.where(~_READ).values(read_at=now))
+    """Records when a member first read a notice."""
+    query = update(notice_recipient).filter_by(notice_id=notice_id, member_id=member_id)
+    conn.execute(query.where(~_READ).values(read_at=now))
     if peer_id := conn.scalar(select(cell_notice.c.peer_id).filter_by(id=notice_id)):
         comparisons.mark_changed(conn, peer_id, notice_id)
 
 
 def from_committee(conn: Connection, peer_id: str, ids: Collection[str]) -> Sequence[str]:
-    """Those of the ids that are notices of that committee."""
+    """Returns the given ids that belong to notices sent by this committee."""
     query = select(cell_notice.c.id).filter_by(peer_id=peer_id)
     return conn.scalars(query.where(one_of(cell_notice.c.id, ids))).all()
 
@@ -143,7 +143,7 @@ def dispatched(
 
 
 def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[NoticeDispatch]:
-    """One copy of each notice, the newest first; a withdrawn one only if all are withdrawn."""
+    """Returns one copy of each recent notice, newest first, preferring an unwithdrawn copy."""
     seen = _copies(scope)
     groups = select(dispatch.c.about, func.min(dispatch.c.id)).where(seen)
     newest = groups.group_by(dispatch.c.about).order_by(func.max(dispatch.c.kept_at).desc())
@@ -155,7 +155,7 @@ def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[N
 
 
 def _copies(scope: AccessScope | None) -> ColumnElement[bool]:
-    """An officer sees those to the cells that they follow, and what their bodies sent down."""
+    """Returns an SQL condition for notices to the officer's cells or sent by their bodies."""
     notices = (dispatch.c.kind == "notice") & (dispatch.c.about != "")
     if scope is None:
         return notices
@@ -180,7 +180,7 @@ def reports_on(conn: Connection, dispatch_ids: Collection[str]) -> list[NoticeRe
 
 
 def reports(conn: Connection, notice_id: str) -> dict[str, NoticeReportRow]:
-    """By the id of each cell's copy."""
+    """Returns the cells' reports of who has read a notice, by each cell's dispatch id."""
     copies = select(dispatch.c.id).where(dispatch.c.about == notice_id)
     query = select(notice_report).where(notice_report.c.dispatch_id.in_(copies))
     return {row.dispatch_id: row for row in fetch_all(conn, NoticeReportRow, query)}

@@ -38,7 +38,7 @@ class CommitteeOpinionRow(NamedOpinion):
 
 @dataclass(frozen=True, slots=True)
 class OpinionOfCell:
-    """That somebody of this cell has written, without who or what."""
+    """The cell and times of an opinion sent to the committee, without its author or text."""
 
     id: str
     peer_id: str
@@ -64,13 +64,13 @@ def create(conn: Connection, row: CellOpinionRow) -> None:
 
 
 def put_answer(conn: Connection, row: CellOpinionRow, text: str, by: str, now: datetime) -> bool:
-    """False if it has an answer already."""
+    """Stores the answer to a member's opinion. Returns False if it was already answered."""
     query = update(_table(row)).filter_by(id=row.id, answered_at=None)
     return conn.execute(query.values(answer=text, answered_by=by, answered_at=now)).rowcount == 1
 
 
 def at_cell(conn: Connection, cell_id: str, /, **having: str | None) -> list[NamedOpinion]:
-    """The newest first."""
+    """Returns the matching opinions that members sent to their cell, newest first."""
     query = select(cell_opinion).filter_by(**having).join(member)
     query = query.add_columns(member.c.name.label("member_name"))
     query = query.where(member.c.cell_id == cell_id).order_by(cell_opinion.c.sent_at.desc())
@@ -78,7 +78,7 @@ def at_cell(conn: Connection, cell_id: str, /, **having: str | None) -> list[Nam
 
 
 def at_committee(conn: Connection, /, **having: str) -> list[CommitteeOpinionRow]:
-    """The newest first."""
+    """Returns the matching opinions that members sent to the committee, newest first."""
     query = (
         select(committee_opinion).filter_by(**having).order_by(committee_opinion.c.sent_at.desc())
     )
@@ -86,7 +86,7 @@ def at_committee(conn: Connection, /, **having: str) -> list[CommitteeOpinionRow
 
 
 def of_cells(conn: Connection, scope: AccessScope) -> list[OpinionOfCell]:
-    """At the committee: of the cells that the officer is assigned to, the oldest first."""
+    """Lists the opinions from the officer's cells, without author or text, oldest first."""
     columns = (
         *committee_opinion.c["id", "sent_at", "answered_at"],
         *registered_member.c["peer_id", "cell_id"],
@@ -101,7 +101,7 @@ def lock_registered_member(conn: Connection, member_id: str) -> None:
 
 
 def members_with_contact(conn: Connection, email: str, phone: str) -> Sequence[str]:
-    """Ids of those with this verified contact, of which one part is empty."""
+    """Returns the ids of the members with this verified e-mail or phone. Pass the other as ""."""
     same = func.lower(verified_contact.c.email) == email.lower(), verified_contact.c.phone == phone
     return conn.scalars(select(verified_contact.c.member_id).where(*same)).all()
 
@@ -120,7 +120,7 @@ def links_since(conn: Connection, member_id: str, since: datetime) -> int:
 
 
 def erase(conn: Connection, answered_before: datetime, linked_before: datetime) -> None:
-    """Also the messages that carried the links, whose address shows who has written."""
+    """Deletes old answered opinions, and old links with their messages, which reveal authors."""
     for table in (cell_opinion, committee_opinion):
         conn.execute(delete(table).where(table.c.answered_at < answered_before))
     expired = opinion_link.c.sent_at < linked_before

@@ -47,8 +47,8 @@ def put_review(conn: Connection, row: YearlyReviewRow) -> None:
 
 
 def review_session(conn: Connection, cell_id: str, year: int) -> SessionRow | None:
-    """The first from July of that year to June of the next that was not broken off."""
-    first, last = (dt.datetime(one, 7, 1, tzinfo=VIETNAM) for one in (year, year + 1))
+    """Returns the cell's first review session from July of `year` to June, unless broken off."""
+    first, last = (dt.datetime(when, 7, 1, tzinfo=VIETNAM) for when in (year, year + 1))
     query = (
         select(session)
         .filter_by(cell_id=cell_id, kind="review")
@@ -60,7 +60,7 @@ def review_session(conn: Connection, cell_id: str, year: int) -> SessionRow | No
 
 
 def assessments(conn: Connection, cell_id: str, year: int) -> dict[str, SelfAssessmentRow]:
-    """By member."""
+    """Returns a cell's self-assessments for a year, by member id."""
     query = (
         select(self_assessment)
         .join(member, member.c.id == self_assessment.c.member_id)
@@ -70,21 +70,21 @@ def assessments(conn: Connection, cell_id: str, year: int) -> dict[str, SelfAsse
 
 
 def assessment(conn: Connection, member_id: str, year: int) -> SelfAssessmentRow:
-    """An empty one if the member has none."""
+    """Returns a member's self-assessment for a year, or an empty one."""
     query = select(self_assessment).filter_by(member_id=member_id, year=year)
-    found = fetch_first(conn, SelfAssessmentRow, query)
-    return found or SelfAssessmentRow(member_id, year, {}, {}, None, False)
+    row = fetch_first(conn, SelfAssessmentRow, query)
+    return row or SelfAssessmentRow(member_id, year, {}, {}, None, False)
 
 
 def put_assessment(conn: Connection, row: SelfAssessmentRow) -> None:
-    """An empty one is not stored, so that it keeps nobody from deleting the member."""
+    """Replaces a self-assessment. An empty one is not stored, so the member stays deletable."""
     conn.execute(delete(self_assessment).filter_by(member_id=row.member_id, year=row.year))
     if row.on_paper or row.handed_at or any(row.draft.values()):
         conn.execute(insert(self_assessment).values(asdict(row)))
 
 
 def erase_texts(conn: Connection, due_before: dt.date) -> None:
-    """Of the reviews with an earlier deadline. That one was handed in, and when, is kept."""
+    """Erases the texts of self-assessments due before that day, keeping the submission times."""
     old = exists().where(
         member.c.id == self_assessment.c.member_id,
         yearly_review.c.cell_id == member.c.cell_id,

@@ -47,7 +47,7 @@ class RegisteredOfficesRow:
 
 
 def changes(conn: Connection, cell_id: str) -> list[RosterChangeRow]:
-    """The oldest first."""
+    """Returns a cell's recorded roster changes, oldest first."""
     query = select(roster_change).filter_by(cell_id=cell_id)
     return fetch_all(conn, RosterChangeRow, query.order_by(roster_change.c.entered_at))
 
@@ -70,7 +70,7 @@ def delete_group(conn: Connection, cell_id: str, group_id: str) -> None:
 
 
 def reported_offices(conn: Connection, /, **having: str) -> list[RegisteredOfficesRow]:
-    """Those with these values in their columns, each cell's oldest first."""
+    """Returns the reported lists of cell leaders with these column values, oldest first."""
     query = select(registered_offices).filter_by(**having).order_by(registered_offices.c.n)
     return fetch_all(conn, RegisteredOfficesRow, query)
 

@@ -29,7 +29,7 @@ def add(conn: Connection, report: StoredReport) -> None:
 def latest(
     conn: Connection, cell_id: str, until: datetime | None = None
 ) -> dict[str, StoredReport]:
-    """By task, its last report, or the last one made by `until`."""
+    """Returns the latest progress report on each of a cell's tasks, optionally as of `until`."""
     newest = (
         select(func.max(task_report.c.n))
         .join(member, member.c.id == task_report.c.member_id)

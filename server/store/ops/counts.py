@@ -10,7 +10,7 @@ from server.store.tables.main import event, session, sign_in
 
 
 def all_counts(conn: Connection, now: datetime) -> dict[str, int]:
-    """By the metric's name without prefix."""
+    """Returns the current counts for the metrics, by metric name without its prefix."""
     queries = {
         "sign_ins": select(func.count()).where(
             sign_in.c.revoked_at.is_(None),

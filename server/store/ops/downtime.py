@@ -37,6 +37,6 @@ def note_running(conn: Connection, now: datetime) -> None:
 
 
 def all_downtimes(conn: Connection) -> list[Downtime]:
-    """The earliest first."""
+    """Returns the recorded periods in which the application was off, earliest first."""
     stored = sorted(key_values.with_prefix(conn, _OFF).items())
     return [Downtime(from_text(begin), from_text(value["until"])) for begin, value in stored]

@@ -15,7 +15,7 @@ _RENEW = (
 
 
 def beat(conn: Connection, role: str, instance: str, now: datetime) -> None:
-    """Says that this instance of `role` lives; forgets those that have long been silent."""
+    """Renews this process's heartbeat. The first call also deletes long-expired ones."""
     name, until = f"alive/{role}/{instance}", now + LASTS
     done = conn.execute(_RENEW, {"lease": name, "until": until})
     if done.rowcount == 0:

@@ -10,7 +10,7 @@ from voting.signing import statement_hash
 
 
 def check_integrity(conn: Connection) -> str:
-    """What is wrong in an SQLite database; empty if nothing is."""
+    """Returns a description of the first damage found in an SQLite database, or ""."""
     try:
         return _damage(conn)
     except DatabaseError as error:
@@ -22,15 +22,15 @@ def _damage(conn: Connection) -> str:
         for row in conn.exec_driver_sql(f"PRAGMA {pragma}"):
             if row[0] != "ok":
                 return f"{pragma}: {row[0]}"
-    for one in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
+    for head in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
         seq, prev = 0, GENESIS
-        for entry in entries_after(conn, one.id, 0):
+        for entry in entries_after(conn, head.id, 0):
             seq += 1
             if (entry.seq, entry.prev) != (seq, prev) or statement_hash(
                 entry.header()
             ) != entry.hash:
-                return f"session {one.id}, line {seq}"
+                return f"session {head.id}, line {seq}"
             prev = entry.hash
-        if one.head_seq != seq or (seq and one.head_hash != prev):
-            return f"session {one.id}, head {one.head_seq}"
+        if head.head_seq != seq or (seq and head.head_hash != prev):
+            return f"session {head.id}, head {head.head_seq}"
     return ""

@@ -25,6 +25,6 @@ def all_statuses(conn: Connection) -> list[JobStatus]:
 
 
 def replace_all(conn: Connection, statuses: Iterable[JobStatus]) -> None:
-    """Stores these, and forgets jobs that no longer exist."""
+    """Replaces all stored job statuses, which drops jobs that no longer exist."""
     conn.execute(delete(job))
     conn.execute(insert(job), [asdict(status) for status in statuses])

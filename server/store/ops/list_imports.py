@@ -15,7 +15,7 @@ BUSY = ("checking", "importing")
 
 @dataclass(frozen=True, slots=True)
 class StoredList:
-    """Without its file and findings."""
+    """An uploaded organisation list's state, without its file and findings."""
 
     account_id: str
     id: str
@@ -26,7 +26,7 @@ class StoredList:
     changed_at: datetime
 
 
-_LISTS = select(*(one for one in list_import.c if one.name not in ("file", "findings")))
+_LISTS = select(*(column for column in list_import.c if column.name not in ("file", "findings")))
 
 
 def find(conn: Connection, /, **having: str) -> StoredList | None:
@@ -39,12 +39,12 @@ def next_due(conn: Connection) -> StoredList | None:
 
 
 def content(conn: Connection, list_id: str, column: Literal["file", "findings"]) -> bytes | None:
-    found: bytes | None = conn.scalar(select(list_import.c[column]).filter_by(id=list_id))
-    return found
+    data: bytes | None = conn.scalar(select(list_import.c[column]).filter_by(id=list_id))
+    return data
 
 
 def remove(conn: Connection, account_id: str) -> bool:
-    """False while the account's list is being imported."""
+    """Deletes the account's uploaded list. Returns False if it is being imported."""
     own = list_import.c.account_id == account_id
     conn.execute(delete(list_import).where(own, list_import.c.state != "importing"))
     return conn.scalar(select(list_import.c.id).where(own)) is None
@@ -55,7 +55,7 @@ def create(conn: Connection, values: Values) -> None:
 
 
 def advance(conn: Connection, list_id: str, was: State, values: Values) -> bool:
-    """False if the list was replaced, or is no longer in that state."""
+    """Updates an uploaded list if it is still in state `was`. Returns whether it did."""
     query = update(list_import).filter_by(id=list_id, state=was).values(**values)
     return conn.execute(query).rowcount == 1
 

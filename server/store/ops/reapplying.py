@@ -29,7 +29,7 @@ from server.store.tables.outside_identities import outside_identity
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What the administrators, and the leaders of these cells, are told."""
+    """The effect of a reapplied revocation, to report to administrators and cell leaders."""
 
     what: Literal["left", "role", "locked", "peer"]
     name: str
@@ -45,19 +45,19 @@ def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | N
     people.change_member(conn, member.id, left)
     offices = update(role).filter_by(account_id=member.account_id, cell_id=member.cell_id)
     conn.execute(offices.filter_by(ended_at=None).values(ended_at=now))
-    for asked in approvals.find(conn, account_id=member.named_account, state="waiting"):
-        if asked.change.get("member_id") == member.id:
-            approvals.settle(conn, asked.id, "replaced", None, now)
+    for request in approvals.find(conn, account_id=member.named_account, state="waiting"):
+        if request.change.get("member_id") == member.id:
+            approvals.settle(conn, request.id, "replaced", None, now)
     return Outcome("left", member.name, (member.cell_id,))
 
 
 def _role(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
-    held = conn.execute(select(role).filter_by(id=lost.subject, ended_at=None)).first()
-    if held is None:
+    row = conn.execute(select(role).filter_by(id=lost.subject, ended_at=None)).first()
+    if row is None:
         return None
-    conn.execute(update(role).filter_by(id=held.id).values(ended_at=lost.at))
-    cell_ids = (held.cell_id,) if held.cell_id else ()
-    return Outcome("role", accounts.name_of(conn, held.account_id), cell_ids)
+    conn.execute(update(role).filter_by(id=row.id).values(ended_at=lost.at))
+    cell_ids = (row.cell_id,) if row.cell_id else ()
+    return Outcome("role", accounts.name_of(conn, row.account_id), cell_ids)
 
 
 def _password(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
@@ -97,7 +97,7 @@ def _outside_identity(conn: Connection, lost: RevocationRow, now: datetime) -> N
 
 
 def _was_reset_since(conn: Connection, account_id: str, since: datetime) -> bool:
-    """By two people, after the restore: none of the backup's credentials is left."""
+    """Returns whether two people have reset the account since, voiding all older credentials."""
     approved = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
     return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*approved)))
 
@@ -112,7 +112,7 @@ def _end_additions(conn: Connection, account_id: str, since: datetime, now: date
 
 
 def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome | None:
-    """Removes the password. The row of a reset keeps one leader alone from inviting again."""
+    """Clears the password and records a reset, so that one leader alone cannot reinvite."""
     owner = accounts.by_id(conn, account_id)
     if owner is None or owner.password_hash is None:
         return None
@@ -143,12 +143,12 @@ def _verified_contact(conn: Connection, lost: RevocationRow, _now: datetime) -> 
 
 
 def _peer(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
-    known = peers.peer_by_id(conn, lost.subject)
-    if known is None or known.removed_at:
+    row = peers.peer_by_id(conn, lost.subject)
+    if row is None or row.removed_at:
         return None
-    conn.execute(update(peer).filter_by(id=known.id).values(confirmed_at=None, removed_at=lost.at))
-    conn.execute(update(body).filter_by(peer_id=known.id).values(peer_id=""))
-    return Outcome("peer", known.name)
+    conn.execute(update(peer).filter_by(id=row.id).values(confirmed_at=None, removed_at=lost.at))
+    conn.execute(update(body).filter_by(peer_id=row.id).values(peer_id=""))
+    return Outcome("peer", row.name)
 
 
 REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Outcome | None]] = {

@@ -54,7 +54,7 @@ class Rosters:
 
 @dataclass(slots=True)
 class RosterWrites:
-    """New rows, and the changed columns of rows by id."""
+    """The pending writes of a list import: new rows, and changed columns by row id."""
 
     cells: list[Row] = field(default_factory=list)
     placements: list[Row] = field(default_factory=list)
@@ -91,7 +91,7 @@ def read_rosters(conn: Connection) -> Rosters:
 
 
 def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None:
-    """Raises Conflict if somebody has enrolled, or a number was taken, since the reading."""
+    """Writes an import. Raises Conflict if an account was activated or a number taken since."""
     for ids in chunks(sorted(writes.unenrolled)):
         query = select(account.c.password_hash).where(account.c.id.in_(ids)).with_for_update()
         if any(conn.scalars(query).all()):
@@ -106,11 +106,11 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
     for table, changed in ((account, writes.changed_accounts), (member, writes.changed_members)):
         # Numbers are unique and may be swapped, so each first gives way to its row's id.
         _update(
-            conn, table, {one: {"phone": one[:20]} for one in changed if "phone" in changed[one]}
+            conn, table, {id_: {"phone": id_[:20]} for id_ in changed if "phone" in changed[id_]}
         )
         _update(conn, table, changed)
     _update(conn, cell, writes.changed_cells)
-    _update(conn, role, {one: {"ended_at": now} for one in writes.ended_roles})
+    _update(conn, role, {role_id: {"ended_at": now} for role_id in writes.ended_roles})
     for role_id in writes.ended_roles:
         revocations.record(conn, "role", role_id, now)
     for member_id, values in writes.changed_members.items():
@@ -128,7 +128,7 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
         (account, writes.accounts),
         (member, writes.members),
         (role, writes.roles),
-        (approval, [asdict(one) for one in writes.proposals]),
+        (approval, [asdict(proposal) for proposal in writes.proposals]),
     ):
         for part in chunks(rows):
             conn.execute(insert(table), part)
@@ -161,4 +161,4 @@ def write_audit(
 ) -> None:
     same = {"at": now, "account_id": account_id, "action": action}
     for part in chunks(subjects):
-        conn.execute(insert(audit), [{**same, "subject": one} for one in part])
+        conn.execute(insert(audit), [{**same, "subject": subject} for subject in part])

@@ -30,7 +30,7 @@ from server.store.tables.register import registered_member
 
 
 def reports_to_confirm(conn: Connection, asked_since: datetime) -> Sequence[ReportToConfirm]:
-    """New and corrected reports, and recent ones whose members reached the register later."""
+    """Returns reports that need members' confirmation: new, corrected or newly registered."""
     registered = exists().where(
         registered_member.c.peer_id == followed.c.peer_id,
         registered_member.c.cell_id == followed.c.cell_id,
@@ -68,14 +68,14 @@ def put_round(conn: Connection, session_id: str, values: Values) -> None:
 
 
 def of_session(conn: Connection, session_id: str) -> Sequence[ConfirmationRow]:
-    """In the order of the roster, and then those who were not summoned."""
+    """Returns a session's confirmation requests in roster order, unsummoned members last."""
     query = select(confirmation).filter_by(session_id=session_id)
     rows = fetch_all(conn, ConfirmationRow, query)
     return sorted(rows, key=lambda row: (not row.person, len(row.person), row.person, row.id))
 
 
 def of_member(conn: Connection, member_id: str, now: datetime) -> Sequence[ConfirmationRow]:
-    """Those that can still be answered, the newest first."""
+    """Returns a member's unexpired confirmation requests, newest first."""
     query = select(confirmation).filter_by(member_id=member_id)
     query = query.where(confirmation.c.expires_at > now).order_by(confirmation.c.expires_at.desc())
     return fetch_all(conn, ConfirmationRow, query)
@@ -100,7 +100,7 @@ def link_by_token(conn: Connection, token_hash: str) -> ConfirmationLinkRow | No
 
 
 def links_of_session(conn: Connection, session_id: str) -> Sequence[SentLink]:
-    """The oldest first."""
+    """Returns a session's confirmation links with their delivery state, oldest first."""
     query = (
         select(link, *message.c["state", "error"])
         .join_from(link, confirmation)
@@ -111,20 +111,20 @@ def links_of_session(conn: Connection, session_id: str) -> Sequence[SentLink]:
 
 
 def end_links(conn: Connection, confirmation_id: str, way: LinkWay, now: datetime) -> bool:
-    """Returns whether any was still good."""
+    """Expires a confirmation's links sent by this route. Returns whether any was still valid."""
     query = update(link).filter_by(confirmation_id=confirmation_id, way=way)
     return conn.execute(query.where(link.c.expires_at > now).values(expires_at=now)).rowcount > 0
 
 
 def note_contact_changed(conn: Connection, confirmation_id: str, now: datetime) -> bool:
-    """On the answers that came through the verified contact. Returns whether there were any."""
-    theirs = {"confirmation_id": confirmation_id, "way": "verified_contact"}
-    query = update(answer).filter_by(**theirs, contact_changed_at=None)
+    """Flags answers given through a verified contact that has changed. True if there were any."""
+    key = {"confirmation_id": confirmation_id, "way": "verified_contact"}
+    query = update(answer).filter_by(**key, contact_changed_at=None)
     return conn.execute(query.values(contact_changed_at=now)).rowcount > 0
 
 
 def messages_since(conn: Connection, peer_id: str, cell_id: str, since: datetime) -> Counter[str]:
-    """How many were queued about the sessions of one cell, by recipient."""
+    """Counts the confirmation messages queued for a cell's sessions since then, by recipient."""
     query = (
         select(message.c.recipient)
         .join_from(link, confirmation)
@@ -136,8 +136,8 @@ def messages_since(conn: Connection, peer_id: str, cell_id: str, since: datetime
 
 
 def drop_waiting_messages(conn: Connection, confirmation_id: str) -> None:
-    theirs = select(link.c.id).filter_by(confirmation_id=confirmation_id)
-    conn.execute(delete(message).where(message.c.id.in_(theirs), message.c.state == "waiting"))
+    links = select(link.c.id).filter_by(confirmation_id=confirmation_id)
+    conn.execute(delete(message).where(message.c.id.in_(links), message.c.state == "waiting"))
 
 
 def add_answer(conn: Connection, values: Values) -> None:
@@ -149,24 +149,24 @@ def change_answer(conn: Connection, answer_id: str, values: Values) -> None:
 
 
 def answers_to(conn: Connection, confirmation_id: str) -> Sequence[ConfirmationAnswerRow]:
-    """The oldest first."""
+    """Returns a member's answers to one confirmation request, oldest first."""
     query = select(answer).filter_by(confirmation_id=confirmation_id)
     return fetch_all(conn, ConfirmationAnswerRow, query.order_by(answer.c.at, answer.c.id))
 
 
 def answers_of_session(conn: Connection, session_id: str) -> Sequence[ConfirmationAnswerRow]:
-    """The oldest first."""
+    """Returns all members' confirmations and disputes of a session, oldest first."""
     query = select(answer).join(confirmation).where(confirmation.c.session_id == session_id)
     return fetch_all(conn, ConfirmationAnswerRow, query.order_by(answer.c.at, answer.c.id))
 
 
 def open_disputes(conn: Connection, scope: AccessScope) -> Sequence[OpenDisputes]:
-    """By session, whether or not its dossier has been accepted; the oldest session first."""
-    named = followed.c["session_id", "peer_id", "cell_id", "cell_name", "starts_at"]
+    """Counts the unresolved disputes per session, even of accepted dossiers, oldest first."""
+    keys = followed.c["session_id", "peer_id", "cell_id", "cell_name", "starts_at"]
     query = (
-        select(*named, func.count(confirmation.c.id.distinct()).label("count"))
+        select(*keys, func.count(confirmation.c.id.distinct()).label("count"))
         .join_from(answer, confirmation)
         .join(followed, followed.c.session_id == confirmation.c.session_id)
         .where(answer.c.answer == "disputed", answer.c.outcome == "", work_filter(scope, followed))
     )
-    return fetch_all(conn, OpenDisputes, query.group_by(*named).order_by(followed.c.starts_at))
+    return fetch_all(conn, OpenDisputes, query.group_by(*keys).order_by(followed.c.starts_at))

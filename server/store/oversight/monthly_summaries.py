@@ -14,7 +14,7 @@ from server.store.tables.bodies import body
 from server.store.tables.monthly import monthly_draft, monthly_summary
 
 _table = monthly_summary
-_HEADS = select(*(one for one in _table.c if one.name != "cells")).order_by(
+_HEADS = select(*(column for column in _table.c if column.name != "cells")).order_by(
     _table.c.signed_at, _table.c.version
 )
 
@@ -56,7 +56,7 @@ def write(conn: Connection, body_id: str, month: str, fields: Values) -> None:
 
 
 def add(conn: Connection, values: Values) -> bool:
-    """False if it is here already."""
+    """Stores a monthly summary. Returns False if it already exists."""
     return insert_if_absent(conn, _table, values)
 
 
@@ -65,20 +65,20 @@ def get(conn: Connection, summary_id: str) -> StoredSummary | None:
 
 
 def find(conn: Connection, /, **having: str) -> list[StoredSummary]:
-    """Those with these values in their columns, in the order of signing."""
+    """Returns the monthly summaries with these column values, in order of signing."""
     return fetch_all(conn, StoredSummary, _HEADS.filter_by(**having))
 
 
 def of_months(conn: Connection, months: Collection[str]) -> list[StoredSummary]:
-    """In the order of signing."""
+    """Returns the monthly summaries for these months, in order of signing."""
     return fetch_all(conn, StoredSummary, _HEADS.where(_table.c.month.in_(months)))
 
 
 def cells_of(conn: Connection, summary_id: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = conn.execute(
+    cells: list[dict[str, Any]] = conn.execute(
         select(_table.c.cells).filter_by(id=summary_id)
     ).scalar_one()
-    return found
+    return cells
 
 
 def put_receipt(

@@ -1,4 +1,4 @@
-"""Keys of other installations that gave way to another, or that an administrator is to judge."""
+"""Adds peers' former keys, and proposed keys that await an administrator."""
 
 import sqlalchemy as sa
 from alembic import op

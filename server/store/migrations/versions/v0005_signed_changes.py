@@ -1,4 +1,4 @@
-"""The signed change by which a former key passed to its successor, for members' devices."""
+"""Stores the signed rotation from each former key to its successor, for members' devices."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The signed word that a key was taken by its fingerprint alone, for members' devices."""
+"""Stores the signed acceptance of a key verified only by fingerprint, for members' devices."""
 
 import sqlalchemy as sa
 from alembic import op

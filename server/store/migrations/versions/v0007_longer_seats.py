@@ -1,4 +1,4 @@
-"""Who holds a lease, in as many characters as a supervisor's name for its processes has."""
+"""Widens the lease holder column to fit a supervisor's process names."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -8,7 +8,7 @@ down_revision = "0006"
 
 
 def upgrade() -> None:
-    """Leases last seconds, so that none is kept."""
+    """Recreates the lease table. Its rows expire within seconds, so none is copied."""
     op.drop_table("job_lease")
     op.create_table(
         "job_lease",

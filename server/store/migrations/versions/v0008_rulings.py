@@ -1,4 +1,4 @@
-"""What bodies decide about the rules, and what they take back."""
+"""Adds bodies' rulings on rules, and their withdrawals."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""When lines came to the committee, what came of recordings, and who opened them."""
+"""Adds log headers' arrival times, received recording files, and the access log."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -8,7 +8,7 @@ down_revision = "0008"
 
 
 def upgrade() -> None:
-    # Of lines that came before this, the time is not known.
+    # The arrival time of earlier headers is unknown.
     op.add_column(
         "followed_header", sa.Column("told_at", sa.DateTime(timezone=True), nullable=True)
     )

@@ -1,4 +1,4 @@
-"""Who gave a one-time link and who paired the meeting room's device; one open link an account."""
+"""Records who issued a link or paired a room device, and keeps one open link per account."""
 
 import sqlalchemy as sa
 from alembic import op

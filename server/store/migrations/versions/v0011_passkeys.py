@@ -1,4 +1,4 @@
-"""Passkeys, and the question that one is to sign next."""
+"""Adds passkeys, and each sign-in's pending passkey challenge."""
 
 import sqlalchemy as sa
 from alembic import op

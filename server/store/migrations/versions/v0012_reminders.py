@@ -1,4 +1,4 @@
-"""Whom the chair or the secretary reminded to vote, and when last."""
+"""Records when each person was last reminded to vote."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Members' e-mail addresses, and the outbox of what people are told."""
+"""Adds members' e-mail addresses and the outbox for e-mail and SMS."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""What the installation remembers of its own upkeep: alarms told, backups, whether it is a copy."""
+"""Adds the key-value table for operational state, such as alarms and backups."""
 
 import sqlalchemy as sa
 from alembic import op

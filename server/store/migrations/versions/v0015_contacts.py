@@ -1,4 +1,4 @@
-"""Whom to phone about an installation that this committee follows."""
+"""Adds a contact person and phone number for each peer."""
 
 import sqlalchemy as sa
 from alembic import op

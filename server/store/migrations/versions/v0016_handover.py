@@ -1,4 +1,4 @@
-"""Recordings are handed over to the upper committee."""
+"""Adds the tables that track the transfer of recordings to the upper committee."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Cells are assigned to officers; others see a dossier for a time; each look has its hour."""
+"""Adds officers' assignments, temporary grants, stated purposes and access times."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""How each recording is kept: its key at the committee, its upload, holds and destruction."""
+"""Adds each recording's retention state: key deposit, upload, holds and destruction."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Kinds of session, what items and papers are declared to hold, and lines found by their type."""
+"""Adds session kinds, declared contents of items and attachments, and an event type index."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Films that were asked for, and how far each is."""
+"""Adds requested video exports of recordings (films) and their progress."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Documents are issued and signed, files arrive in pieces, an installation can be removed."""
+"""Adds issued and signed documents, chunked uploads, and the removal of peers."""
 
 from typing import Any
 

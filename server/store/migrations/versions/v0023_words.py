@@ -1,4 +1,4 @@
-"""What was said in a session, as text."""
+"""Adds transcripts and captions."""
 
 import sqlalchemy as sa
 from alembic import op

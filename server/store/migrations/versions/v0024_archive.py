@@ -1,4 +1,4 @@
-"""Where a session's papers were carried, and how what is kept of it was last found."""
+"""Adds records of where documents were filed, and the results of fixity checks."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The list of stored files, papers at the committee, destruction by kind, and signatures owed."""
+"""Adds the file inventory, received attachments, disposals and outstanding signatures."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,7 +1,7 @@
-"""Papers that are here already stay at the cell.
+"""Marks existing attachments as not to be sent to the committee.
 
-Who attached them was not told that papers go to the committee, and may not have been asked whether
-they are about people.
+Their uploaders were not told that attachments are forwarded, and may not have been asked whether
+they concern individuals.
 """
 
 import sqlalchemy as sa

@@ -1,4 +1,4 @@
-"""What the committee found in a sample of a recording, and which of its copies were damaged."""
+"""Adds the results of the committee's recording samples, and marks damaged copies."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -61,7 +61,7 @@ def _text(name: str) -> sa.Column[str]:
 
 
 def _create(table: str, references: dict[str, str], *columns: sa.Column[Any]) -> None:
-    """The first column is the primary key."""
+    """Creates a table with foreign keys, whose first column is the primary key."""
     keys = [
         sa.ForeignKeyConstraint([name], [f"{target}.id"], name=f"fk_{table}_{name}_{target}")
         for name, target in references.items()

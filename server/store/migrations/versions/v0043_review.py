@@ -1,4 +1,4 @@
-"""The yearly review, and what worked during a rehearsal."""
+"""Adds the yearly review, and the record of which devices worked in a rehearsal."""
 
 from typing import Any
 

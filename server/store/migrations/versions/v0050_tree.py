@@ -44,6 +44,6 @@ def upgrade() -> None:
     op.add_column(
         "peer", sa.Column("body_id", sa.String(length=40), server_default="", nullable=False)
     )
-    for one in op.get_bind().execute(sa.text("SELECT id, name FROM installation")).all():
-        root = {"id": one.id, "level": "commune", "name": one.name, "since": date(1900, 1, 1)}
+    for row in op.get_bind().execute(sa.text("SELECT id, name FROM installation")).all():
+        root = {"id": row.id, "level": "commune", "name": row.name, "since": date(1900, 1, 1)}
         op.execute(body.insert().values(**root))

@@ -77,7 +77,7 @@ def _copy_figures(target: sa.Table) -> None:
     reported = sa.select(summary).where(summary.c.peer_id != "", summary.c.figures.is_not(None))
     query, conn, after = reported.order_by(summary.c.session_id).limit(BATCH), op.get_bind(), ""
     while batch := conn.execute(query.where(summary.c.session_id > after)).all():
-        if rows := [row for one in batch if (row := _row(*one))]:
+        if rows := [row for source in batch if (row := _row(*source))]:
             conn.execute(target.insert(), rows)
         after = batch[-1].session_id
 

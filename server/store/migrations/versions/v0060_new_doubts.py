@@ -1,4 +1,4 @@
-"""Has stored verdicts checked again, and the samples of undecided reports drawn again."""
+"""Schedules stored verdicts for rechecking, and undecided reports for new member samples."""
 
 from alembic import op
 
