@@ -1,4 +1,4 @@
-"""Questions and opinions to the secretary, and to the committee without the cell learning of it."""
+"""Members' opinions: to the secretary, or to the committee without the cell's knowledge."""
 
 import re
 from datetime import timedelta
@@ -34,7 +34,7 @@ def settings(office: PostOffice) -> dict[str, str]:
     return mail_settings(office)
 
 
-async def test_the_secretary_answers_once_and_only_the_writer_sees_it(
+async def test_opinion_is_answered_once_and_hidden_from_other_members(
     village: Village, office: PostOffice
 ) -> None:
     secretary, sen, database = (
@@ -45,7 +45,7 @@ async def test_the_secretary_answers_once_and_only_the_writer_sees_it(
 
     async def waiting() -> list[str]:
         lines = await database.read(needs_attention, "a", village.clock().date())
-        return [one.title for one in lines if one.link == "/y-kien"]
+        return [line.title for line in lines if line.link == "/y-kien"]
 
     for _ in range(2):  # the first response was lost
         (sent,) = (await sen.ok("POST", OURS, {"text": MARKUP}))["opinions"]
@@ -61,7 +61,7 @@ async def test_the_secretary_answers_once_and_only_the_writer_sees_it(
     assert second.json()["code"] == "opinion_answered"
     (seen,) = (await sen.ok("GET", f"{OURS}/own"))["opinions"]
     assert (seen["text"], seen["answer"]) == (MARKUP, "Sẽ sửa mương.")
-    assert [one["link"] for one in (await sen.ok("GET", "/api/me/notices"))["notices"]] == [
+    assert [row["link"] for row in (await sen.ok("GET", "/api/me/notices"))["notices"]] == [
         "/y-kien"
     ]
     (mail,) = await new_mail(village, office)
@@ -83,20 +83,20 @@ async def test_the_secretary_answers_once_and_only_the_writer_sees_it(
 async def call(
     phone: MemberPhone, n: int, text: str | None = None, **forged: str
 ) -> httpx.Response:
-    """Sends `text` in the name of member `n`, or else reads."""
+    """Sends an opinion to the committee as member `n`; without `text`, lists their opinions."""
     challenge = (await phone.browser.ok("GET", "/api/confirmations/challenge"))["challenge"]
-    said = {"challenge": challenge} | ({} if text is None else {"text": text})
+    fields = {"challenge": challenge} | ({} if text is None else {"text": text})
     purpose, path = ("opinions", "/own") if text is None else ("opinion", "")
-    proof = {"signature": phone.key.sign(signed_statement(f"m{n}", purpose, said))}
-    body = said | {"member_id": f"m{n}", "proof": proof} | forged
+    proof = {"signature": phone.key.sign(signed_statement(f"m{n}", purpose, fields))}
+    body = fields | {"member_id": f"m{n}", "proof": proof} | forged
     return await phone.browser("POST", f"/api/opinions{path}", body)
 
 
 def row_counts(conn: Connection) -> dict[str, int]:
-    return {name: len(conn.execute(one.select()).all()) for name, one in metadata.tables.items()}
+    return {name: len(conn.execute(tab.select()).all()) for name, tab in metadata.tables.items()}
 
 
-async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell(
+async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(
     above: Committee,
 ) -> None:
     phone, other, database = MemberPhone(above), MemberPhone(above), above.services.database
@@ -130,7 +130,7 @@ async def test_a_device_writes_to_the_committee_and_nothing_is_left_for_the_cell
     }
     me = (await above.officer.ok("GET", "/api/me"))["account_id"]
     lines = await database.read(audit_log.entries_since, above.clock() - timedelta(days=1))
-    assert [(one.session_id, sent["id"] in one.body) for one in lines] == [(f"by-{me}", True)] * 2
+    assert [(row.session_id, sent["id"] in row.body) for row in lines] == [(f"by-{me}", True)] * 2
 
     colleague = await above.person("0900000141", "Cán bộ khác", "officer")
     await above.rename(0)  # the cell gives the id to somebody else, who enrols
@@ -147,7 +147,7 @@ def assign_to(conn: Connection, account_id: str, now: Any) -> None:
     assignments.assign(conn, ("peer1", "cell1"), [account_id], now)
 
 
-async def test_a_link_goes_only_to_a_verified_contact_and_ends_with_it(
+async def test_opinion_link_needs_verified_contact_and_expires_when_it_changes(
     above: Committee, office: PostOffice
 ) -> None:
     visitor, contact = above.browser(), f"{CELL}/members/m0/contact"
@@ -159,7 +159,7 @@ async def test_a_link_goes_only_to_a_verified_contact_and_ends_with_it(
             "code"
         ] == code
     mails = await new_mail(above, office)
-    assert [one["To"] for one in mails] == ["sen@example.vn"] * 3
+    assert [email["To"] for email in mails] == ["sen@example.vn"] * 3
     (token,) = re.findall(r"/gop-y#(\w+)", mails[0].get_content())
     (sent,) = (await visitor.ok("POST", "/api/opinions", {"token": token, "text": "Hỏi"}))[
         "opinions"

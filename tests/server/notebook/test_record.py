@@ -1,4 +1,4 @@
-"""A member's record: what it shows to whom, its readings, and corrections."""
+"""A member's personal record: visibility, access log and correction requests."""
 
 from dataclasses import replace
 from typing import Any
@@ -40,15 +40,15 @@ async def ask(cell: Cell, text: str, about: int = 3) -> None:
 
 async def notices(cell: Cell) -> list[str]:
     shown = await cell.desk("GET", "/api/me/notices")
-    return [one.text for one in shown.notices if one.link == "/ho-so-cua-toi"]
+    return [notice.text for notice in shown.notices if notice.link == "/ho-so-cua-toi"]
 
 
-async def test_a_former_member_keeps_their_own_facts_but_not_the_cells_work(cell: Cell) -> None:
+async def test_former_member_sees_own_attendance_but_not_cell_work(cell: Cell) -> None:
     await with_tasks(cell)
     await Indexer(cell.desk.services).index()
-    assert [one.mark for one in (await own(cell, 6)).attendance] == ["absent"]
+    assert [row.mark for row in (await own(cell, 6)).attendance] == ["absent"]
     record = await own(cell, 3)
-    assert [(one.mark, bool(one.title)) for one in record.attendance] == [("present", True)]
+    assert [(row.mark, bool(row.title)) for row in record.attendance] == [("present", True)]
     assert [task.text for task in record.tasks] == ["B", "A"]
 
     cell.become(0)
@@ -56,25 +56,25 @@ async def test_a_former_member_keeps_their_own_facts_but_not_the_cells_work(cell
     assert len((await cell.desk("GET", RECORD, member_id=cell.members[3].id)).tasks) == 2
     record = await own(cell, 3)
     assert (record.standing.left_reason, record.tasks) == ("transferred", [])
-    assert [(one.mark, one.title) for one in record.attendance] == [("present", "")]
+    assert [(row.mark, row.title) for row in record.attendance] == [("present", "")]
     await ask(cell, "Tôi chuyển đi ngày 04/01.")
 
 
-async def test_the_member_sees_who_read_it_and_administrators_learn_nothing(cell: Cell) -> None:
+async def test_record_access_is_shown_to_member_but_not_administrators(cell: Cell) -> None:
     desk, sen = cell.desk, cell.members[3].id
     audit = await desk.services.database.read(people.audit_lines, 100)
     for leader in (0, 0, 1):
         cell.become(leader)
         assert (await desk("GET", RECORD, member_id=sen)).readers == []
     await desk("POST", f"{RECORD}/entries", BADGE, member_id=sen)
-    readers = {(one.name, one.own, one.times) for one in (await own(cell, 3)).readers}
+    readers = {(row.name, row.own, row.times) for row in (await own(cell, 3)).readers}
     assert readers == {("Lò Văn A", False, 2), ("Lò Văn B", False, 1), ("Lò Văn D", True, 1)}
     assert await desk.services.database.read(people.audit_lines, 100) == audit
     await desk.administer()
     assert (await desk("GET", "/api/me/record")).records == []
 
 
-async def test_a_request_is_answered_once(cell: Cell) -> None:
+async def test_record_correction_request_is_answered_once(cell: Cell) -> None:
     desk, sen = cell.desk, cell.members[3].id
     cell.become(3)
     with pytest.raises(NotFound):
@@ -97,13 +97,13 @@ async def test_a_request_is_answered_once(cell: Cell) -> None:
         await desk("POST", path, body, member_id=sen, request_id=request.id)
     with pytest.raises(Conflict, match="record_request_answered"):
         await desk("POST", path, {"text": "Không."}, member_id=sen, request_id=requests[0].id)
-    answers = [(one.answer, one.answered_by) for one in (await own(cell, 3)).requests]
+    answers = [(row.answer, row.answered_by) for row in (await own(cell, 3)).requests]
     assert answers == [("Đã sửa.", "Lò Văn A")] * 3
     assert "đã được trả lời" in (await notices(cell))[0]
     assert await desk.services.database.read(waiting_requests, cell.id, desk.now.date()) == []
 
 
-async def test_an_entry_needs_a_document_and_another_leader_for_ones_own(cell: Cell) -> None:
+async def test_record_entry_needs_document_and_cannot_be_self_added(cell: Cell) -> None:
     desk, sen, entries = cell.desk, cell.members[3].id, f"{RECORD}/entries"
     for wrong in ({"number": ""}, {"date": "2030-01-01"}, {"title": " "}):
         with pytest.raises(BadInput):
@@ -128,14 +128,14 @@ async def decided(desk: Desk, meeting: hall.Hall, *members: int) -> list[list[st
     await services.database.write(enter, {p: p for p in meeting.state.members}, desk.now)
     first = replace(meeting.state.convened, installation=services.keys.installation_id)
     await services.session.convene(SESSION, first, "p01", desk.now)
-    events = [line.logged().event for line in meeting.entries[1:]]
-    await services.session.log.append(SESSION, "p01", None, meeting.now, lambda *_: events)
+    logged = [line.logged().event for line in meeting.entries[1:]]
+    await services.session.log.append(SESSION, "p01", None, meeting.now, lambda *_: logged)
     rows = [await services.database.read(people.member_by_id, f"member{n}") for n in members]
-    found = [await services.database.read(session_decisions, row) for row in rows]
-    return [[one.title for one in decisions] for decisions in found]
+    per_member = [await services.database.read(session_decisions, row) for row in rows]
+    return [[decision.title for decision in decisions] for decisions in per_member]
 
 
-async def test_only_a_sanction_that_passed_is_in_the_record(desk: Desk) -> None:
+async def test_member_record_lists_only_passed_sanctions(desk: Desk) -> None:
     meeting = hall.hall("discipline", mode="in_room").board()
     meeting.propose("warning", "p04").on_paper([2, 7, 0])
     meeting.propose("reprimand", "p04").on_paper([8, 1, 0])
@@ -147,7 +147,7 @@ async def test_only_a_sanction_that_passed_is_in_the_record(desk: Desk) -> None:
     ]
 
 
-async def test_each_member_gets_only_their_own_class(desk: Desk) -> None:
+async def test_member_record_shows_only_own_yearly_rating(desk: Desk) -> None:
     meeting = hall.hall("classify_member", mode="in_room").board()
     meeting.propose("classify", "p04", "p05").on_paper([9, 0, 0, 0], [0, 0, 9, 0])
     assert await decided(desk, meeting.closed(), 4, 5) == [

@@ -1,4 +1,4 @@
-"""A rehearsal runs like a session, touches nothing else, and leaves nothing."""
+"""A rehearsal runs like a session, has no side effects, and is deleted afterwards."""
 
 import secrets
 from collections.abc import AsyncIterator
@@ -29,7 +29,7 @@ URL = "/api/cells/cell1/rehearsal"
 
 @dataclass
 class Cell:
-    """Seven members without an authorisation: secretary, deputy, and last a probationary one."""
+    """A test cell of seven, not authorised to meet online. Secretary and deputy come first."""
 
     site: Site
     browsers: list[Browser]
@@ -67,7 +67,7 @@ class Cell:
         return device
 
     async def follow_steps(self, until: str | None) -> None:
-        """Presses the chair's main button."""
+        """Runs the chair's suggested next command repeatedly, stopping before `until`."""
         while (act := (await self.view())["next"]["act"]) and act["code"] != until:
             typed = {"text": "Đã thử xong."} if act["code"] == "conclude" else {}
             await self.give(0, act["command"], **act["body"], **typed)
@@ -111,13 +111,13 @@ async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
         yield Cell(site, browsers)
 
 
-async def test_two_of_seven_rehearse_to_the_close_and_nothing_is_left(cell: Cell) -> None:
+async def test_rehearsal_runs_without_quorum_and_leaves_no_data(cell: Cell) -> None:
     leader, read = cell.browsers[0], cell.site.services.database.read
     lists = ("/api/sessions", "/api/cells/cell1/calendar")
-    listed, before = [await leader.ok("GET", one) for one in lists], await cell.everything()
+    listed, before = [await leader.ok("GET", url) for url in lists], await cell.everything()
 
     async def require_unseen() -> None:
-        assert [await leader.ok("GET", one) for one in lists] == listed
+        assert [await leader.ok("GET", url) for url in lists] == listed
         assert await read(sessions.to_record) == await read(reports.running) == []
         assert await read(issuing.sessions_of, "member1") == []
         assert cell.id not in await read(retention.all_sessions)
@@ -145,11 +145,11 @@ async def test_two_of_seven_rehearse_to_the_close_and_nothing_is_left(cell: Cell
 
     shown = await cell.shown()
     tried = [
-        [one[k] for k in ("joined", "camera", "microphone", "voted")] for one in shown["people"]
+        [row[k] for k in ("joined", "camera", "microphone", "voted")] for row in shown["people"]
     ]
     assert shown["over"]
     assert tried[:3] == [[True, True, True, False], [False] * 4, [True, False, True, True]]
-    assert [one["name"] for one in (await cell.shown(to=2))["people"]] == ["Đảng viên 03"]
+    assert [row["name"] for row in (await cell.shown(to=2))["people"]] == ["Đảng viên 03"]
 
     await cell.later(KEPT + timedelta(minutes=1))
     await cell.connect("p03")  # a phone that still shows the last screen
@@ -157,7 +157,7 @@ async def test_two_of_seven_rehearse_to_the_close_and_nothing_is_left(cell: Cell
     assert await cell.everything() == before
 
 
-async def test_the_deputy_who_starts_it_also_opens_it(cell: Cell) -> None:
+async def test_deputy_who_starts_rehearsal_chairs_it(cell: Cell) -> None:
     await cell.start(by=1)
     await cell.connect("p02")
     await cell.connect("p03")
@@ -165,17 +165,17 @@ async def test_the_deputy_who_starts_it_also_opens_it(cell: Cell) -> None:
     assert (await cell.shown(to=1))["i_chair"]
 
 
-async def test_only_the_routes_of_the_room_know_it_and_no_draft_becomes_one(cell: Cell) -> None:
+async def test_rehearsal_is_refused_by_routes_outside_meeting_room(cell: Cell) -> None:
     leader = cell.browsers[1]
     assert (await cell.start(by=1))["i_chair"]
     closed = [r for r in ROUTES if r.path.startswith("/api/sessions/{") and not r.rehearsed]
     assert {"convene", "copy", "export", "issued", "dossier"} <= {
         route.path.rpartition("/")[2] for route in closed
     }
-    for route in (one for one in closed if one.method != "WS"):
+    for route in (row for row in closed if row.method != "WS"):
         answer = await leader(route.method, route.path.replace("{session_id}", cell.id))
-        why = "box_unknown" if route.who is Who.COUNTING_BOARD else "họp thử"  # it has no box
-        assert why in answer.text, route.path
+        text = "box_unknown" if route.who is Who.COUNTING_BOARD else "họp thử"  # it has no box
+        assert text in answer.text, route.path
     starts_at = cell.site.clock().isoformat()
     draft = {"title": "Họp", "starts_at": starts_at, "place": "Bản", "mode": "online", "items": []}
     await leader.ok("PUT", "/api/sessions/session1", draft)
@@ -183,7 +183,7 @@ async def test_only_the_routes_of_the_room_know_it_and_no_draft_becomes_one(cell
     assert refused.status_code == 400
 
 
-async def test_it_ends_by_itself_or_by_a_leader_and_tells_nobody(cell: Cell) -> None:
+async def test_rehearsal_ends_by_timeout_or_leader_without_notifications(cell: Cell) -> None:
     before = await cell.everything()
     await cell.start()
     await cell.give(0, "abandon", reason="Thử hủy")
@@ -200,7 +200,7 @@ async def test_it_ends_by_itself_or_by_a_leader_and_tells_nobody(cell: Cell) -> 
     assert await cell.everything() == before
 
 
-async def test_it_gives_way_to_real_sessions(cell: Cell) -> None:
+async def test_real_sessions_take_priority_over_rehearsal(cell: Cell) -> None:
     await cell.summon(stage="convened", starts_at=cell.site.clock() + timedelta(hours=1))
     await cell.start()
     await cell.later(timedelta(minutes=45))

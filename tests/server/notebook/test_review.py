@@ -1,4 +1,4 @@
-"""The yearly review: self-assessments under the bar on personnel matters, and the summary."""
+"""The yearly review: members' self-assessments (on paper by default) and the summary."""
 
 import io
 from collections.abc import Callable
@@ -46,7 +46,7 @@ async def execute(cell: Cell, make: Callable[[], Any]) -> Any:
 
 
 async def rule(cell: Cell, barred: str, day: int) -> None:
-    """A body's ruling on what is barred online, from that day of October."""
+    """Enters a ruling on the topics barred online, effective from `day` of October."""
     dates = {"effective_from": f"2026-10-{day:02}", "date": "2026-10-01"}
     settings = [{"key": "online.barred_contents", "value": barred}]
     body = {"settings": settings, "issuer": "Đảng ủy xã", "number": f"{day}-QĐ/ĐU", **dates}
@@ -60,10 +60,10 @@ async def audited(cell: Cell) -> Any:
 
 async def missing(cell: Cell) -> list[str]:
     lines = await cell.desk.services.database.read(needs_attention, cell.id, NOW.date())
-    return [one.title for one in lines if one.link.startswith("/tong-ket")]
+    return [line.title for line in lines if line.link.startswith("/tong-ket")]
 
 
-async def test_by_default_only_the_receipt_of_a_paper_is_recorded(cell: Cell) -> None:
+async def test_self_assessment_is_paper_only_by_default(cell: Cell) -> None:
     await cell.change(5, exempt=True)
     assert await own(cell, 3) is None
     with pytest.raises(BadInput, match="review_deadline"):
@@ -71,8 +71,8 @@ async def test_by_default_only_the_receipt_of_a_paper_is_recorded(cell: Cell) ->
     with pytest.raises(NotFound):
         await lead(cell, "GET", year="2027")
     await lead(cell, "PUT", body={"due_on": "2026-11-20"})
-    asked, exempt = await own(cell, 3), await own(cell, 5)
-    assert (asked.barred, asked.due, exempt.due) == (True, True, False)
+    required, exempt = await own(cell, 3), await own(cell, 5)
+    assert (required.barred, required.due, exempt.due) == (True, True, False)
     with pytest.raises(Conflict, match="assessment_barred"):
         await own(cell, 3, {"text": TEXT})
     assert await missing(cell) == ["6 đồng chí chưa nộp bản tự kiểm điểm"]
@@ -84,7 +84,7 @@ async def test_by_default_only_the_receipt_of_a_paper_is_recorded(cell: Cell) ->
         await lead(cell, "POST", "/papers", {"member_id": "of another cell", "received": True})
 
 
-async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: Cell) -> None:
+async def test_online_self_assessment_is_editable_until_review_session_opens(cell: Cell) -> None:
     await rule(cell, "discipline", day=1)
     await lead(cell, "PUT", body={"due_on": "2026-11-20"})
     empty = await own(cell, 3)
@@ -105,7 +105,7 @@ async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: C
     assert await audited(cell) == before  # administrators read that log
     cell.become(3)
     [record] = (await cell.desk("GET", "/api/me/record")).records
-    assert [(one.name, one.times) for one in record.readers if not one.own] == [
+    assert [(row.name, row.times) for row in record.readers if not row.own] == [
         (cell.members[0].name, 1)
     ]
 
@@ -123,7 +123,7 @@ async def test_where_a_ruling_allows_it_is_typed_until_the_session_opens(cell: C
         await read(cell, 3)
 
 
-async def test_typed_texts_are_erased_a_year_after_the_deadline(cell: Cell) -> None:
+async def test_self_assessment_text_is_erased_year_after_deadline(cell: Cell) -> None:
     async def stored_after(days: int) -> str:
         cell.desk.now = NOW + timedelta(days=days)
         services = replace(cell.desk.services, clock=lambda: cell.desk.now)
@@ -137,7 +137,7 @@ async def test_typed_texts_are_erased_a_year_after_the_deadline(cell: Cell) -> N
     await own(cell, 4, {"text": TEXT})
     assert (await stored_after(365)).count(TEXT["shortcomings"]) == 3
     assert TEXT["shortcomings"] not in await stored_after(366)
-    assert sum(bool(one.handed_at) for one in (await lead(cell, "GET")).people) == 1
+    assert sum(bool(row.handed_at) for row in (await lead(cell, "GET")).people) == 1
     with pytest.raises(NotFound, match="assessment_erased"):
         await read(cell, 3)
     with pytest.raises(Conflict, match="assessment_not_asked"):
@@ -145,7 +145,7 @@ async def test_typed_texts_are_erased_a_year_after_the_deadline(cell: Cell) -> N
 
 
 def enter_year(conn: Connection, cell: Cell) -> None:
-    """The same session in March of this year and of the last, and dues for March."""
+    """Stores a session in March of this year and of last year, and dues for March."""
     for year in (2025, 2026):
         meeting, day = worked(), NOW.replace(year=year, month=3, day=3)
         values = {"id": f"s{year}", "cell_id": cell.id, "mode": "online", "stage": "draft"}
@@ -153,20 +153,20 @@ def enter_year(conn: Connection, cell: Cell) -> None:
         log = [replace(entry, session=f"s{year}") for entry in meeting.entries]
         events.append(conn, f"s{year}", log, "closed", day, day + timedelta(hours=2))
         summoned = [
-            {"member_id": one.id, "person": f"p{n:02}", "sent_at": day}
-            for n, one in enumerate(cell.members, 1)
+            {"member_id": row.id, "person": f"p{n:02}", "sent_at": day}
+            for n, row in enumerate(cell.members, 1)
         ]
         convening.put_summonses(conn, f"s{year}", summoned)
-    for one in cell.members[:5]:
-        dues.put_mark(conn, dues.DuesMarkRow(one.id, "2026-03", "paid", one.account_id, NOW))
+    for row in cell.members[:5]:
+        dues.put_mark(conn, dues.DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
     left = t.member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())
     conn.execute(left)
 
 
-async def test_the_summary_has_the_records_figures_and_keeps_what_was_edited(cell: Cell) -> None:
+async def test_yearly_summary_is_computed_from_records_and_keeps_edits(cell: Cell) -> None:
     await cell.desk.services.database.write(enter_year, cell)
     drafted = await lead(cell, "GET", "/summary")
-    assert "\n".join(one.text for one in drafted.sections).strip().splitlines() == [
+    assert "\n".join(section.text for section in drafted.sections).strip().splitlines() == [
         "Năm 2026 có 1 buổi họp đã bế mạc: 1 buổi sinh hoạt thường kỳ.",
         "Hệ thống chưa có biên bản sinh hoạt thường kỳ của tháng 1, 2, 4, 5, 6, 7, 8, 9, 10, 11.",
         "Chưa đến tháng 12.",
@@ -188,11 +188,11 @@ async def test_the_summary_has_the_records_figures_and_keeps_what_was_edited(cel
         await lead(cell, "PUT", "/summary", edit)
     await execute(cell, dues.dues_mark.delete)  # a section that was not edited follows the records
     word = docx.Document(io.BytesIO((await lead(cell, "GET", "/files/{form}", form="docx")).body))
-    words = "\n".join(one.text for one in word.paragraphs)
+    words = "\n".join(paragraph.text for paragraph in word.paragraphs)
     assert "Làm xong đường & cầu." in words
     assert "chưa ghi đảng phí tháng 1, 2, 3, 4" in words
     assert ["03/03/2026", "Sinh hoạt thường kỳ", "6/6", "82"] in [
-        [one.text for one in row.cells] for table in word.tables for row in table.rows
+        [field.text for field in row.cells] for table in word.tables for row in table.rows
     ]
     pdf = (await lead(cell, "GET", "/files/{form}", form="pdf")).body
     session = await cell.draft(kind="review", mode="in_room")

@@ -1,4 +1,4 @@
-"""Members report on their tasks; leaders and the next session see it."""
+"""Members' progress reports on their tasks, as seen by leaders and the next session."""
 
 from datetime import timedelta
 from typing import Any
@@ -25,7 +25,7 @@ async def reviewed(cell: Cell, session_id: str) -> list[Any]:
     return [task.report and task.report.text for task in shown.tasks]
 
 
-async def test_leaders_see_the_latest_report_and_what_is_overdue(cell: Cell) -> None:
+async def test_leaders_see_latest_task_report_and_overdue_tasks(cell: Cell) -> None:
     desk, first = cell.desk, await with_tasks(cell)
     assert await desk.services.database.read(tasks_in_trouble, cell.id, desk.now.date()) == []
     cell.become(3)
@@ -35,26 +35,26 @@ async def test_leaders_see_the_latest_report_and_what_is_overdue(cell: Cell) -> 
     desk.now += timedelta(days=29)
     cell.become(0)
     shown = await desk("GET", "/api/cells/{cell_id}/tasks", cell_id=cell.id)
-    assert [(one.text, one.voted, one.overdue, one.report.text) for one in shown.tasks] == [
+    assert [(task.text, task.voted, task.overdue, task.report.text) for task in shown.tasks] == [
         ("A", False, True, "Được 3 hộ <b>\nThiếu ống"),
         ("B", False, False, ""),  # still open: only a session settles it
     ]
-    assert [one.text for one in shown.petitions] == ["Sửa cầu"]
+    assert [petition.text for petition in shown.petitions] == ["Sửa cầu"]
     lines = await desk.services.database.read(tasks_in_trouble, cell.id, desk.now.date())
     assert [line.title for line in lines] == ["1 việc đang vướng, cần giúp", "1 việc quá hạn"]
 
 
-async def test_only_its_member_reports_on_a_task_and_in_words(cell: Cell) -> None:
+async def test_task_report_needs_assignee_and_non_empty_text(cell: Cell) -> None:
     task = f"{await with_tasks(cell)}:t1"
     with pytest.raises(NotFound, match="task_not_yours"):
         await report(cell, task, "done")
     cell.become(3)
     with pytest.raises(BadInput, match="task_report_empty"):
         await report(cell, task, "ongoing", " \n ")
-    assert [one.report for one in (await cell.desk("GET", "/api/me/home")).tasks] == [None, None]
+    assert [row.report for row in (await cell.desk("GET", "/api/me/home")).tasks] == [None, None]
 
 
-async def test_a_session_gets_the_reports_on_the_tasks_that_it_reviews(cell: Cell) -> None:
+async def test_session_shows_progress_reports_of_tasks_under_review(cell: Cell) -> None:
     first = await with_tasks(cell)
     cell.become(3)
     await report(cell, f"{first}:t1", "ongoing", "Được 3 hộ")

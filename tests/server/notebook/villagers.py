@@ -24,7 +24,7 @@ def mail_settings(office: PostOffice) -> dict[str, str]:
 
 
 async def new_mail(site: Site, office: PostOffice) -> list[EmailMessage]:
-    """What the worker sends at the next noon."""
+    """Sends the e-mails that are due by noon tomorrow, and returns them."""
     noon = (site.clock().astimezone(VIETNAM) + timedelta(days=1)).replace(hour=12)
     before = len(office.taken)
     await send_due(replace(site.services, clock=lambda: noon), "email")

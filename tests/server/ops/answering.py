@@ -1,4 +1,4 @@
-"""Something at the media server's address that answers, and holds no rooms."""
+"""A stub HTTP server that stands in for the media server."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -9,7 +9,7 @@ from aiohttp.test_utils import RawTestServer
 
 @asynccontextmanager
 async def answering(status: int = 404, headers: dict[str, str] | None = None) -> AsyncIterator[str]:
-    """Its address. 404 is what LiveKit says of /healthz."""
+    """Yields the URL of a server that always answers `status`. LiveKit's /healthz gives 404."""
 
     async def answer(request: web.BaseRequest) -> web.Response:
         return web.Response(status=status, headers=headers)

@@ -13,9 +13,9 @@ from server.base import logs
 @pytest.fixture
 def lines() -> Iterator[io.StringIO]:
     stream, root = io.StringIO(), logging.getLogger()
-    kept, level = root.handlers[:], root.level
+    handlers, level = root.handlers[:], root.level
     logs.configure("app", stream)
     yield stream
-    root.handlers[:] = kept
+    root.handlers[:] = handlers
     root.setLevel(level)
     structlog.reset_defaults()

@@ -13,8 +13,8 @@ SOON = 40.0  # seconds; a guard for busy machines. Nothing here waits for a star
 
 def serve(folder: Path, **settings: str) -> subprocess.Popen[str]:
     names = ("CHIBO_PORT", "CHIBO_MEDIA_PORT", "CHIBO_MEDIA_TCP_PORT", "CHIBO_MEDIA_UDP_PORT")
-    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
-    env = kept | {name: str(free_port()) for name in names}
+    inherited = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
+    env = inherited | {name: str(free_port()) for name in names}
     env |= {"CHIBO_MEDIA_WORKERS": "1", "CHIBO_SETTINGS": ""}  # not this machine's own
     return subprocess.Popen(
         [sys.executable, "-m", "server.cli", "serve"],

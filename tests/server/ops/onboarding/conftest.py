@@ -17,7 +17,7 @@ def settings() -> dict[str, str]:
 
 @pytest.fixture
 def province_url() -> str:
-    """Empty: SQLite in the data folder."""
+    """The database URL; empty means SQLite in the data folder."""
     return ""
 
 

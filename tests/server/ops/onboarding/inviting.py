@@ -33,7 +33,7 @@ async def progress(province: Province) -> Any:
 
 
 async def stages(province: Province) -> dict[str, int]:
-    return {one["stage"]: one["n"] for one in (await progress(province))["stages"]}
+    return {row["stage"]: row["n"] for row in (await progress(province))["stages"]}
 
 
 async def invite(province: Province, way: str, **more: object) -> Any:
@@ -49,7 +49,7 @@ async def send_all(province: Province) -> None:
 
 
 def token_for(office: PostOffice, name: str) -> str:
-    letter = [one for one in office.taken if one["To"] == f"{name}@example.org"][-1]
+    letter = [mail for mail in office.taken if mail["To"] == f"{name}@example.org"][-1]
     return re.findall(r"/mot-lan#(\w+)", letter.get_content())[0]
 
 

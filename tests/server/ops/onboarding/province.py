@@ -48,7 +48,7 @@ class Province(Site):
         return await self.work(await browser.ok("POST", "/api/admin/list", files=files), browser)
 
     async def work(self, answer: Any, browser: Browser) -> Any:
-        """Does what the worker's child process does."""
+        """Processes the uploaded member list as the worker would, and returns its status."""
         self.clock.forward(seconds=1)
         services = self.services
         handle_list(services.database, services.keys, answer["latest"]["id"], self.clock())
@@ -60,7 +60,7 @@ class Province(Site):
         return await self.work(answer, browser)
 
     async def imported(self, text: str, browser: Browser | None = None) -> dict[str, int]:
-        """The counts that are not zero, without the rows that change nothing."""
+        """Checks and imports a member list; returns the non-zero counts of changes."""
         checked = await self.check(text, browser)
         assert not checked["summary"]["errors"], checked
         done = await self.confirm(checked, browser)
@@ -69,7 +69,7 @@ class Province(Site):
         return {name: n for name, n in counts.items() if n and name != "unchanged"}
 
     async def roster(self) -> set[tuple[str, str, str, str | None]]:
-        """Commune, name, number and office of every current member."""
+        """Returns the commune, name, phone number and role of every current member."""
         held = (t.role.c.account_id == t.member.c.account_id) & t.role.c.ended_at.is_(None)
         query = (
             select(t.cell.c.committee, t.member.c.name, t.account.c.phone, t.role.c.role)
@@ -82,11 +82,11 @@ class Province(Site):
 
     async def body_id(self, name: str = "") -> str:
         tree = await self.administrator.ok("GET", "/api/admin/bodies")
-        named = (one["id"] for one in tree["bodies"] if one["name"].endswith(name))
-        return str(next(named) if name else tree["root"])
+        matching = (body["id"] for body in tree["bodies"] if body["name"].endswith(name))
+        return str(next(matching) if name else tree["root"])
 
     async def hold_session(self, secretary: str, stage: str = "closed") -> None:
-        """Gives that secretary's cell content, and the secretary a password."""
+        """Stores a session for this secretary's cell, and gives the secretary a password."""
 
         def write(conn: Connection) -> None:
             cell_id = conn.scalar(select(t.member.c.cell_id).filter_by(phone=secretary))
@@ -98,10 +98,10 @@ class Province(Site):
         await self.person(secretary, NAMES[secretary])
 
     async def decide(self, phone: str, *, approve: bool = True) -> list[str]:
-        """Answers everything that waits for that person, and returns what it was."""
+        """Approves or rejects all of a user's pending requests, and returns their subjects."""
         self.clock.forward(seconds=31)
         browser = await self.signed_in(phone)
         waiting = (await browser.ok("GET", "/api/me/approvals"))["approvals"]
-        for one in waiting:
-            await browser.ok("POST", f"/api/me/approvals/{one['id']}", {"approve": approve})
-        return sorted(one["subject"] for one in waiting)
+        for request in waiting:
+            await browser.ok("POST", f"/api/me/approvals/{request['id']}", {"approve": approve})
+        return sorted(request["subject"] for request in waiting)

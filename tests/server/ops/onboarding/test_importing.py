@@ -1,4 +1,4 @@
-"""A list is imported whole or not at all, and next month's only proposes what concerns a cell."""
+"""Importing an organisation's list: atomic, and only as proposals for cells in use."""
 
 import pytest
 
@@ -26,9 +26,9 @@ def without(name: str, text: str = LIST) -> str:
     return "\n".join(line for line in text.splitlines() if name not in line)
 
 
-def said(checked: dict, severity: str) -> list[tuple[int, str]]:
+def findings_of(checked: dict, severity: str) -> list[tuple[int, str]]:
     findings = checked["summary"]["findings"]
-    return [(one["line"], one["text"]) for one in findings if one["severity"] == severity]
+    return [(row["line"], row["text"]) for row in findings if row["severity"] == severity]
 
 
 class TestOnBothDatabases:
@@ -36,7 +36,7 @@ class TestOnBothDatabases:
     def province_url(self, database_url: str) -> str:
         return database_url
 
-    async def test_a_list_is_written_once_and_corrects_those_who_never_signed_in(
+    async def test_list_import_is_idempotent_and_updates_unused_accounts(
         self, province: Province
     ) -> None:
         await province.check(LIST)
@@ -71,10 +71,10 @@ class TestOnBothDatabases:
         assert await province.imported(later) == {}
 
 
-async def test_one_wrong_row_keeps_the_whole_list_out(province: Province) -> None:
+async def test_one_invalid_row_blocks_whole_import(province: Province) -> None:
     wrong = f"{LIST}\nXã Nà Tấu;Chi bộ 1;=1+1;;;;CT\nXã Nà Tấu;Chi bộ 2;Lò Văn An;{AN};;;CT"
     checked = await province.check(wrong)
-    assert [line for line, _ in said(checked, "error")] == [11, 12]
+    assert [line for line, _ in findings_of(checked, "error")] == [11, 12]
     refused = await province.administrator("POST", "/api/admin/list/import", {"id": checked["id"]})
     assert refused.json()["code"] == "list_unchecked"
     assert len((await province.administrator.ok("GET", "/api/admin/bodies"))["bodies"]) == 1
@@ -83,7 +83,7 @@ async def test_one_wrong_row_keeps_the_whole_list_out(province: Province) -> Non
     assert "đã có ở dòng 2" in findings
 
 
-async def test_a_cell_with_content_gets_only_proposals(province: Province) -> None:
+async def test_import_only_proposes_changes_to_cell_in_use(province: Province) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     before = await province.roster()
@@ -95,7 +95,7 @@ async def test_a_cell_with_content_gets_only_proposals(province: Province) -> No
     assert await province.roster() == before
     assert await province.imported(later) == {}
     own = (await province.administrator.ok("GET", "/api/me/approvals"))["approvals"]
-    assert [one["may_decide"] for one in own] == [False] * 5
+    assert [request["may_decide"] for request in own] == [False] * 5
 
     assert len(await province.decide(AN)) == 5
     after = await province.roster()
@@ -105,11 +105,13 @@ async def test_a_cell_with_content_gets_only_proposals(province: Province) -> No
         ("Mường Tha", "Đinh Thị Vân", ADMINISTRATOR, None),
         ("Mường Tha", "Mùa A Phong", "0933000001", "deputy"),
     }
-    assert NAMES[DUNG] not in {one[1] for one in after}
+    assert NAMES[DUNG] not in {row[1] for row in after}
     assert await province.imported(later) == {}
 
 
-async def test_a_proposal_ends_with_a_corrected_list_or_a_refusal(province: Province) -> None:
+async def test_import_proposal_is_dropped_by_corrected_list_or_rejection(
+    province: Province,
+) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     mistyped = LIST.replace(CUC, PUPPET)
@@ -120,7 +122,7 @@ async def test_a_proposal_ends_with_a_corrected_list_or_a_refusal(province: Prov
     assert await province.imported(mistyped) == {}
 
 
-async def test_an_enrolled_member_moves_only_when_their_cell_agrees(province: Province) -> None:
+async def test_import_moves_active_member_only_with_cell_approval(province: Province) -> None:
     await province.imported(LIST)
     for phone in (AN, CUC):
         await province.person(phone, NAMES[phone])
@@ -134,19 +136,19 @@ async def test_an_enrolled_member_moves_only_when_their_cell_agrees(province: Pr
     }
 
 
-async def test_a_list_gives_no_cell_power_over_an_account_in_use(province: Province) -> None:
+async def test_import_skips_rows_that_would_take_over_active_accounts(province: Province) -> None:
     await province.imported(LIST)
     await province.person(GIANG, NAMES[GIANG])
     await province.person("0900000177", "Vàng A Lạ", "administrator")
     before = await province.roster()
     later = LIST.replace(EM, PUPPET).replace("Lý A Khoa;;;;CT", "Lý A Khoa;;;Phó bí thư;CT")
     later += "\nXã Mường Tha;Chi bộ 1;Vàng A Lạ;0900000177;;;CT"
-    assert [line for line, _ in said(await province.check(later), "skipped")] == [6, 9, 11]
+    assert [line for line, _ in findings_of(await province.check(later), "skipped")] == [6, 9, 11]
     assert await province.imported(later) == {}
     assert await province.roster() == before
 
 
-async def test_a_partial_list_proposes_nobodys_leaving(province: Province) -> None:
+async def test_partial_list_import_proposes_no_departures(province: Province) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     assert await province.imported("\n".join(LIST.splitlines()[:3])) == {}
@@ -154,7 +156,7 @@ async def test_a_partial_list_proposes_nobodys_leaving(province: Province) -> No
     assert await province.imported(without("Cúc", without("Dũng"))) == {}
 
 
-async def test_nothing_is_written_but_what_was_shown(province: Province) -> None:
+async def test_import_needs_reconfirmation_if_preview_is_outdated(province: Province) -> None:
     await province.imported(LIST)
     checked = await province.check(LIST.replace(CUC, PUPPET))
     assert checked["summary"]["counts"]["corrected"] == 1
@@ -164,7 +166,7 @@ async def test_nothing_is_written_but_what_was_shown(province: Province) -> None
     assert await province.decide(AN) == []
 
 
-async def test_a_bodys_administrator_imports_only_their_own_part(province: Province) -> None:
+async def test_body_administrator_imports_only_into_own_subtree(province: Province) -> None:
     await province.imported(LIST)
     staff = {"role": "body_administrator", "name": "Vàng A Lạ", "phone": "0900000177"}
     path = f"/api/admin/bodies/{await province.body_id('Nà Tấu')}/staff"
@@ -172,15 +174,17 @@ async def test_a_bodys_administrator_imports_only_their_own_part(province: Provi
     await province.person(staff["phone"], staff["name"])
     browser = await province.signed_in(staff["phone"])
     checked = await province.check(f"{LIST}\nXã Mới;Chi bộ 1;Mùa A Phong;;;;CT", browser)
-    assert [line for line, _ in said(checked, "error")] == [2, 11]
+    assert [line for line, _ in findings_of(checked, "error")] == [2, 11]
     own = f"{HEAD}\n;Chi bộ 2;Mùa A Phong;;;;CT\n;;{NAMES[CUC]};{CUC};;;CT"
     assert await province.imported(own, browser) == {"cells": 1, "members": 1}
     assert ("Mường Tha", NAMES[CUC], CUC, None) in await province.roster()
-    assert ("Nà Tấu", "Mùa A Phong") in {one[:2] for one in await province.roster()}
+    assert ("Nà Tấu", "Mùa A Phong") in {row[:2] for row in await province.roster()}
 
 
 @pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
-async def test_a_committee_takes_bodies_and_officers_and_no_members(province: Province) -> None:
+async def test_committee_import_creates_bodies_and_officers_but_no_members(
+    province: Province,
+) -> None:
     listed = f"{LIST}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;"
     assert await province.imported(listed) == {"bodies": 2, "officers": 1, "passed": 9}
     assert await province.imported(listed) == {"passed": 9}
@@ -189,7 +193,7 @@ async def test_a_committee_takes_bodies_and_officers_and_no_members(province: Pr
     assert "Mùa A Phong" in body.text
 
 
-async def test_cells_made_by_hand_are_recognised(province: Province) -> None:
+async def test_import_matches_manually_created_cells(province: Province) -> None:
     cell = {"name": "Chi bộ số 01", "committee": "Đảng ủy xã Mường Tha"}
     await province.administrator.ok("POST", "/api/cells", cell)
     assert await province.imported(without("Nà Tấu")) == {"members": 4, "offices": 2}
@@ -198,17 +202,17 @@ async def test_cells_made_by_hand_are_recognised(province: Province) -> None:
     assert await province.imported(without("Nà Tấu")) == {}
 
 
-async def test_a_large_list_waits_for_the_end_of_a_session_on_sqlite(
+async def test_large_import_on_sqlite_is_refused_during_session(
     province: Province, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await province.imported(without("Nà Tấu"))
     await province.hold_session(AN, "items")
     monkeypatch.setattr(importing, "MAX_DURING_SESSION", 4)
-    ((_, sentence),) = said(await province.check(LIST), "error")
+    ((_, sentence),) = findings_of(await province.check(LIST), "error")
     assert "sau khi họp xong" in sentence
 
 
-async def test_the_job_checks_and_imports_in_a_process_of_its_own(province: Province) -> None:
+async def test_import_job_checks_and_imports_in_subprocess(province: Province) -> None:
     browser = province.administrator
     sent = await browser.ok("POST", "/api/admin/list", files={"file": ("a.csv", LIST.encode())})
     await handle_next_list(province.services)
@@ -218,23 +222,23 @@ async def test_the_job_checks_and_imports_in_a_process_of_its_own(province: Prov
     assert len(await province.roster()) == 9
 
 
-async def test_the_check_names_new_bodies_and_those_that_differ_only_in_diacritics(
+async def test_import_check_lists_new_bodies_and_near_duplicate_names(
     province: Province,
 ) -> None:
     mistyped = LIST.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Na Tau;Chi bộ 1;Lý A Giang")
     notes = (await province.check(mistyped))["summary"]["notes"]
     assert "Cấp ủy mới: Xã Mường Tha; Xã Nà Tấu; Xã Na Tau." in notes
-    assert any("“Xã Na Tau” (dòng 7) chỉ khác dấu với “Xã Nà Tấu”" in one for one in notes)
+    assert any("“Xã Na Tau” (dòng 7) chỉ khác dấu với “Xã Nà Tấu”" in note for note in notes)
     await province.imported(LIST)
     notes = (await province.check(mistyped))["summary"]["notes"]
-    assert any("chỉ khác dấu với “Đảng ủy xã Nà Tấu”" in one for one in notes)
+    assert any("chỉ khác dấu với “Đảng ủy xã Nà Tấu”" in note for note in notes)
 
 
-async def test_a_cell_under_another_name_is_recognised_by_its_members(province: Province) -> None:
+async def test_import_recognises_renamed_cell_by_its_members(province: Province) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     renamed = LIST.replace("Tha;Chi bộ 1", "Tha;Chi bộ bản Mới")
-    ((_, finding),) = said(await province.check(renamed), "skipped")
+    ((_, finding),) = findings_of(await province.check(renamed), "skipped")
     assert "“Chi bộ 1”" in finding
     assert await province.imported(renamed) == {}
     halved = renamed.replace("bản Mới", "bản Cũ", 2)
@@ -242,16 +246,16 @@ async def test_a_cell_under_another_name_is_recognised_by_its_members(province: 
 
 
 @pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
-async def test_an_officer_who_is_no_longer_listed_is_reported(province: Province) -> None:
+async def test_import_reports_officer_missing_from_new_list(province: Province) -> None:
     stays = f"{LIST}\nXã Mường Tha;;Mùa A Sùng;0933000001;;Cán bộ theo dõi;"
     await province.imported(f"{stays}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;")
     (finding,) = (await province.check(stays))["summary"]["findings"]
     assert (finding["severity"], finding["name"]) == ("skipped", "Mùa A Phong")
     for partial in (LIST, without("Nà Tấu", stays)):
-        assert said(await province.check(partial), "skipped") == []
+        assert findings_of(await province.check(partial), "skipped") == []
 
 
-async def test_cells_of_one_name_in_a_body_are_told_apart_by_their_members(
+async def test_import_distinguishes_same_named_cells_by_members(
     province: Province,
 ) -> None:
     merged = LIST.replace("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 2")
@@ -263,10 +267,12 @@ async def test_cells_of_one_name_in_a_body_are_told_apart_by_their_members(
         assert await province.imported(one_cell) == {}
 
 
-async def test_the_check_names_cells_that_differ_only_in_diacritics(province: Province) -> None:
+async def test_import_check_warns_of_cell_names_differing_in_diacritics(province: Province) -> None:
     listed = LIST.replace("Chi bộ 1", "Chi bộ Nà Lầu")
     mistyped = listed.replace("Nà Lầu;Cà", "Na Lau;Cà")
     for _ in ("first list", "next list"):
-        notes = [text for line, text in said(await province.check(mistyped), "note") if line == 5]
-        assert any("“Chi bộ Na Lau” chỉ khác dấu với “Chi bộ Nà Lầu”" in one for one in notes)
+        notes = [
+            text for line, text in findings_of(await province.check(mistyped), "note") if line == 5
+        ]
+        assert any("“Chi bộ Na Lau” chỉ khác dấu với “Chi bộ Nà Lầu”" in note for note in notes)
         await province.imported(listed)

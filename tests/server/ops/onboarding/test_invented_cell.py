@@ -1,4 +1,4 @@
-"""A cell that an administrator invents gives them no way into a cell that has content."""
+"""An administrator cannot use a fake cell to gain access to a real cell in use."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -16,7 +16,7 @@ HELPER = {"name": "Lò Văn Giả", "phone": "0933000001", "kind": "official"}
 
 @dataclass
 class Cells:
-    """The rosters' paths. The administrator has held the link of `accomplice`, a secretary."""
+    """Roster URLs of a real and a fake cell; the administrator controls `accomplice`."""
 
     real: str
     invented: str
@@ -30,8 +30,8 @@ async def cells(province: Province) -> Cells:
     admin, rosters, entries = province.administrator, {}, {}
     for cell in (await admin.ok("GET", "/api/cells"))["cells"]:
         roster = f"/api/cells/{cell['id']}/members"
-        for one in (await admin.ok("GET", roster))["members"]:
-            rosters[one["phone"]], entries[one["phone"]] = roster, f"/api/members/{one['id']}"
+        for row in (await admin.ok("GET", roster))["members"]:
+            rosters[row["phone"]], entries[row["phone"]] = roster, f"/api/members/{row['id']}"
     for phone in (AN, EM):
         await admin.ok("POST", f"{entries[phone]}/invitation")
     await province.hold_session(AN)
@@ -41,18 +41,18 @@ async def cells(province: Province) -> Cells:
 
 
 async def take_out(province: Province, cells: Cells) -> str:
-    """Returns the path of the member's entry in the invented cell."""
+    """Moves a member from the real cell to the fake one; returns the new entry's URL."""
     await province.administrator.ok("PUT", cells.entries[CUC], MEMBER | LEFT)
     return f"/api/members/{(await province.administrator.ok('POST', cells.invented, MEMBER))['id']}"
 
 
 async def names_in(province: Province, roster: str) -> set[str]:
     listed = (await province.administrator.ok("GET", roster))["members"]
-    return {one["name"] for one in listed if not one["left_at"]}
+    return {member["name"] for member in listed if not member["left_at"]}
 
 
 @pytest.mark.parametrize("number", [CUC, "0933000002"])
-async def test_the_return_of_a_reset_account_waits_for_the_cell(
+async def test_readmitting_account_reset_elsewhere_needs_cell_approval(
     province: Province, cells: Cells, number: str
 ) -> None:
     admin, entry = province.administrator, await take_out(province, cells)
@@ -72,7 +72,7 @@ async def test_the_return_of_a_reset_account_waits_for_the_cell(
     assert NAMES[CUC] in await names_in(province, cells.real)
 
 
-async def test_a_return_waits_while_the_reset_could_still_follow(
+async def test_readmission_needs_approval_while_other_cell_could_reset_account(
     province: Province, cells: Cells
 ) -> None:
     admin, own = province.administrator, cells.entries[CUC]
@@ -89,7 +89,7 @@ async def test_a_return_waits_while_the_reset_could_still_follow(
     assert NAMES[CUC] in await names_in(province, cells.real)
 
 
-async def test_a_role_waits_for_an_account_that_an_invented_secretary_invited(
+async def test_role_for_account_invited_through_fake_cell_needs_approval(
     province: Province, cells: Cells
 ) -> None:
     admin = province.administrator

@@ -1,4 +1,4 @@
-"""Invitations to a whole list, by a real mail server, on cards and from the command line."""
+"""Bulk invitations by e-mail, SMS, printed cards and the command line."""
 
 import asyncio
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ __all__ = ["office", "settings"]
 
 
 def is_stored(token: str, folder: Path) -> bool:
-    return any(token.encode() in one.read_bytes() for one in folder.rglob("*") if one.is_file())
+    return any(token.encode() in path.read_bytes() for path in folder.rglob("*") if path.is_file())
 
 
 class TestOnBothDatabases:
@@ -40,7 +40,7 @@ class TestOnBothDatabases:
     def province_url(self, database_url: str) -> str:
         return database_url
 
-    async def test_an_invited_member_comes_in_alone_and_the_others_are_listed(
+    async def test_emailed_invitation_registers_member_and_progress_is_tracked(
         self, province: Province, office: PostOffice, tmp_path: Path
     ) -> None:
         await province.imported(LIST)
@@ -85,7 +85,7 @@ class TestBySms:
         body = '{"to": "{number}", "text": "{text}"}'
         return {"CHIBO_SMS_URL": f"http://127.0.0.1:{gateway.port}", "CHIBO_SMS_BODY": body}
 
-    async def test_everybody_with_a_telephone_gets_one_message_by_day(
+    async def test_each_phone_gets_one_invitation_sms_in_daytime(
         self, province: Province, gateway: SmsGateway
     ) -> None:
         await province.imported(LIST)
@@ -101,25 +101,25 @@ class TestBySms:
         assert await use(province, texts[CUC].rpartition("#")[2]) == "ok"
 
 
-async def test_other_messages_do_not_wait_behind_invitations(
+async def test_bulk_invitations_do_not_delay_other_messages(
     province: Province, office: PostOffice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(invitations, "AT_A_TIME", 1)
     monkeypatch.setattr(inviting, "AT_ONCE", 2)
     await province.imported(LIST)
     as_of = province.clock().isoformat()
-    made = [await invite(province, "email", again=True, as_of=as_of) for _ in range(3)]
-    assert [(one["invited"], one["more"]) for one in made] == [(2, True), (1, False), (0, False)]
+    runs = [await invite(province, "email", again=True, as_of=as_of) for _ in range(3)]
+    assert [(run["invited"], run["more"]) for run in runs] == [(2, True), (1, False), (0, False)]
     await send_due(province.services, "email")
     province.clock.forward(seconds=1)
     now = province.clock()
     await province.services.database.write(enqueue, "m", "email", "gap@example.org", now, now)
     await send_all(province)
-    order = [one["To"].partition("@")[0] for one in office.taken]
+    order = [mail["To"].partition("@")[0] for mail in office.taken]
     assert (order[0], order[-1], len(order)) == ("gap", "cuc", 4)
 
 
-async def test_a_leaders_invitation_waits_for_a_second_person(
+async def test_leader_invitation_needs_second_person_approval(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)
@@ -134,7 +134,7 @@ async def test_a_leaders_invitation_waits_for_a_second_person(
     assert await use(province, token_for(office, "binh")) == "ok"
 
 
-async def test_a_corrected_address_ends_the_link_that_went_to_the_wrong_one(
+async def test_email_corrected_by_import_revokes_earlier_invitation(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)
@@ -144,7 +144,9 @@ async def test_a_corrected_address_ends_the_link_that_went_to_the_wrong_one(
     assert await use(province, token_for(office, "cuc")) == "link_unknown"
 
 
-async def test_cards_come_by_cell_and_only_for_a_while(province: Province) -> None:
+async def test_invitation_cards_are_grouped_by_cell_and_download_expires(
+    province: Province,
+) -> None:
     await province.imported(LIST)
     assert (await invite(province, "card"))["invited"] == 9
     answer = await province.administrator("GET", "/api/admin/invitation-cards")
@@ -159,7 +161,7 @@ async def test_cards_come_by_cell_and_only_for_a_while(province: Province) -> No
     assert (await browser("GET", "/api/admin/invitation-cards")).status_code == 404
 
 
-async def test_the_commands_only_show_until_told_to_apply(
+async def test_import_and_invite_commands_are_dry_runs_without_apply(
     province: Province,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -187,7 +189,7 @@ async def test_the_commands_only_show_until_told_to_apply(
     assert len(list((tmp_path / "cards").glob("*.pdf"))) == 1
     assert await stages(province) == {"in": 1, "handed": 5, "uninvited": 4}
     audit = (await province.administrator.ok("GET", "/api/admin/audit"))["lines"]
-    assert {"list.import", "invite.list", "command"} <= {one["action"] for one in audit}
+    assert {"list.import", "invite.list", "command"} <= {line["action"] for line in audit}
 
     officer = {"name": "Điêu Chính Quyết", "phone": "0900000141", "role": "officer"}
     staff = f"/api/admin/bodies/{await province.body_id()}/staff"

@@ -1,4 +1,4 @@
-"""Lists and their invitations let nobody in whom the roster would keep out."""
+"""List imports and bulk invitations do not bypass the roster's access rules."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ __all__ = ["office", "settings"]
 
 
 async def leader(province: Province, phone: str) -> tuple[Browser, str]:
-    """Signed in, and the path of their cell's roster."""
+    """Signs a leader in; returns the browser and the URL of their cell's roster."""
     await province.person(phone, NAMES[phone])
     browser = await province.signed_in(phone)
     (cell,) = (await browser.ok("GET", "/api/cells"))["cells"]
@@ -35,11 +35,11 @@ async def edit(browser: Browser, roster: str, phone: str, **changes: Any) -> Any
 
 
 def recipients(office: PostOffice) -> set[str]:
-    return {str(one["To"]).partition("@")[0] for one in office.taken}
+    return {str(mail["To"]).partition("@")[0] for mail in office.taken}
 
 
 @pytest.mark.parametrize("whose", ["a member of another cell", "an officer"])
-async def test_a_cell_cannot_have_anothers_invitation_sent_to_its_own_address(
+async def test_cell_cannot_redirect_outsiders_invitation_to_own_email(
     province: Province, office: PostOffice, whose: str
 ) -> None:
     await province.imported(LIST)
@@ -55,7 +55,7 @@ async def test_a_cell_cannot_have_anothers_invitation_sent_to_its_own_address(
     assert recipients(office) == {"binh", "cuc"}
 
 
-async def test_a_deputy_cannot_change_the_address_of_a_secretary_who_has_not_come_in(
+async def test_deputy_cannot_change_email_of_secretary_without_password(
     province: Province,
 ) -> None:
     await province.imported(LIST)
@@ -66,7 +66,7 @@ async def test_a_deputy_cannot_change_the_address_of_a_secretary_who_has_not_com
     assert (await edit(deputy, roster, AN, email="an2@example.org")).status_code == 200
 
 
-async def test_an_address_corrected_in_the_roster_ends_the_link_for_the_wrong_one(
+async def test_email_corrected_in_roster_revokes_earlier_invitation(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)
@@ -78,7 +78,7 @@ async def test_an_address_corrected_in_the_roster_ends_the_link_for_the_wrong_on
     assert (await invite(province, "email"))["invited"] == 1
 
 
-async def test_a_queued_invitation_does_not_go_to_somebody_who_has_left(
+async def test_queued_invitation_is_not_sent_to_departed_member(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)
@@ -89,7 +89,7 @@ async def test_a_queued_invitation_does_not_go_to_somebody_who_has_left(
     assert recipients(office) == {"binh"}
 
 
-async def test_the_links_of_a_former_administrator_are_shown_as_expired_and_replaced(
+async def test_invitations_from_removed_administrator_expire_and_can_be_reissued(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)
@@ -98,14 +98,14 @@ async def test_the_links_of_a_former_administrator_are_shown_as_expired_and_repl
     (former,) = (await province.administrator.ok("GET", "/api/admin/staff"))["people"]
     await province.person("0900000132", "Hà Thị Mến", "administrator")
     province.administrator = await province.signed_in("0900000132")
-    held = f"/api/admin/staff/{former['account_id']}/roles/{former['roles'][0]['id']}"
-    await province.administrator.ok("DELETE", held)
+    role = f"/api/admin/staff/{former['account_id']}/roles/{former['roles'][0]['id']}"
+    await province.administrator.ok("DELETE", role)
     assert await use(province, token_for(office, "cuc")) == "link_unknown"
     assert (await stages(province)).get("expired") == 3
     assert (await invite(province, "email"))["invited"] == 3
 
 
-async def test_a_list_does_not_enter_an_expelled_member_in_another_cell(province: Province) -> None:
+async def test_import_does_not_add_expelled_member_to_another_cell(province: Province) -> None:
     await province.imported(LIST)
     secretary, roster = await leader(province, AN)
     await edit(secretary, roster, CUC, left_at="2020-01-01", left_reason="expelled")
@@ -113,7 +113,7 @@ async def test_a_list_does_not_enter_an_expelled_member_in_another_cell(province
     assert await province.imported(elsewhere) == {}
 
 
-async def test_a_list_leaves_an_entry_waiting_for_its_account(province: Province) -> None:
+async def test_import_does_not_bypass_pending_account_consent(province: Province) -> None:
     await province.imported(LIST)
     secretary, roster = await leader(province, AN)
     await secretary.ok("POST", roster, {"name": NAMES[GIANG], "phone": GIANG, "kind": "official"})
@@ -124,7 +124,7 @@ async def test_a_list_leaves_an_entry_waiting_for_its_account(province: Province
     assert (await edit(secretary, roster, GIANG)).json()["account_waits"]
 
 
-async def test_a_list_moves_the_control_of_an_unused_account(
+async def test_import_transfers_control_of_unused_account_to_new_cell(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)

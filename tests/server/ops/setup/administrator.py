@@ -1,4 +1,4 @@
-"""Somebody with a settings file, who types commands."""
+"""A test helper that edits a settings file and runs `chibo` commands."""
 
 import os
 from pathlib import Path
@@ -22,12 +22,12 @@ class Administrator:
         self.file.write_text(self.file.read_text() + "".join(f"{line}\n" for line in lines))
 
     def types(self, *words: str) -> tuple[int, str]:
-        """The exit status, and what was printed."""
+        """Runs a `chibo` command; returns its exit status and output."""
         with patch.dict(os.environ):  # a command leaves its settings there
             status = main([*words, "--settings", str(self.file)])
         return status, "".join(self._capsys.readouterr())
 
     def sets_up(self, *words: str) -> tuple[int, str]:
         port = str(self.ports["CHIBO_PORT"])
-        where = ("--address", "localhost", "--proxy", "127.0.0.1", "--port", port)
-        return self.types("setup", *where, *words)
+        flags = ("--address", "localhost", "--proxy", "127.0.0.1", "--port", port)
+        return self.types("setup", *flags, *words)

@@ -1,4 +1,4 @@
-"""A machine for `chibo setup` and `chibo check`."""
+"""Fixtures that simulate the host for `chibo setup` and `chibo check`."""
 
 import os
 import shutil
@@ -15,11 +15,11 @@ from tests.server.ops.setup.administrator import Administrator
 
 @pytest.fixture
 def quiet_machine(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """One whose clock is kept, and that nobody has set anything on."""
+    """Simulates a host with a synchronised clock and no chibo environment variables."""
     monkeypatch.setattr(machine, "is_clock_synchronised", lambda: True)
     monkeypatch.setattr(machine, "media_buffer", lambda: 4 << 20)
-    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
-    with patch.dict(os.environ, kept | {"CHIBO_SETTINGS": ""}, clear=True):
+    inherited = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
+    with patch.dict(os.environ, inherited | {"CHIBO_SETTINGS": ""}, clear=True):
         yield
 
 
@@ -30,7 +30,7 @@ def admin(tmp_path: Path, capsys: pytest.CaptureFixture[str], quiet_machine: Non
 
 @pytest.fixture
 def root_folder(admin: Administrator) -> Iterator[Path]:
-    """Root types, and `nobody` runs the server. A folder of root's that this user can enter."""
+    """A root-owned folder with a data folder that belongs to the server's user, `nobody`."""
     with tempfile.TemporaryDirectory(dir="/tmp") as name:
         folder = Path(name)
         folder.chmod(0o755)

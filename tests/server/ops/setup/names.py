@@ -1,4 +1,4 @@
-"""Names that this machine knows for a test, and nobody else."""
+"""Fake DNS resolution for tests."""
 
 import socket
 from typing import Any
@@ -9,7 +9,7 @@ REAL = socket.getaddrinfo
 
 
 def know(monkeypatch: pytest.MonkeyPatch, **addresses: str) -> None:
-    """`know(patch, hop="127.0.0.1")`: hop.example.vn is there; others under example.vn are not."""
+    """Fakes DNS under example.vn: `hop="127.0.0.1"` resolves hop.example.vn; others fail."""
 
     def find(host: Any, *args: Any, **more: Any) -> Any:
         if str(host).endswith("example.vn"):

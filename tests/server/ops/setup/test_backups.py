@@ -1,4 +1,4 @@
-"""What the nightly backup needs is looked at by day."""
+"""`chibo setup` and `chibo check` validate the backup folder and passphrase."""
 
 import shutil
 import threading
@@ -12,17 +12,15 @@ from tests.server.ops.setup.administrator import Administrator
 
 
 def faults(admin: Administrator, setting: str) -> str:
-    """As setup says them, and check too."""
-    status, said = admin.sets_up(setting)
-    found = "".join(line for line in said.splitlines() if line.startswith("✗"))
-    assert status == bool(found)
-    assert found in admin.types("check")[1]
-    return found
+    """Returns the errors that setup prints for a setting, and asserts that check agrees."""
+    status, output = admin.sets_up(setting)
+    errors = "".join(line for line in output.splitlines() if line.startswith("✗"))
+    assert status == bool(errors)
+    assert errors in admin.types("check")[1]
+    return errors
 
 
-def test_a_folder_that_the_servers_user_cannot_write_or_make(
-    admin: Administrator, root_folder: Path
-) -> None:
+def test_setup_reports_unwritable_backup_folder(admin: Administrator, root_folder: Path) -> None:
     folder = root_folder / "sao luu"
     setting = f"CHIBO_BACKUP_DIR={folder}"
     assert f"install -d -m 700 -o nobody '{folder}'" in faults(admin, setting)
@@ -36,7 +34,7 @@ def test_a_folder_that_the_servers_user_cannot_write_or_make(
     assert "là một tệp" in faults(admin, f"{setting}/file/below")
 
 
-def test_a_folder_that_systemd_keeps_from_the_service(
+def test_setup_warns_of_backup_folder_blocked_by_systemd(
     admin: Administrator, root_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(machine, "has_service", lambda: True)
@@ -46,7 +44,9 @@ def test_a_folder_that_systemd_keeps_from_the_service(
     )
 
 
-def test_a_passphrase_that_will_not_do(admin: Administrator, tmp_path: Path) -> None:
+def test_setup_reports_missing_short_or_undecodable_passphrase(
+    admin: Administrator, tmp_path: Path
+) -> None:
     file = tmp_path / "passphrase"
     setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={file}"
     assert "không có tệp" in faults(admin, setting)
@@ -58,13 +58,15 @@ def test_a_passphrase_that_will_not_do(admin: Administrator, tmp_path: Path) -> 
     assert not faults(admin, setting)
 
 
-def test_a_passphrase_for_root_alone(admin: Administrator, root_folder: Path) -> None:
+def test_setup_reports_passphrase_file_unreadable_by_server_user(
+    admin: Administrator, root_folder: Path
+) -> None:
     (root_folder / "passphrase").touch(mode=0o600)
     setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={root_folder}/passphrase"
     assert "nobody không đọc được" in faults(admin, setting)
 
 
-def test_a_disk_that_never_answers_is_not_waited_for(
+def test_setup_check_times_out_on_hung_backup_disk(
     admin: Administrator, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     back = threading.Event()
