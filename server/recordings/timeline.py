@@ -24,7 +24,7 @@ MAX_SPEECH_GAP_MS = 3000
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
-    """`base` is the address under which the files are given out; they are named in the manifest."""
+    """Builds the player's view of a recording: tracks, markers and gaps, with URLs at `base`."""
     clock = RecordingClock(timeline.start_ms, timeline.end_ms)
     lost = list(lost_marks(timeline, state))
     return Recording(
@@ -59,7 +59,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
 
 
 class RecordingClock:
-    """Milliseconds after the recording's start, never outside of it."""
+    """Converts times to milliseconds since the recording's start, clamped to its length."""
 
     def __init__(self, start_ms: int, end_ms: int) -> None:
         self.start = datetime.fromtimestamp(start_ms / 1000, UTC)
@@ -125,10 +125,10 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
 
 
 def showings(state: State, clock: RecordingClock) -> Iterable[PaperShowing]:
-    for one in state.showings:
-        if paper := state.document(one.place.document):
-            times = {"at_ms": clock.at(one.start), "end_ms": clock.until(one.end)}
-            yield PaperShowing.from_row(paper, place=ShownPlace.from_row(one.place), **times)
+    for shown in state.showings:
+        if paper := state.document(shown.place.document):
+            times = {"at_ms": clock.at(shown.start), "end_ms": clock.until(shown.end)}
+            yield PaperShowing.from_row(paper, place=ShownPlace.from_row(shown.place), **times)
 
 
 def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
@@ -176,7 +176,7 @@ def _item_mark(item: Item, span: Interval, clock: RecordingClock) -> TimelineMar
 def _attachment_marks(
     state: State, item: Item, span: Interval, clock: RecordingClock
 ) -> Iterable[TimelineMark]:
-    """The attachments of this agenda item."""
+    """Yields a timeline marker for each attachment of an agenda item."""
     for attachment in state.documents:
         if attachment.item_id == item.line.id:
             yield TimelineMark(
@@ -210,7 +210,7 @@ def _vote_mark(motion: Motion, opened_at: datetime, clock: RecordingClock) -> Ti
 def _presence_marks(
     person: str, member: Member, ended_at: datetime | None, clock: RecordingClock
 ) -> Iterable[TimelineMark]:
-    """Each time a member who had been present was gone before the end, and until when."""
+    """Yields a timeline marker for each period in which a member who had arrived was away."""
     ends = [interval.end for interval in member.intervals]
     backs = [interval.start for interval in member.intervals[1:]]
     for n, gone in enumerate(ends):

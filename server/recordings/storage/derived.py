@@ -48,7 +48,7 @@ async def get(services: CoreServices, session_id: str, name: str) -> bytes:
 async def read(
     services: CoreServices, session_id: str, name: str, first: int = 0, last: int | None = None
 ) -> BlobStream:
-    """From `first` to `last`, both included."""
+    """Streams a derived file's decrypted bytes from `first` to `last`, inclusive."""
     await require_not_destroyed(services, session_id)
     base = f"{folder(session_id)}/{name}"
     listed = json.loads(await services.blobs.get(f"{base}/list"))

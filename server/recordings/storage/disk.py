@@ -25,7 +25,7 @@ _parse_supplement = lru_cache(maxsize=64)(read_supplement)
 
 
 def recording_directory(services: CoreServices, session_id: str) -> Path:
-    """Where the recorder stores that session. Raises NotFound for what is no session's id."""
+    """Returns a session's recording folder. Raises NotFound for a malformed session id."""
     if not _SESSION.fullmatch(session_id):
         raise NotFound()
     return services.config.recording_dir / session_id
@@ -33,7 +33,7 @@ def recording_directory(services: CoreServices, session_id: str) -> Path:
 
 @dataclass(frozen=True, slots=True)
 class ManifestIndex:
-    """Segments and late pieces by track and number, and by the last part of their names."""
+    """A recording's segments and late speech, indexed by (track, number) and by file name."""
 
     timeline: Timeline
     records: Mapping[tuple[str, int], Record]
@@ -53,12 +53,10 @@ class ManifestIndex:
 
 
 def load_manifest_index(directory: Path) -> ManifestIndex:
-    """Raises NotFound while nothing can be played."""
+    """Returns the cached index of a recording's manifest. Raises NotFound without segments."""
     try:
-        found = (directory / MANIFEST).stat()
-        listed = _read_once(
-            directory, found.st_mtime_ns, found.st_size, supplement_bytes(directory)
-        )
+        stat = (directory / MANIFEST).stat()
+        listed = _read_once(directory, stat.st_mtime_ns, stat.st_size, supplement_bytes(directory))
     except (OSError, RecordingError):
         raise NotFound("no_recording") from None
     if not listed.records:
@@ -67,7 +65,7 @@ def load_manifest_index(directory: Path) -> ManifestIndex:
 
 
 def supplement_bytes(directory: Path) -> bytes:
-    """Empty if nothing was sent late. Raises OSError."""
+    """Returns the raw list of speech uploaded late, or b"" if there is none. Raises OSError."""
     try:
         return (directory / supplement.NAME).read_bytes()
     except FileNotFoundError:
@@ -75,12 +73,12 @@ def supplement_bytes(directory: Path) -> bytes:
 
 
 def load_supplement(directory: Path) -> Supplement:
-    """Raises OSError."""
+    """Returns the parsed list of a recording's speech uploaded late. Raises OSError."""
     return _parse_supplement(supplement_bytes(directory))
 
 
 def resolve_recording_file(directory: Path, name: str) -> Path:
-    """The manifest, or where the recorder wrote the segment of that name. Raises NotFound."""
+    """Returns the path of the manifest or of a segment that it lists. Raises NotFound."""
     if name == MANIFEST:
         if not (directory / MANIFEST).is_file():
             raise NotFound("no_recording")
@@ -96,12 +94,12 @@ def resolve_recording_file(directory: Path, name: str) -> Path:
 
 @lru_cache(maxsize=8)
 def _read_once(directory: Path, _changed: int, _size: int, late_lines: bytes) -> ManifestIndex:
-    """Hundreds of files of one recording are asked for; its manifest is read once."""
+    """Parses and indexes a manifest. Cached, because playback requests hundreds of files."""
     records, _ = manifest.read(directory)
     late = late_segments(_parse_supplement(late_lines).pieces, records)
     segments = late + [record for record in records if record["type"] == "segment"]
     return ManifestIndex(
         playback.timeline_of(records, late),
-        {(one["track"], one["index"]): one for one in segments},
-        {one["file"].rpartition("/")[2]: one for one in segments},
+        {(segment["track"], segment["index"]): segment for segment in segments},
+        {segment["file"].rpartition("/")[2]: segment for segment in segments},
     )

@@ -15,7 +15,7 @@ OVERDUE_CUTOFF = timedelta(hours=12)  # one that was convened for longer ago wil
 
 
 def bytes_needed(conn: Connection, moved: bool, now: datetime, session_id: str = "") -> int:
-    """Bytes for that session and those convened before it; else for those of the coming week."""
+    """Estimates disk space for recordings up to that session, or else for the coming week."""
     rows = retention.upcoming_sessions(conn, now - OVERDUE_CUTOFF, session_id)
     if session_id and all(row.id != session_id for row in rows):
         return 0  # held in one room, and not recorded
@@ -24,7 +24,7 @@ def bytes_needed(conn: Connection, moved: bool, now: datetime, session_id: str =
 
 
 def estimate_bytes(rows: Iterable[PlannedSession], moved: bool) -> int:
-    """With everybody's camera on. Where recordings are `moved` to a store, one day's at a time."""
+    """Estimates recording size with all cameras on; if `moved` to a store, for the peak day."""
     by_day: dict[object, int] = {}
     for row in rows:
         size = row.people * max(row.minutes or 0, MIN_MINUTES) * PER_PERSON_MINUTE

@@ -25,7 +25,7 @@ _cached_blob_store = lru_cache(maxsize=4)(open_blobs)
 
 
 def recording_store(services: CoreServices) -> Blobs | None:
-    """None: recordings stay in the recorder's folder."""
+    """Returns the blob store that recordings are moved to, or None if they stay on disk."""
     url = services.config.recording_url
     with translate_os_errors():
         return _cached_blob_store(url) if url else None
@@ -50,7 +50,7 @@ async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
 
 
 async def read_supplement_list(services: CoreServices, session_id: str) -> bytes:
-    """Empty if nothing was sent late. Raises Unavailable."""
+    """Reads the list of speech uploaded late, or b"" if there is none. Raises Unavailable."""
     with translate_os_errors():
         return await asyncio.to_thread(supplement_bytes, recording_directory(services, session_id))
 
@@ -75,14 +75,14 @@ async def _read_local_or_remote(services: CoreServices, session_id: str, path: P
 async def hash_stored_segments(
     services: CoreServices, session_id: str, records: Sequence[Record]
 ) -> dict[str, str]:
-    """The SHA-256 of each of those files that is anywhere, by its name. Raises Unavailable."""
-    found: dict[str, str] = {}
+    """Returns the SHA-256 of each segment found on disk or in the store. Raises Unavailable."""
+    digests: dict[str, str] = {}
 
     async def read(file: str) -> None:
         with suppress(NotFound):
             data = await read_raw(services, session_id, file.rpartition("/")[2])
-            found[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
+            digests[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
 
     for at in range(0, len(records), CONCURRENT_READS):
-        await asyncio.gather(*(read(one["file"]) for one in records[at : at + CONCURRENT_READS]))
-    return found
+        await asyncio.gather(*(read(row["file"]) for row in records[at : at + CONCURRENT_READS]))
+    return digests

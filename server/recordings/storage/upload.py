@@ -50,11 +50,11 @@ class SegmentUploader:
     async def step(self) -> bool:
         """Uploads for one time slice. Returns whether any recording was not yet in the store."""
         database, until = self.services.database, time.monotonic() + TIME_SLICE
-        found = False
+        pending = False
         try:
             if store := segments.recording_store(self.services):
                 for row in await database.read(retention.unmoved):
-                    found = True
+                    pending = True
                     if row.finished_at and time.monotonic() > until:
                         break
                     await self._turn(store, row)
@@ -64,7 +64,7 @@ class SegmentUploader:
             return True
         if await database.read(key_values.get, "upload_waits"):
             await database.write(key_values.forget, "upload_waits")
-        return found
+        return pending
 
     def _note_trouble(self, conn: Connection) -> None:
         if key_values.get(conn, "upload_waits") is None:
@@ -93,13 +93,13 @@ class SegmentUploader:
             self._listed_at[session_id] = time.monotonic()
         until = time.monotonic() + TIME_SLICE
         for at in range(0, len(left), CONCURRENT_UPLOADS):
-            some = left[at : at + CONCURRENT_UPLOADS]
-            going = (_segment(store, session_id, *one, ended) for one in some)
-            for outcome in await asyncio.gather(*going, return_exceptions=True):
+            batch = left[at : at + CONCURRENT_UPLOADS]
+            uploads = (_segment(store, session_id, *pair, ended) for pair in batch)
+            for outcome in await asyncio.gather(*uploads, return_exceptions=True):
                 if isinstance(outcome, BaseException):
                     raise outcome
             if not ended:
-                await write(retention.change, session_id, {"uploaded": some[-1][1]["seq"] + 1})
+                await write(retention.change, session_id, {"uploaded": batch[-1][1]["seq"] + 1})
             if time.monotonic() > until:
                 return
         if ended:
@@ -110,15 +110,15 @@ class SegmentUploader:
 
 
 def _local_segments(folder: Path, since: int | None) -> list[tuple[Path, Record]]:
-    """The segments from that line of the manifest on which are still in the folder.
+    """Lists the segments still on local disk, from manifest line `since` on.
 
-    Without a line: all of them, and the late pieces.
+    If `since` is None, lists all of them, including late speech.
     """
     listed = load_manifest_index(folder).files
     paths = (
-        (resolve_recording_file(folder, name), one)
-        for name, one in listed.items()
-        if since is None or (one["seq"] >= since and not supplement.is_late(one))
+        (resolve_recording_file(folder, name), entry)
+        for name, entry in listed.items()
+        if since is None or (entry["seq"] >= since and not supplement.is_late(entry))
     )
     return [(path, record) for path, record in paths if path.is_file()]
 
@@ -136,8 +136,10 @@ def _delete_local(store: Blobs, name: str, path: Path) -> None:
 
 
 async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool:
-    """Whether the store has it now. A file that is not the recorder's stays where it is, and takes
-    the place of no good one. Raises Unavailable."""
+    """Uploads a file, reads it back and returns whether the store has it. Raises Unavailable.
+
+    A file whose hash is wrong is not uploaded, so it cannot replace a good copy.
+    """
     try:
         data = await asyncio.to_thread(path.read_bytes)
     except FileNotFoundError:

@@ -15,7 +15,7 @@ from server.verify.supplement import supplied_times
 
 
 async def show_late_speech(call: Call) -> LateSpeech:
-    """The times of the caller's turns that the recording lacks, and who was not heard."""
+    """Returns which of the caller's speech the recording lacks, and whose audio dropped out."""
     state = await call.services.session.state(call.path["session_id"])
     person = await call.services.session.person(state.session, call.principal)
     coverage = await load_coverage(call.services, state, call.now)
@@ -33,7 +33,7 @@ async def receive_late_piece(call: Call[LatePiece]) -> Done:
 def _late_speech(coverage: Coverage, state: State, person: str) -> LateSpeech:
     gaps = clip_spans(recorder_gaps(state), 0, coverage.now_ms)
     speakers = coverage.rule.allowed if person in (state.chair, state.secretary) else [person]
-    unheard = (one for speaker in speakers for one in _unheard(coverage, state, speaker, gaps))
+    unheard = (drop for speaker in speakers for drop in _unheard(coverage, state, speaker, gaps))
     return LateSpeech(
         now_ms=coverage.now_ms,
         missing=_listed(coverage.missing(person)),
@@ -41,7 +41,7 @@ def _late_speech(coverage: Coverage, state: State, person: str) -> LateSpeech:
         settled_ms=coverage.settled_ms(person),
         deadline_ms=coverage.rule.deadline_ms,
         recorder_gaps=_listed(gaps),
-        unheard=sorted(unheard, key=lambda one: one.from_ms),
+        unheard=sorted(unheard, key=lambda drop: drop.from_ms),
     )
 
 

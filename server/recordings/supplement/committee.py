@@ -1,4 +1,4 @@
-"""Receives a recording's supplement at the committee, and checks it for the verdict.
+"""Receives a recording's late speech at the committee, and checks it for the verdict.
 
 The list comes by its own route. Its files are then requested like any segment.
 """
@@ -43,7 +43,7 @@ MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
 
 
 async def receive_supplement(call: Call) -> Done:
-    """Takes the list of a recording's late speech, which may only grow. Idempotent."""
+    """Stores a cell's list of late speech, which may only be appended to. Idempotent."""
     assert isinstance(call.request, Request)
     services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
     row, data = await require_reported(services, *key), await call.request.body()
@@ -56,14 +56,14 @@ async def receive_supplement(call: Call) -> Done:
         raise Conflict("supplement_changed")
     package = await load_received_package(services, row.blob)
     pieces = await in_thread_pool(_valid_pieces, data, package.files[LOG])
-    files = [File(segment_basename(one), one["sha256"], one["bytes"]) for one in pieces]
+    files = [File(segment_basename(piece), piece["sha256"], piece["bytes"]) for piece in pieces]
     await services.database.write(received_files.mark_wanted, *key, files)
     await evidence.store_supplement(services, row, data)
     return Done()
 
 
 def _continues(data: bytes, digests: Sequence[str]) -> bool:
-    """Whether it begins with every earlier list. By their hashes, as our copy may be damaged."""
+    """Checks by hash, as our copy may be damaged, that the data extends every earlier version."""
     unmatched, prefix = set(digests), hashlib.sha256()
     for line in data.split(b"\n", MAX_PIECES)[:-1]:
         prefix.update(line + b"\n")
@@ -72,11 +72,11 @@ def _continues(data: bytes, digests: Sequence[str]) -> bool:
 
 
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
-    found = read_supplement(data)
+    parsed = read_supplement(data)
     rule = PieceRule(read_log(evidence.lines_of(log), Findings()))
-    if found.broken_line or any(rule.faults(found.pieces)):
+    if parsed.broken_line or any(rule.faults(parsed.pieces)):
         raise BadInput("supplement_unusable")
-    return found.pieces
+    return parsed.pieces
 
 
 async def check_supplement(
@@ -85,7 +85,7 @@ async def check_supplement(
     log: Sequence[VerifiedEntry],
     received: RecordingEvidence,
 ) -> list[Finding]:
-    """Checks each statement against the log, and each decrypted file against its statement."""
+    """Verifies late speech: its signed statements against the log, and its files against those."""
     if NAME not in received.files:
         return []
     data, findings = await evidence.load_supplement_copy(services, row), Findings()
@@ -95,7 +95,7 @@ async def check_supplement(
     records = await in_thread_pool(_recorded, log, received)
     await in_thread_pool(check_pieces, pieces, log, records, findings)
     identities = await session_keys.decryption_identities(services, row.session_id)
-    levels = [await _check_file(services, row, one, received, identities) for one in pieces]
+    levels = [await _check_file(services, row, piece, received, identities) for piece in pieces]
     at = stamp_vi(max(received.files[NAME].values()))
     return findings.found + [
         Finding(level, say(f"recordings.late.files.{level}", count=count, at=at))
@@ -105,7 +105,7 @@ async def check_supplement(
 
 
 async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list[Finding]:
-    """Sums up the drops that the player marks as unfilled, for an officer who does not open it."""
+    """Returns a verdict note with the total speech lost in dropouts and never uploaded."""
     try:
         index = await load_recording_index(services, row)
         if index is None or not index.whole:
@@ -113,7 +113,7 @@ async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list
         lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
     except evidence.MALFORMED_DATA_ERRORS:  # the checks of the manifest report it
         return []
-    seconds = sum(round((one.end_ms - one.at_ms) / 1000) for one in lost if one.end_ms)
+    seconds = sum(round((mark.end_ms - mark.at_ms) / 1000) for mark in lost if mark.end_ms)
     sentence = say("recordings.late.lost_total", seconds=seconds, count=len(lost))
     return [Finding("note", sentence, code=SPEECH_LOST)] if lost else []
 

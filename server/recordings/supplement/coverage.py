@@ -28,27 +28,27 @@ class Coverage:
     turns: Mapping[str, Sequence[Span]]  # whole: a speaker may unmute after the chair's mute
 
     def settled_ms(self, person: str) -> int:
-        """Until when it is known what the recorder has of that person."""
+        """Returns the time up to which the recorder's data for this person is final."""
         newest = max((end for _, end in self._recorded(person)), default=0)
         return min(self.now_ms, max(self.written_ms, round(newest) - GAP_DELAY_MS))
 
     def missing(self, person: str) -> list[Span]:
-        """What that person may still send. It includes times when they had muted themselves."""
+        """Returns the unrecorded spans that the person may still upload, even self-muted ones."""
         if self.rule.is_closed(self.now_ms):
             return []
         return self._not_supplied(person, self._holes(person))
 
     def drops(self, person: str) -> list[Span]:
-        """The parts of holes that were not just a muted microphone, as far as is known."""
+        """Returns the person's audio gaps that came from a lost connection rather than muting."""
         holes = self._holes(person)
         known = (*self.disconnected.get(person, ()), *supplied_times(self.pieces, person))
         parts = (part for span in known for part in clip_spans(holes, *span))
-        found = merge_spans([*self._cut_off(person), *parts])
-        return [(begin, end) for begin, end in found if end - begin >= SHORTEST_DROP_MS]
+        spans = merge_spans([*self._cut_off(person), *parts])
+        return [(begin, end) for begin, end in spans if end - begin >= SHORTEST_DROP_MS]
 
     def _cut_off(self, person: str) -> list[Span]:
-        segments = (one for one in self.records.get(person, ()) if one["type"] == "segment")
-        closed = {segment_times(one)[1]: one["closed"] for one in segments}
+        segments = (row for row in self.records.get(person, ()) if row["type"] == "segment")
+        closed = {segment_times(row)[1]: row["closed"] for row in segments}
         holes = self._unrecorded(person, self.turns.get(person, ()))
         return cut_off(holes, self._recorded(person), closed)
 
@@ -63,7 +63,10 @@ class Coverage:
         return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
 
     def _is_expected(self, person: str) -> bool:
-        """The whole hole counts: the log notes a disconnection late, and pieces come one by one."""
+        """Checks if any gap that overlaps a dropout or an upload is still not completely filled.
+
+        The whole gap counts, as disconnections are logged late and pieces arrive one by one.
+        """
         signs = merge_spans([*self.drops(person), *supplied_times(self.pieces, person)])
         holes = [hole for hole in self._holes(person) if clip_spans(signs, *hole)]
         return bool(self._not_supplied(person, holes))

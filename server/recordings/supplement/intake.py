@@ -1,4 +1,4 @@
-"""Takes late speech into the supplement, in the recording's folder at the cell."""
+"""Finds the speech that a cell's recording lacks, and stores it when a device uploads it."""
 
 import asyncio
 import fcntl
@@ -46,7 +46,7 @@ RECORDER_DEAD_MS = 30_000  # without a checkpoint for so long, it holds nothing 
 
 
 async def load_coverage(services: CoreServices, state: State, now: datetime) -> Coverage:
-    """A session that is not recorded allows nothing. Raises Unavailable."""
+    """Loads which speech is recorded or may still be uploaded; none if nothing is recorded."""
     read, now_ms = services.database.read, epoch_ms(now)
     checkpoint = await read(sessions.last_checkpoint, state.session)
     confirmed = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
@@ -61,7 +61,7 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
     records, by_person = microphone_records(directory), defaultdict[str, list[Record]](list)
     for record in records or ():
         by_person[person_of(record)].append(record)
-    log = [_parsed(one) for one in entries]
+    log = [_parsed(entry) for entry in entries]
     rule = supplement.PieceRule(log)
     if records is None:
         rule.allowed.clear()
@@ -72,28 +72,28 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
 
 
 def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:
-    found, since = defaultdict[str, list[Span]](list), dict[str, int]()
+    spans, since = defaultdict[str, list[Span]](list), dict[str, int]()
     for entry in log:
         person = str((entry.data or {}).get("person"))
         if entry.type == "disconnected":
             since.setdefault(person, epoch_ms(entry.time))
         elif entry.type == "connected" and person in since:
-            found[person].append((since.pop(person), epoch_ms(entry.time)))
+            spans[person].append((since.pop(person), epoch_ms(entry.time)))
     for person, begin in since.items():
-        found[person].append((begin, now_ms))
-    return found
+        spans[person].append((begin, now_ms))
+    return spans
 
 
-def _parsed(one: Entry) -> VerifiedEntry:
-    data = json.loads(one.body)["data"] if one.body else None
-    time = from_text(one.time)
-    return VerifiedEntry(one.seq, one.type, time, one.actor, one.hash, one.session, data)
+def _parsed(row: Entry) -> VerifiedEntry:
+    data = json.loads(row.body)["data"] if row.body else None
+    time = from_text(row.time)
+    return VerifiedEntry(row.seq, row.type, time, row.actor, row.hash, row.session, data)
 
 
 async def accept_piece(
     services: CoreServices, state: State, person: str, piece: LatePiece, now: datetime
 ) -> None:
-    """Stores the piece durably. Idempotent. Raises Refused, and then changes nothing."""
+    """Validates and durably stores a piece of late speech. Idempotent. Raises Refused."""
     audio = _audio_of(piece)
     statement = {
         "purpose": supplement.PURPOSE,
@@ -106,7 +106,7 @@ async def accept_piece(
     await session_keys.require_not_destroyed(services, state.session)
     async with _locked(recording_directory(services, state.session)):
         coverage = await load_coverage(services, state, now)
-        if all(one["statement"] != statement for one in coverage.pieces):
+        if all(stored["statement"] != statement for stored in coverage.pieces):
             await in_thread_pool(_require_acceptable, coverage, line, audio)
             more = any(a < piece.to_ms < b for a, b in coverage.missing(person))
             line["closed"] = "cut" if more else "ended"
@@ -124,26 +124,26 @@ def _audio_of(piece: LatePiece) -> bytes:
 
 
 def _require_acceptable(coverage: Coverage, line: Record, audio: bytes) -> None:
-    said = line["statement"]
+    statement = line["statement"]
     match coverage.rule.fault(line, coverage.pieces):
         case "late_signature":
             raise Forbidden("late_signature")
         case str(fault):
             raise Conflict(fault)
-    if said["to_ms"] > coverage.settled_ms(said["person"]):
+    if statement["to_ms"] > coverage.settled_ms(statement["person"]):
         raise Conflict("late_unsettled")
-    if coverage.was_recorded(said["person"], said["from_ms"], said["to_ms"]):
+    if coverage.was_recorded(statement["person"], statement["from_ms"], statement["to_ms"]):
         raise Conflict("late_recorded")
     if len(coverage.pieces) >= supplement.MAX_PIECES:
         raise Conflict("late_too_many", most=supplement.MAX_PIECES)
     try:
-        check_late_piece(audio, said["format"], said["to_ms"] - said["from_ms"])
+        check_late_piece(audio, statement["format"], statement["to_ms"] - statement["from_ms"])
     except BadSegment:
         raise BadInput("late_audio") from None
 
 
 async def _append(services: CoreServices, session_id: str, line: Record, audio: bytes) -> None:
-    """Writes the file before its line. One that a crash leaves unlisted is never read."""
+    """Stores encrypted late audio and then lists it, so a crash leaves only an unused file."""
     with translate_os_errors():
         before = await in_thread_pool(load_supplement, recording_directory(services, session_id))
         folder = LocalBlobs(services.config.recording_dir)
@@ -159,7 +159,7 @@ async def _append(services: CoreServices, session_id: str, line: Record, audio: 
 
 
 def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
-    """A finished recording goes to the store and to the committee once more."""
+    """Queues a finished recording again for upload to the store and to the committee."""
     recording = status.by_session(conn, session_id)
     if recording and recording.finished_at:
         retention.change(conn, session_id, {"moved_at": None})
@@ -168,7 +168,7 @@ def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
 
 @asynccontextmanager
 async def _locked(directory: Path) -> AsyncIterator[None]:
-    """One writer for a supplement, among all application processes. A crash frees the lock."""
+    """Holds a cross-process file lock on a recording's late speech. A crash releases it."""
     with translate_os_errors():
         try:
             file = await asyncio.to_thread((directory / LOCK_FILE).open, "ab")

@@ -16,17 +16,17 @@ _SEGMENT_FIELDS = "type", "track", "participant", "source", "start_utc_ms", "dur
 
 
 def microphone_records(directory: Path) -> list[Record] | None:
-    """The microphones' segments, with the open ones, and all gaps. Raises OSError.
+    """Returns the finished and open microphone segments and all gaps. Raises OSError.
 
     None if nothing is recorded there, or the manifest is damaged.
     """
-    found = list[Record]()
+    unfinished = list[Record]()
     # Journals first: one that is finished meanwhile is in the manifest before it is deleted.
     for path in (directory / "open").glob("*.journal"):
         with suppress(FileNotFoundError):
-            found += _open_segment(path)
+            unfinished += _open_segment(path)
     try:
-        return _tail_of(directory).records() + found
+        return _tail_of(directory).records() + unfinished
     except (FileNotFoundError, ValueError, KeyError):
         return None
 
@@ -48,7 +48,7 @@ def _open_segment(path: Path) -> list[Record]:
 
 
 class _ManifestTail:
-    """Parses each line once: every speaker's device asks several times a minute."""
+    """Parses a growing manifest incrementally, as devices poll several times a minute."""
 
     def __init__(self, directory: Path) -> None:
         self._path = directory / manifest.NAME

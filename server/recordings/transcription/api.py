@@ -55,7 +55,7 @@ def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
 
 
 async def show_transcription_status(call: Call) -> m.WordsOffered:
-    """Whether speech is turned into text in this session, as its summons says."""
+    """Returns whether transcription and captions are enabled and working for this session."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
     on = await consent.transcription_allowed(services, state, call.now)
@@ -68,7 +68,7 @@ async def show_transcription_status(call: Call) -> m.WordsOffered:
 
 
 async def show_transcript(call: Call) -> m.SessionWords | Response:
-    """A machine's text, never evidence. `?known=` a version: 204 while that is the newest."""
+    """Returns a session's automatic transcript, or 204 if version `?known=` is still current."""
     row = await call.services.database.read(store.get_transcript, call.path["session_id"])
     if row is None:
         return m.SessionWords(stage="none", version=0, items={}, lines=[], unread=0, advice=None)
@@ -76,8 +76,8 @@ async def show_transcript(call: Call) -> m.SessionWords | Response:
         return Response(status_code=204, headers={"Cache-Control": "no-store"})
     text = await transcription_storage.decrypt_transcript(call.services, row)
     if text.utterances:
-        why = {"purpose": await assignments.stated_purpose(call)} if row.peer_id else {}
-        await audit_log.log_access_once(call, "read", about=say("words.transcript"), **why)
+        extra = {"purpose": await assignments.stated_purpose(call)} if row.peer_id else {}
+        await audit_log.log_access_once(call, "read", about=say("words.transcript"), **extra)
     advised = call.services.config.words.language_model is not None and not row.peer_id
     return m.SessionWords(
         stage="open" if row.stage == "open" else "made",
@@ -85,14 +85,14 @@ async def show_transcript(call: Call) -> m.SessionWords | Response:
         items=text.items,
         lines=await asyncio.to_thread(display_lines, text, text.utterances),
         unread=text.unread,
-        advice=[language_model.expire_if_stale(one, call.now) for one in text.advice]
+        advice=[language_model.expire_if_stale(advice, call.now) for advice in text.advice]
         if advised
         else None,
     )
 
 
 async def show_received_transcript(call: Call) -> m.SessionWords | Response:
-    """A machine's text, never evidence, as the cell handed it over."""
+    """Returns the automatic transcript that a cell sent to the committee. It is not evidence."""
     await dossiers.access_dossier(call)
     return await show_transcript(call)
 
@@ -103,10 +103,10 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
     by = await call.services.database.read(name_of, call.principal.account_id or "")
 
     def correct(_row: TranscriptRow, text: m.Transcript) -> tuple[m.Transcript, Values]:
-        one = _utterance(call, text)
-        if one.mended_by and one.said != body.text:
-            require_revision(body.before, one.said, "words_changed")
-        corrected = one.model_copy(update={"mended": body.text, "mended_by": by})
+        utterance = _utterance(call, text)
+        if utterance.mended_by and utterance.said != body.text:
+            require_revision(body.before, utterance.said, "words_changed")
+        corrected = utterance.model_copy(update={"mended": body.text, "mended_by": by})
         return apply_correction(text, corrected), {"revised_at": call.now}
 
     await transcription_storage.update_transcript(call.services, call.path["session_id"], correct)
@@ -114,7 +114,7 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
 
 
 async def ask_advice(call: Call[m.AdviceBody]) -> m.SessionWords | Response:
-    """Asks the body's language model; its answer comes with a later version of the text."""
+    """Requests language model suggestions, which appear in a later version of the transcript."""
     await language_model.request_suggestions(
         call.services, call.path["session_id"], call.body, call.now
     )
@@ -122,9 +122,9 @@ async def ask_advice(call: Call[m.AdviceBody]) -> m.SessionWords | Response:
 
 
 async def play_utterance(call: Call) -> Response:
-    """The sound behind one utterance, and no more, as a WAV file."""
+    """Returns the audio of exactly one utterance as a WAV file."""
     session_id = call.path["session_id"]
-    one = _utterance(
+    utterance = _utterance(
         call, (await transcription_storage.load_transcript(call.services, session_id))[1]
     )
     await audit_log.log_access_once(call, "played")
@@ -132,12 +132,12 @@ async def play_utterance(call: Call) -> Response:
     files = [
         (part.start_ms, await reader.read_plaintext(track.track, part.index))
         for track in reader.timeline.tracks
-        if track.track == one.track
+        if track.track == utterance.track
         for part in track.segments
-        if part.start_ms < one.to_ms and one.from_ms < part.start_ms + part.duration_ms
+        if part.start_ms < utterance.to_ms and utterance.from_ms < part.start_ms + part.duration_ms
     ]
     try:
-        sound = await asyncio.to_thread(excerpt, files, one.from_ms, one.to_ms)
+        sound = await asyncio.to_thread(excerpt, files, utterance.from_ms, utterance.to_ms)
     except BadSegment:
         raise NotFound("recording_damaged") from None
     return RangeResponse(
@@ -146,7 +146,7 @@ async def play_utterance(call: Call) -> Response:
 
 
 def _utterance(call: Call, text: m.Transcript) -> m.Utterance:
-    for one in text.utterances:
-        if str(one.id) == call.path["line"]:
-            return one
+    for utterance in text.utterances:
+        if str(utterance.id) == call.path["line"]:
+            return utterance
     raise NotFound

@@ -44,20 +44,22 @@ async def receive_captions(call: Call[HeardLines]) -> Done:
     services = call.services
     state = await services.session.state(call.path["session_id"])
     body = call.body
-    named = [
-        CaptionLine(id=one.id, name=speaker(state, one.participant)[1], text=one.text)
-        for one in body.lines
+    lines = [
+        CaptionLine(id=line.id, name=speaker(state, line.participant)[1], text=line.text)
+        for line in body.lines
     ]
     key = await session_key(services, state.session)
-    encrypted = key.encrypt(CaptionLines(lines=named).model_dump_json().encode())
+    encrypted = key.encrypt(CaptionLines(lines=lines).model_dump_json().encode())
     values = {"sealed": encrypted, "heard_at": call.now}
     await services.database.write(store.set_captions, state.session, values)
     return Done()
 
 
 async def live_captions(call: Call, socket: WebSocket) -> None:
-    """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown; with
-    `"stopped": true` while the recogniser is down or failing."""
+    """Streams new or extended captions over a WebSocket as `{"lines": [{id, name, text}]}`.
+
+    Messages carry `"stopped": true` while the recogniser is down or failing.
+    """
     await socket.accept()
     parts = (_send(call, socket), _listen(socket), wait_for_revocation(call, socket))
     await close(socket, await first_result(*parts))
@@ -81,7 +83,7 @@ async def _send(call: Call, socket: WebSocket) -> int:
             while True:
                 newest = await feed.lines()
                 _require_in_room(call, session_service(services).log.cached(state.session) or state)
-                new_captions = [one for one in newest if one not in sent]
+                new_captions = [line for line in newest if line not in sent]
                 if new_captions or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
                     update = CaptionLines(lines=new_captions, stopped=feed.stopped)
                     await socket.send_text(update.model_dump_json(exclude_defaults=True))
@@ -98,7 +100,7 @@ async def show_missed_speech(call: Call) -> MissedWords:
     """
     state = await call.services.session.state(call.path["session_id"])
     member = state.members[_require_in_room(call, state)]
-    outages = [_span(one) for one in call.request.query_params.getlist("down")[-MAX_DROPS:]]
+    outages = [_span(raw) for raw in call.request.query_params.getlist("down")[-MAX_DROPS:]]
     gone = [
         (max(since, first), min(until, last))
         for since, until in (*_drops(member), *outages)
@@ -113,22 +115,22 @@ async def show_missed_speech(call: Call) -> MissedWords:
     if text is None:
         return MissedWords(dropped=bool(gone), lines=[])
     missed = (
-        one
-        for one in text.utterances
-        if one.said and any(one.to_ms > since and one.from_ms < until for since, until in gone)
+        line
+        for line in text.utterances
+        if line.said and any(line.to_ms > since and line.from_ms < until for since, until in gone)
     )
     return MissedWords(dropped=True, lines=display_lines(text, missed))
 
 
 def _span(text: str) -> Span:
-    found = re.fullmatch(r"([0-9]{1,13})-([0-9]{1,13})", text)
-    if found is None:
+    match = re.fullmatch(r"([0-9]{1,13})-([0-9]{1,13})", text)
+    if match is None:
         raise Refused("missed_when")
-    return int(found[1]), int(found[2])
+    return int(match[1]), int(match[2])
 
 
 def _drops(member: Member) -> list[Span]:
-    returns = {one.end for one in member.returns}
+    returns = {absence.end for absence in member.returns}
     return [
         (epoch_ms(left.end - DROP_DETECTION_DELAY), epoch_ms(back.start))
         for left, back in pairwise(member.intervals)
@@ -137,8 +139,8 @@ def _drops(member: Member) -> list[Span]:
 
 
 def _attended_spans(member: Member, now: datetime) -> list[Span]:
-    """The spans since the member came, without absences: they may have been asked to leave."""
-    absence_edges = (edge for one in member.returns for edge in (one.start, one.end))
+    """Returns the member's recent attendance, without absences, which may have been ordered."""
+    absence_edges = (edge for absence in member.returns for edge in (absence.start, absence.end))
     last = member.since if member.attendance is Attendance.LEFT else now
     earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)
     edges = [epoch_ms(max(edge or now, earliest)) for edge in (earliest, *absence_edges, last)]

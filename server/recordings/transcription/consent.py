@@ -25,13 +25,13 @@ async def transcription_allowed(services: CoreServices, state: State, now: datet
 
 
 def transcribable_spans(state: State, now: datetime) -> list[Span]:
-    """From the opening to the end, without recesses: small talk is not written down."""
+    """Returns the time spans to transcribe: from the opening to the end, without recesses."""
     if state.opened_at is None:
         return []
-    found, start, end = [], state.opened_at, state.ended_at or now
+    spans, start, end = [], state.opened_at, state.ended_at or now
     for recess in state.recesses:
-        found.append((start, recess.start))
+        spans.append((start, recess.start))
         start = recess.end or end
     return [
-        (epoch_ms(first), epoch_ms(last)) for first, last in (*found, (start, end)) if first < last
+        (epoch_ms(first), epoch_ms(last)) for first, last in (*spans, (start, end)) if first < last
     ]

@@ -31,9 +31,9 @@ def last_heartbeat(conn: Connection) -> TranscriberHeartbeat:
     return TranscriberHeartbeat(stored[1], **stored[0]) if stored else TranscriberHeartbeat()
 
 
-async def record_heartbeat(database: Database, told: ScribeTroubles, now: datetime) -> None:
+async def record_heartbeat(database: Database, troubles: ScribeTroubles, now: datetime) -> None:
     known = await database.read(last_heartbeat)
     if abs(now - known.at) > WRITE_INTERVAL or known != TranscriberHeartbeat(
-        known.at, **dict(told)
+        known.at, **dict(troubles)
     ):
-        await database.write(key_values.put, NAME, dict(told), now)
+        await database.write(key_values.put, NAME, dict(troubles), now)

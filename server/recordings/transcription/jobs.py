@@ -80,15 +80,15 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
 
 
 async def _expects_late(services: Services, state: State, now: datetime) -> bool:
-    """A transcript cannot grow once its hash is logged, so it waits for the supplement."""
+    """Checks if late speech may still arrive. A transcript is final once its hash is logged."""
     coverage = await load_coverage(services, state, now)
     return await asyncio.to_thread(coverage.expects_more)
 
 
 def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -> ScribeJob:
-    names, comrade = [one.line.name for one in state.members.values()], say("words.comrade")
+    names, comrade = [member.line.name for member in state.members.values()], say("words.comrade")
     called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
-    titles = [one.line.title for one in state.items.values()]
+    titles = [item.line.title for item in state.items.values()]
     return ScribeJob(
         session_id=state.session,
         spans=consent.transcribable_spans(state, now),
@@ -103,14 +103,14 @@ def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -
 async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     """Return a segment's plaintext, only while its session is being transcribed."""
     services, session_id = call.services, (await _require_open_job(call)).session_id
-    asked = call.body
-    data = await segments.read_raw_by_path(services, session_id, asked.file)
-    openers = await session_keys.decryption_identities(services, session_id)
-    record, name = dict(asked), asked.file.rpartition("/")[2]
+    request = call.body
+    data = await segments.read_raw_by_path(services, session_id, request.file)
+    identities = await session_keys.decryption_identities(services, session_id)
+    record, name = dict(request), request.file.rpartition("/")[2]
     if name.startswith(TRACK_PREFIX):  # its conversion depends on what was recorded live
         directory = recording_directory(services, session_id)
         record = (await asyncio.to_thread(load_manifest_index, directory)).files.get(name, record)
-    clear = await asyncio.to_thread(playable_file, record, data, openers)
+    clear = await asyncio.to_thread(playable_file, record, data, identities)
     return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
 
 
@@ -137,7 +137,7 @@ async def receive_track_text(call: Call[TrackText]) -> Done:
 
 
 async def finish_transcription(call: Call) -> Done:
-    """The recogniser has processed all of a recording that has ended."""
+    """Marks a session's transcript as complete, once the recogniser has processed all audio."""
     await _end(call.services, await _require_open_job(call))
     return Done()
 
@@ -177,11 +177,11 @@ async def _log_transcript(
     text = await transcription_storage.try_load_transcript(services, state.session)
     values: dict[str, object] = {"stage": "logged"}
     if text and text.utterances:
-        made = e.TranscriptMade(
+        event = e.TranscriptMade(
             transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
         )
         await session_service(services).append_system_event(
-            state.session, made.TYPE, e.to_data(made), now
+            state.session, event.TYPE, e.to_data(event), now
         )
         values["revised_at"] = now
     await services.database.write(store.replace, row, values)

@@ -1,6 +1,7 @@
-"""Requests suggestions from the body's language model (LLM) when a user asks for them.
+"""Requests suggestions from the organisation's language model (LLM), and validates them.
 
-Every answer is validated before it is stored.
+The model may select and shorten, but never write. Displayed text is assembled from syllables that
+were spoken and figures that were counted.
 """
 
 import asyncio
@@ -74,15 +75,15 @@ async def request_suggestions(
     if len(_running_queries) >= MAX_CONCURRENT_REQUESTS:
         raise TooMany("language_model_busy", retry_after=30)
     item = body.item if body.about == "summary" else None
-    asked = Advice(
+    pending = Advice(
         about=body.about, item=item, asked_at=now, state="waiting", suggestions=[], dropped=0
     )
-    await _store_advice(services, session_id, asked)
+    await _store_advice(services, session_id, pending)
 
     async def wait() -> None:
         try:
             await _store_advice(
-                services, session_id, await query_language_model(server, asked, questions)
+                services, session_id, await query_language_model(server, pending, questions)
             )
         except Refused as refusal:
             log.warning("advice_not_kept", session=session_id, reason=refusal.code)
@@ -99,44 +100,44 @@ def expire_if_stale(advice: Advice, now: datetime) -> Advice:
 
 
 async def query_language_model(
-    server: ModelServer, asked: Advice, questions: Sequence[Prompt]
+    server: ModelServer, advice: Advice, questions: Sequence[Prompt]
 ) -> Advice:
     judged: list[Suggestion | None] = []
     try:
         async with asyncio.timeout(LLM_TIMEOUT.total_seconds()):
             for material, guard in questions:
-                reply = await _reply(server, say(f"words.ask.{asked.about}"), material)
+                reply = await _reply(server, say(f"words.ask.{advice.about}"), material)
                 judged += await asyncio.to_thread(list, map(guard, _answers(reply)))
     except (ModelUnavailable, TimeoutError) as error:
         log.warning("language_model", reason=str(error) or "too slow")
         slow = "slow" if isinstance(error, TimeoutError) else None
         cause = error.cause if isinstance(error, _NoAnswer) else slow
-        return asked.model_copy(update={"state": "failed", "cause": cause})
-    unique = {(one.text, *one.cites): one for one in judged if one}.values()
-    found = {
-        "suggestions": sorted(unique, key=lambda one: one.topic),
+        return advice.model_copy(update={"state": "failed", "cause": cause})
+    unique = {(answer.text, *answer.cites): answer for answer in judged if answer}.values()
+    fields = {
+        "suggestions": sorted(unique, key=lambda answer: answer.topic),
         "dropped": judged.count(None),
     }
-    return asked.model_copy(update={"state": "done", **found})
+    return advice.model_copy(update={"state": "done", **fields})
 
 
-def build_prompts(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Prompt]:
+def build_prompts(lines: Sequence[SpokenLine], petitions: bool) -> Iterator[Prompt]:
     """Split utterances into prompts. Speakers' names are left out; we attribute the text."""
     parts: list[dict[int, SpokenLine]] = []
-    for line in said:
+    for line in lines:
         if (
             not parts
-            or sum(len(one.text) for one in (*parts[-1].values(), line)) > MAX_PROMPT_CHARS
+            or sum(len(row.text) for row in (*parts[-1].values(), line)) > MAX_PROMPT_CHARS
         ):
             parts.append({})
         parts[-1][line.id] = line
     for part in parts:
-        material = "\n".join(f"[{one.id}] {one.text}" for one in part.values())
+        material = "\n".join(f"[{row.id}] {row.text}" for row in part.values())
         yield (
             material,
             partial(
                 model_output.validate_topic if petitions else model_output.validate_excerpt,
-                said=part,
+                lines=part,
             ),
         )
 
@@ -145,34 +146,34 @@ async def _questions(services: CoreServices, session_id: str, body: AdviceBody) 
     row, text = await transcription_storage.load_transcript(services, session_id)
     if body.about == "months":
         months = await _months(services, row)
-        material = "\n".join(f"[{n}] {json.dumps(one[1])}" for n, one in enumerate(months))
+        material = "\n".join(f"[{n}] {json.dumps(month[1])}" for n, month in enumerate(months))
         return (
             [(material, partial(model_output.validate_comparison, months=months))]
             if len(months) > 1
             else []
         )
     utterances = await asyncio.to_thread(
-        display_lines, text, (one for one in text.utterances if one.said)
+        display_lines, text, (line for line in text.utterances if line.said)
     )
     if body.about == "petitions":
-        return list(build_prompts([one for one in utterances if one.likely == "petition"], True))
-    return list(build_prompts([one for one in utterances if one.item == body.item], False))
+        return list(build_prompts([line for line in utterances if line.likely == "petition"], True))
+    return list(build_prompts([line for line in utterances if line.item == body.item], False))
 
 
 async def _months(services: CoreServices, last: TranscriptRow) -> list[model_output.SessionCounts]:
-    rows, found = await services.database.read(store.with_text, last.cell_id), []
-    for row in reversed([one for one in rows if one.held_at <= last.held_at][:MONTHS]):
+    rows, counts = await services.database.read(store.with_text, last.cell_id), []
+    for row in reversed([old for old in rows if old.held_at <= last.held_at][:MONTHS]):
         if text := await transcription_storage.try_load_transcript(services, row.session_id):
             day = f"{row.held_at.astimezone(VIETNAM):%d/%m/%Y}"
-            found.append((day, await asyncio.to_thread(_session_counts, text)))
-    return list(found)
+            counts.append((day, await asyncio.to_thread(_session_counts, text)))
+    return list(counts)
 
 
 def _session_counts(text: Transcript) -> dict[str, int]:
-    utterances = display_lines(text, (one for one in text.utterances if one.said))
-    counts = Counter[str](one.likely for one in utterances if one.likely)
-    counts["speakers"] = len({one.person for one in utterances})
-    counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in utterances) / 60_000)
+    utterances = display_lines(text, (line for line in text.utterances if line.said))
+    counts = Counter[str](line.likely for line in utterances if line.likely)
+    counts["speakers"] = len({line.person for line in utterances})
+    counts["minutes"] = round(sum(line.to_ms - line.from_ms for line in utterances) / 60_000)
     return {measure: counts[measure] for measure in model_output.MEASURES}
 
 
@@ -188,7 +189,7 @@ async def _reply(server: ModelServer, task: str, material: str) -> str:
 
 
 def _answer_text(message: dict[str, object], cut_off: bool) -> str:
-    """The answer without the model's thoughts. Raises ModelUnavailable if none is left."""
+    """Strips the reasoning from a model's reply. Raises ModelUnavailable if nothing is left."""
     content = message.get("content")
     whole = content if isinstance(content, str) else ""
     text = whole.rpartition("</think>")[2].partition("<think>")[0]
@@ -203,20 +204,20 @@ def _answer_text(message: dict[str, object], cut_off: bool) -> str:
 
 
 def _answers(reply: str) -> list[object]:
-    """Each flat JSON object in it, ignoring surrounding text; None for an invalid one."""
-    found: list[object] = []
+    """Extracts the flat JSON objects from a model's reply, with None for each invalid one."""
+    objects: list[object] = []
     for piece in reply.split("}")[:-1][:MAX_ANSWERS]:
         if "{" in piece:
             try:
-                found.append(json.loads(piece[piece.rindex("{") :] + "}"))
+                objects.append(json.loads(piece[piece.rindex("{") :] + "}"))
             except (ValueError, RecursionError):
-                found.append(None)
-    return found or [None]
+                objects.append(None)
+    return objects or [None]
 
 
 async def _store_advice(services: CoreServices, session_id: str, new: Advice) -> None:
     def put(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
-        others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
+        others = [old for old in text.advice if (old.about, old.item) != (new.about, new.item)]
         return text.model_copy(update={"advice": [*others, new]}), {}
 
     await transcription_storage.update_transcript(services, session_id, put)

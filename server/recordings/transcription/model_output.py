@@ -20,51 +20,51 @@ OMITTED = "…"
 SessionCounts = tuple[str, Mapping[str, int]]  # a session's day, and its figures by measure
 
 
-def validate_excerpt(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
-    """Words of the one utterance that it cites, in their order, with every omission marked."""
+def validate_excerpt(answer: object, lines: Mapping[int, SpokenLine]) -> Suggestion | None:
+    """Accepts a model's excerpt only if it quotes the cited utterance, and marks omissions."""
     match answer:
-        case {"text": str(text), "id": int(cited)} if cited in said:
-            parts = said[cited].text.split()
+        case {"text": str(text), "id": int(cited)} if cited in lines:
+            parts = lines[cited].text.split()
         case _:
             return None
-    matched = _matched_positions(syllables(text), [normalise_syllable(one) for one in parts])
+    matched = _matched_positions(syllables(text), [normalise_syllable(part) for part in parts])
     if len(matched) < MIN_SYLLABLES or not _vital(parts) <= matched:
         return None
     runs = groupby(range(len(parts)), matched.__contains__)
     shown = (" ".join(parts[n] for n in run) if stays else OMITTED for stays, run in runs)
-    return Suggestion(text=" ".join(shown), cites=[said[cited].id], topic="")
+    return Suggestion(text=" ".join(shown), cites=[lines[cited].id], topic="")
 
 
-def validate_topic(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
-    """A petition word for word, under one of our own headings."""
+def validate_topic(answer: object, lines: Mapping[int, SpokenLine]) -> Suggestion | None:
+    """Accepts a model's topic for a petition if it is a known one, quoting the petition whole."""
     match answer:
-        case {"id": int(line), "topic": str(name)} if line in said and name in TOPICS:
+        case {"id": int(line), "topic": str(name)} if line in lines and name in TOPICS:
             heading = say(f"words.topic.{name}")
-            return Suggestion(text=said[line].text, cites=[said[line].id], topic=heading)
+            return Suggestion(text=lines[line].text, cites=[lines[line].id], topic=heading)
     return None
 
 
 def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Suggestion | None:
-    """The model names what is worth comparing, and must have read the figures rightly."""
+    """Accepts a model's trend between two sessions only if the counted figures confirm it."""
     match answer:
-        case {"measure": str(measure), "from": int(first), "to": int(last), "trend": str(told)}:
+        case {"measure": str(measure), "from": int(first), "to": int(last), "trend": str(trend)}:
             if measure not in MEASURES or not 0 <= first < last < len(months):
                 return None
         case _:
             return None
     before, after = months[first][1][measure], months[last][1][measure]
-    if told != ("same" if before == after else "up" if before < after else "down"):
+    if trend != ("same" if before == after else "up" if before < after else "down"):
         return None
     figures = {"before": before, "after": after, "first": months[first][0], "last": months[last][0]}
-    text = say(f"words.trend.{told}", measure=say(f"words.measure.{measure}"), **figures)
+    text = say(f"words.trend.{trend}", measure=say(f"words.measure.{measure}"), **figures)
     return Suggestion(text=text, cites=[], topic="")
 
 
-def _matched_positions(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
-    """Where in what was said they stand, piece after piece; nowhere if any is missing."""
+def _matched_positions(wanted: Sequence[str], spoken: Sequence[str]) -> set[int]:
+    """Returns the positions of `wanted` in `spoken`, as ordered runs; empty if one is missing."""
     matched, start = set[int](), 0
     while wanted:
-        lengths = [_common(wanted, said[at:]) for at in range(start, len(said))]
+        lengths = [_common(wanted, spoken[at:]) for at in range(start, len(spoken))]
         length = max(lengths, default=0)
         if length < MIN_RUN_SYLLABLES:
             return set()
@@ -74,9 +74,9 @@ def _matched_positions(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
     return matched
 
 
-def _common(one: Iterable[str], other: Iterable[str]) -> int:
+def _common(left: Iterable[str], right: Iterable[str]) -> int:
     length = 0
-    for a, b in zip(one, other, strict=False):
+    for a, b in zip(left, right, strict=False):
         if a != b:
             break
         length += 1
@@ -84,14 +84,16 @@ def _common(one: Iterable[str], other: Iterable[str]) -> int:
 
 
 def _vital(parts: Sequence[str]) -> set[int]:
-    """Names, numbers, negations and conditions, with the two syllables after them: without "không"
-    a sentence says the opposite, without "mươi" another sum."""
-    found = set[int]()
+    """Returns the positions that an excerpt must keep, or its meaning could change.
+
+    These are names, numbers, negations and conditions, each with the next two syllables.
+    """
+    vital = set[int]()
     for n, part in enumerate(parts):
         named = part[0].isupper() and n > 0 and not parts[n - 1].endswith((".", "?", "!", OMITTED))
         if named or normalise_syllable(part) in _vital_syllables() or any(map(str.isdigit, part)):
-            found.update(range(n - named, min(n + 3, len(parts))))
-    return {n for n in found if normalise_syllable(parts[n])}
+            vital.update(range(n - named, min(n + 3, len(parts))))
+    return {n for n in vital if normalise_syllable(parts[n])}
 
 
 @cache

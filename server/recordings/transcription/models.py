@@ -51,8 +51,8 @@ class Advice(Model):
     cause: AdviceFailure | None = None  # of a failure, if the model was reached
 
     def without(self, changed: set[int]) -> "Advice":
-        """What quotes an utterance that was corrected since is no quotation any more."""
-        left = [one for one in self.suggestions if changed.isdisjoint(one.cites)]
+        """Returns a copy without the suggestions that quote one of the corrected utterances."""
+        left = [quote for quote in self.suggestions if changed.isdisjoint(quote.cites)]
         return self.model_copy(update={"suggestions": left})
 
 
@@ -69,7 +69,7 @@ class HandedTranscript(Model):
 
     @model_validator(mode="after")
     def _each_once(self) -> Self:
-        if len({one.id for one in self.utterances}) < len(self.utterances):
+        if len({utterance.id for utterance in self.utterances}) < len(self.utterances):
             raise ValueError("two utterances have one id")
         return self
 

@@ -41,7 +41,7 @@ class Capitaliser:
 def apply_name_corrections(text: str, names: Mapping[str, str]) -> str | None:
     """Apply the learnt name corrections; None if none applies."""
     parts = text.split()
-    keys = [normalise_syllable(one) for one in parts]
+    keys = [normalise_syllable(part) for part in parts]
     for misheard, written in names.items():
         wrong = misheard.split()
         for n in reversed(find_phrase(wrong, keys)):
@@ -69,16 +69,16 @@ def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
     new = {wrong: right for wrong, right in learned if not members.is_member_name(wrong.split())}
     names = dict(list((still_valid | new).items())[-MAX_NAMES:])
 
-    def anew(one: Utterance) -> Utterance:
-        if one.id == mended.id:
+    def corrected(line: Utterance) -> Utterance:
+        if line.id == mended.id:
             return mended
-        if one.mended_by or names == text.names:
-            return one
-        return one.model_copy(update={"mended": apply_name_corrections(one.text, names)})
+        if line.mended_by or names == text.names:
+            return line
+        return line.model_copy(update={"mended": apply_name_corrections(line.text, names)})
 
-    utterances = list(map(anew, text.utterances))
+    utterances = list(map(corrected, text.utterances))
     changed = {new.id for new, old in zip(utterances, text.utterances, strict=True) if new != old}
-    advice = [one.without(changed) for one in text.advice]
+    advice = [entry.without(changed) for entry in text.advice]
     return text.model_copy(update={"names": names, "utterances": utterances, "advice": advice})
 
 
@@ -88,28 +88,28 @@ def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
     A one-syllable name includes the two syllables before it, since "xen" alone is also a
     word.
     """
-    old, parts = syllables(heard), [one for one in written.split() if normalise_syllable(one)]
-    new = [normalise_syllable(one) for one in parts]
+    old, parts = syllables(heard), [word for word in written.split() if normalise_syllable(word)]
+    new = [normalise_syllable(word) for word in parts]
     where: dict[int, int] = {}  # the borders between syllables that both texts have
     for _, a, b, c, d in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         where |= {c + n: a + n for n in range(d - c + 1)} if b - a == d - c else {c: a, d: b}
-    found = {}
+    names = {}
     for capital, run in groupby(range(len(parts)), lambda n: parts[n][0].isupper()):
         numbers = list(run)
         first, end = numbers[0], numbers[-1] + 1
-        if not capital or any(one.endswith(_ENDS) for one in parts[first : end - 1]):
+        if not capital or any(word.endswith(_ENDS) for word in parts[first : end - 1]):
             continue
         name = parts[first:end]
         if len(name) == 1:
             if first == 0 or parts[first - 1].endswith(_ENDS):
                 continue  # only a sentence begins
             first = max(0, first - 2)
-            name = [*(one.lower() for one in parts[first : end - 1]), *name]
+            name = [*(word.lower() for word in parts[first : end - 1]), *name]
         if first in where and end in where and len(name) <= MAX_NAME_SYLLABLES:
             wrong = old[where[first] : where[end]]
             if 2 <= len(wrong) <= MAX_NAME_SYLLABLES:
-                found[" ".join(wrong)] = " ".join(one.strip(string.punctuation) for one in name)
-    return found
+                names[" ".join(wrong)] = " ".join(word.strip(string.punctuation) for word in name)
+    return names
 
 
 def _capital(text: str) -> str:

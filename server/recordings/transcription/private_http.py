@@ -45,7 +45,7 @@ async def post_first_accepted(
 async def post_to_model_server(
     server: ModelServer, route: str, patience: float, **content: Any
 ) -> Any:
-    """The answer's JSON. Raises ModelUnavailable, also for a redirect."""
+    """Posts to a private model server and returns its JSON. Raises ModelUnavailable."""
     try:
         async with asyncio.timeout(patience):
             return json.loads(await _post(server, httpx.URL(f"{server.url}/{route}"), content))
@@ -54,9 +54,11 @@ async def post_to_model_server(
 
 
 async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
-    found = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
+    addresses = await asyncio.get_running_loop().getaddrinfo(
+        url.host, None, type=socket.SOCK_STREAM
+    )
     # Connect to the address that was checked: a second DNS lookup might return another.
-    to = url.copy_with(host=pick_private_address([str(one[4][0]) for one in found]))
+    to = url.copy_with(host=pick_private_address([str(info[4][0]) for info in addresses]))
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:
         headers["authorization"] = f"Bearer {server.key}"

@@ -1,7 +1,4 @@
-"""Committee handler that receives a cell's transcript.
-
-It is stored encrypted with the committee's own key for that session.
-"""
+"""Sends a cell's transcript to its committee, which stores it encrypted with its own key."""
 
 from server.base.errors import BadInput, Conflict
 from server.base.model import Done
@@ -21,8 +18,10 @@ MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of i
 
 
 async def receive_transcript(call: Call[HandedTranscript]) -> Done:
-    """From the cell that reported the session. Corrections may follow; what the machine heard
-    stays as it first came. `?revised=` is the time of the last correction."""
+    """Stores a cell's transcript. Later versions may change only the human corrections.
+
+    `?revised=` is the time of the last correction.
+    """
     services, session_id = call.services, call.path["session_id"]
     try:
         revised = call.request.query_params.get("revised")

@@ -1,7 +1,4 @@
-"""Full-text search in transcripts.
-
-An index would defeat the encryption, so each transcript is decrypted and scanned.
-"""
+"""Full-text search in transcripts."""
 
 from collections.abc import Sequence
 
@@ -30,25 +27,27 @@ MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transc
 
 
 async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
-    """In the sessions whose recording the caller may play, the newest first. Nothing is shown
-    before the search stands in the record of each session that it shows."""
+    """Searches the transcripts that the caller may access, newest first, and logs the search.
+
+    An index would defeat the encryption, so each transcript is decrypted and scanned.
+    """
     body = call.body
     phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")
     rows = await call.services.database.read(_within_reach, call)
-    found, passed = list[SpeechOfSession](), body.skip
+    sessions, passed = list[SpeechOfSession](), body.skip
     for row in rows[passed : passed + MAX_SEARCHED]:
         text = await transcription_storage.try_load_transcript(call.services, row.session_id)
         passed += 1
         if text and (hits := await in_thread_pool(_hits, row, text, phrases)):
-            found.append(hits)
-        if len(found) == MAX_SHOWN:
+            sessions.append(hits)
+        if len(sessions) == MAX_SHOWN:
             break
     await audit_log.log_cross_session_access(
-        call, "searched", body.text, {one.session_id for one in found}
+        call, "searched", body.text, {hit.session_id for hit in sessions}
     )
-    return SpeechHits(sessions=found, next=passed if passed < len(rows) else None)
+    return SpeechHits(sessions=sessions, next=passed if passed < len(rows) else None)
 
 
 def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
@@ -69,19 +68,19 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
 def _hits(
     row: TranscriptProgress, text: Transcript, phrases: Sequence[Phrase]
 ) -> SpeechOfSession | None:
-    matching = [one for one in text.utterances if matches(one.said, phrases)]
+    matching = [line for line in text.utterances if matches(line.said, phrases)]
     if not matching:
         return None
     session_id = row.session_id
     page = f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/ban-ghi"
     hits = [
         SpeechHit(
-            name=f"{one.name} ({one.late})" if one.late else one.name,
-            at_ms=one.from_ms,
-            pieces=excerpt(one.text, phrases),
-            link=f"{page}?luc={one.from_ms}",
+            name=f"{line.name} ({line.late})" if line.late else line.name,
+            at_ms=line.from_ms,
+            pieces=excerpt(line.text, phrases),
+            link=f"{page}?luc={line.from_ms}",
         )
-        for one in display_lines(text, matching[:MAX_HITS_PER_SESSION])
+        for line in display_lines(text, matching[:MAX_HITS_PER_SESSION])
     ]
     return SpeechOfSession(
         session_id=session_id,

@@ -11,7 +11,7 @@ _AROUND = re.compile(r"^[^\w%]+|[^\w%]+$")
 
 @lru_cache(maxsize=20_000)
 def normalise_syllable(syllable: str) -> str:
-    """One form for "Hoà," and "hòa"; not for reading."""
+    """Returns a comparison key that ignores case, punctuation and the tone mark's position."""
     bare = _AROUND.sub("", unicodedata.normalize("NFC", syllable).lower())
     return "".join(sorted(unicodedata.normalize("NFD", bare), key=lambda char: char in _TONES))
 
@@ -21,7 +21,7 @@ def syllables(text: str) -> tuple[str, ...]:
 
 
 def find_phrase(phrase: Sequence[str], within: Sequence[str]) -> list[int]:
-    """Wherever these syllables follow each other."""
+    """Returns every index at which the phrase's syllables occur consecutively."""
     wanted = tuple(phrase)
-    firsts = (n for n, one in enumerate(within) if wanted and one == wanted[0])
+    firsts = (n for n, syllable in enumerate(within) if wanted and syllable == wanted[0])
     return [n for n in firsts if tuple(within[n : n + len(wanted)]) == wanted]

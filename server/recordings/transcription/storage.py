@@ -23,7 +23,7 @@ Change = Callable[[TranscriptRow, Transcript], tuple[Transcript, Values] | None]
 async def load_transcript(
     services: CoreServices, session_id: str
 ) -> tuple[TranscriptRow, Transcript]:
-    """Raises NotFound, or Conflict where the session's key is destroyed or not ours."""
+    """Returns a transcript's row and decrypted text. Raises NotFound, or Conflict with no key."""
     row = await services.database.read(store.get_transcript, session_id)
     if row is None:
         raise NotFound("no_words")

@@ -21,43 +21,45 @@ LOW_CONFIDENCE = 80  # per cent
 NOTICE_SEPARATOR = " · "
 
 
-def append_utterances(text: Transcript, told: TrackText, state: State) -> Transcript:
+def append_utterances(text: Transcript, batch: TrackText, state: State) -> Transcript:
     """Append new utterances. The microphone gives the speaker, and the log the item."""
-    person, name = speaker(state, told.participant)
+    person, name = speaker(state, batch.participant)
     new = (
         Utterance(
-            **dict(one),
+            **dict(line),
             id=number,
-            track=told.track,
+            track=batch.track,
             person=person,
-            name=_late_name(name, one, state) if told.track.startswith(TRACK_PREFIX) else name,
-            item=_item_at(state, (one.from_ms + one.to_ms) // 2),
-            mended=apply_name_corrections(one.text, text.names),
+            name=_late_name(name, line, state) if batch.track.startswith(TRACK_PREFIX) else name,
+            item=_item_at(state, (line.from_ms + line.to_ms) // 2),
+            mended=apply_name_corrections(line.text, text.names),
         )
-        for number, one in enumerate(told.utterances, len(text.utterances) + 1)
+        for number, line in enumerate(batch.utterances, len(text.utterances) + 1)
     )
     changes = {
         "title": state.convened.title,
         "cell_name": state.convened.cell_name,
-        "recognisers": sorted({*text.recognisers, told.recogniser} - {""}),
-        "items": {key: f"{one.line.number}. {one.line.title}" for key, one in state.items.items()},
+        "recognisers": sorted({*text.recognisers, batch.recogniser} - {""}),
+        "items": {
+            key: f"{item.line.number}. {item.line.title}" for key, item in state.items.items()
+        },
         "roster": [member.line.name for member in state.members.values()],
-        "utterances": sorted((*text.utterances, *new), key=lambda one: one.from_ms),
-        "unread": text.unread + told.unread,
+        "utterances": sorted((*text.utterances, *new), key=lambda line: line.from_ms),
+        "unread": text.unread + batch.unread,
     }
     return text.model_copy(update=changes)
 
 
-def _late_name(name: str, one: Recognised, state: State) -> str:
-    """The notice is stored in the name, so that a committee on an earlier release shows it too."""
-    notice = say("recordings.late.notice", reason=late_reason(state, one.from_ms, one.to_ms))
+def _late_name(name: str, line: Recognised, state: State) -> str:
+    """Appends a late-upload notice to a speaker's name, where older releases show it too."""
+    notice = say("recordings.late.notice", reason=late_reason(state, line.from_ms, line.to_ms))
     return f"{shorten(name, 120)}{NOTICE_SEPARATOR}{notice}"
 
 
-def _name_and_notice(one: Utterance) -> dict[str, Any]:
-    if not one.track.startswith(TRACK_PREFIX):
-        return {"name": one.name}
-    name, _, notice = one.name.rpartition(NOTICE_SEPARATOR)
+def _name_and_notice(utterance: Utterance) -> dict[str, Any]:
+    if not utterance.track.startswith(TRACK_PREFIX):
+        return {"name": utterance.name}
+    name, _, notice = utterance.name.rpartition(NOTICE_SEPARATOR)
     return {"name": name, "late": notice}
 
 
@@ -68,7 +70,7 @@ def speaker(state: State, participant: str) -> tuple[str | None, str]:
 
 def transcript_digest(text: Transcript) -> str:
     """Hash the recogniser's original output, which later corrections do not change."""
-    utterances = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
+    utterances = [[line.from_ms, line.to_ms, line.person, line.text] for line in text.utterances]
     return hashlib.sha256(canonical_bytes({"utterances": utterances})).hexdigest()
 
 
@@ -76,21 +78,21 @@ def display_lines(text: Transcript, utterances: Iterable[Utterance]) -> list[Spo
     capitals = Capitaliser(text.roster)
     return [
         SpokenLine(
-            **one.model_dump(exclude={"track", "text", "sure", "mended", "name"}),
-            **_name_and_notice(one),
-            text=one.said if one.mended_by else capitals(one.said),
-            doubtful=_doubtful(one),
-            heard="" if one.mended is None else one.text,
-            likely=classify_utterance(one.said),
+            **line.model_dump(exclude={"track", "text", "sure", "mended", "name"}),
+            **_name_and_notice(line),
+            text=line.said if line.mended_by else capitals(line.said),
+            doubtful=_doubtful(line),
+            heard="" if line.mended is None else line.text,
+            likely=classify_utterance(line.said),
         )
-        for one in utterances
+        for line in utterances
     ]
 
 
-def _doubtful(one: Utterance) -> list[int]:
-    if one.mended_by or len(one.said.split()) != len(one.sure):
+def _doubtful(utterance: Utterance) -> list[int]:
+    if utterance.mended_by or len(utterance.said.split()) != len(utterance.sure):
         return []
-    return [n for n, sure in enumerate(one.sure) if sure < LOW_CONFIDENCE]
+    return [n for n, sure in enumerate(utterance.sure) if sure < LOW_CONFIDENCE]
 
 
 def _item_at(state: State, time: int) -> str | None:
