@@ -1,9 +1,4 @@
-"""WebSocket compression (permessage-deflate) for large signalling messages.
-
-An SDP shrinks to a sixth. On a lossy link with a long round trip, fewer packets mean fewer
-retransmissions to wait for; on a slow link they save time. Each message is compressed alone, with
-no state between messages, so that its length cannot reveal a secret in another.
-"""
+"""WebSocket compression (permessage-deflate) for large signalling messages."""
 
 from __future__ import annotations
 
@@ -27,7 +22,11 @@ WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away
 
 
 class LargeOnlyDeflate(PerMessageDeflate):
-    """WebSocket compression (RFC 7692) that leaves small messages uncompressed."""
+    """WebSocket compression (RFC 7692) that leaves small messages uncompressed.
+
+    An SDP shrinks to a sixth, which saves retransmissions and time on poor links. Each message is
+    compressed alone, so that its length cannot reveal a secret in another.
+    """
 
     def encode(self, frame: Frame) -> Frame:
         return frame if len(frame.data) < MIN_COMPRESSED else super().encode(frame)

@@ -31,7 +31,7 @@ class Server(ReloadingServer):
 
 
 def uvicorn_config(app: object, config: MediaConfig) -> uvicorn.Config:
-    """How the app is served, by one process or by each of several workers."""
+    """Returns the engine's uvicorn settings, for a single process or for each worker."""
     return uvicorn.Config(
         app,  # type: ignore[arg-type]
         host=config.host,
@@ -50,7 +50,7 @@ def uvicorn_config(app: object, config: MediaConfig) -> uvicorn.Config:
 
 
 def server(config: MediaConfig) -> Server:
-    """A configured server; media ports open in the application's lifespan, before it is ready."""
+    """Builds the engine's uvicorn server; the media ports open when it starts."""
     app = create_app(config)
     return Server(uvicorn_config(app, config), app.state.engine)
 
@@ -58,7 +58,7 @@ def server(config: MediaConfig) -> Server:
 def serve(config: MediaConfig, sockets: list[socket.socket]) -> None:
     """Serves on these sockets until SIGTERM or SIGINT."""
     raise_file_limit()
-    made = server(config)
+    media_server = server(config)
     gc.freeze()  # what was imported stays; it need not be looked through again and again
     gc.enable()
-    made.run(sockets)
+    media_server.run(sockets)

@@ -1,4 +1,4 @@
-"""Bandwidth allocation: picks each track's simulcast and temporal layer for a client. Pure."""
+"""Picks each track's layers from a subscriber's preferences and bandwidth. Pure."""
 
 from __future__ import annotations
 

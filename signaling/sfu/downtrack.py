@@ -85,7 +85,7 @@ class DownTrack:
 
     @property
     def packets(self) -> int:
-        """Packets of media sent, without retransmissions."""
+        """The number of media packets sent, not counting retransmissions."""
         return int(self._state.packets)
 
     @property
@@ -123,16 +123,16 @@ class DownTrack:
             self._redundant = payload_type
             payload_type = red.inner
         self.payload_type = payload_type
-        theirs = self.source.extension_ids
-        ours = {uri: number for uri, number in extensions.items() if 0 < number < 256}
+        incoming = self.source.extension_ids
+        outgoing = {uri: number for uri, number in extensions.items() if 0 < number < 256}
         self._passed = [
-            (ours[uri], theirs[uri])
+            (outgoing[uri], incoming[uri])
             for uri in PASSED_ON
-            if uri in ours and 0 < theirs.get(uri, 0) < 256
+            if uri in outgoing and 0 < incoming.get(uri, 0) < 256
         ]
         # With transport-cc receivers make no use of the send time.
-        self._transport_cc = ours.get(rtp.TRANSPORT_CC, 0)
-        self._send_time = 0 if self._transport_cc else ours.get(rtp.ABS_SEND_TIME, 0)
+        self._transport_cc = outgoing.get(rtp.TRANSPORT_CC, 0)
+        self._send_time = 0 if self._transport_cc else outgoing.get(rtp.ABS_SEND_TIME, 0)
         self._configure(payload_type)
         if rtx is not None and 0 <= rtx < 128 and self.rtx_ssrc:
             self.outlet.enable_rtx(self.rtx_ssrc, rtx, self.rtx_ssrc & MAX_FIRST)
@@ -165,9 +165,9 @@ class DownTrack:
         self.set_target(self.audio_layer if wanted else None, at_once=compact)
 
     def set_target(self, layer: Layer | None, at_once: bool = False) -> None:
-        """Takes `layer` from its next keyframe on; None stops at once.
+        """Switches to `layer` at its next keyframe; None stops forwarding immediately.
 
-        `at_once` stops the present layer too: it is more than the link can take.
+        `at_once` stops the current layer without waiting, because the link cannot carry it.
         """
         if at_once and layer is not self.current:
             self._stop()
@@ -196,8 +196,7 @@ class DownTrack:
         self._update_standby()
 
     def standby_on_lower(self) -> None:
-        """Call each second. Once the target is overdue, any layer between the current one and the
-        target is accepted meanwhile."""
+        """Accepts intermediate layers once the target's keyframe is overdue; call each second."""
         awaited = self.target if self.target is not self.current else None
         if awaited is not None and awaited is self._awaited:
             self._overdue = True
@@ -215,7 +214,7 @@ class DownTrack:
         self._set_standby([*lower, *layers[target.index + 1 : top + 1]])
 
     def _set_standby(self, layers: list[Layer]) -> None:
-        """The current layer needs no standby: it continues when its packets return."""
+        """Sets the layers, other than the current one, whose next keyframe causes a switch."""
         layers = [layer for layer in layers if layer is not self.current]
         for layer in self._standby_layers:
             if layer not in layers:
@@ -226,7 +225,7 @@ class DownTrack:
         self._standby_layers = layers
 
     def _switched_to(self, layer: Layer) -> None:
-        """A keyframe of the target or of a standby layer arrived; better layers stay on standby."""
+        """Updates the target and standby layers after a switch to `layer`."""
         if layer in self._standby_layers:
             self._standby_layers.remove(layer)
         target = self.target
@@ -237,7 +236,7 @@ class DownTrack:
 
     def _stop(self) -> None:
         self._forget_waiting()
-        self.outlet.forget()  # nobody can make use of what was lost of it any more
+        self.outlet.forget()  # retransmissions are useless now
         if self.current is not None:
             self.current.detach(self)
             self._clock = self.current.clock
@@ -249,7 +248,7 @@ class DownTrack:
             self.pacer.forget(self)
 
     def leave(self) -> bool:
-        """The layer's stream was interrupted. Returns whether we still want it."""
+        """Leaves the current layer, which was interrupted; returns whether it is the target."""
         layer = self.current
         if layer is not None:
             self._clock = layer.clock
@@ -289,7 +288,7 @@ class DownTrack:
                 self._configure(wanted)
 
     def _map_time(self, layer: Layer, clock: SenderClock | None, timestamp: int, now: float) -> int:
-        """The timestamp offset (modulo 2^32) that continues our clock on another layer.
+        """Returns the offset (mod 2^32) that keeps RTP time continuous across a layer switch.
 
         Sender reports of both layers give it exactly; without them, elapsed time does.
         """
@@ -306,7 +305,7 @@ class DownTrack:
         return guess - timestamp & 0xFFFFFFFF
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
-        """One packet of the layer, while there is a pacer; else the fanout does it alone."""
+        """Forwards one packet through the pacer. Unpaced tracks are served by the fanout."""
         size = len(packet.payload) - (vp8.size if vp8 is not None else 0)
         self._pace(size, lambda at: self.outlet.forward(packet, seq, vp8, at), now)
 
@@ -332,13 +331,13 @@ class DownTrack:
         return sent
 
     def report(self, ntp: int, timestamp: int) -> None:
-        """Notes the publisher's clock, in this stream's timestamps."""
+        """Queues the publisher's sender report, translated to this stream's timestamps."""
         if self._pending_report is None:
             self.on_report_pending(self)
         self._pending_report = ntp, timestamp + self._state.time_offset & 0xFFFFFFFF
 
     def take_report(self, now: float) -> bytes | None:
-        """The sender report to forward, if the publisher has sent one since the last call."""
+        """Returns the sender report to forward, if a new one has come from the publisher."""
         pending, self._pending_report = self._pending_report, None
         if pending is None or not self.packets:
             return None
@@ -396,7 +395,7 @@ class DownTrack:
         self._doubled = following
 
     def on_keyframe_request(self) -> None:
-        """The subscriber lost the picture: it waits for a keyframe and others are not disturbed."""
+        """Marks the current layer as needing a keyframe, at the subscriber's request."""
         layer = self.current
         if layer is not None:
             layer.needs_keyframe = True

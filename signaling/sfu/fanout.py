@@ -35,7 +35,7 @@ class CachedPacket(NamedTuple):
 
 
 class Sent(NamedTuple):
-    """A packet as one subscriber got it: what its header said that cannot be derived.
+    """The header values with which a packet was sent, kept for its retransmission.
 
     For padding `segment` is -1 and `seq` holds the timestamp.
     """
@@ -49,7 +49,7 @@ class Sent(NamedTuple):
 
 
 class HeaderFields(NamedTuple):
-    """What the header of an outgoing packet says beyond the incoming one."""
+    """The RTP header fields that are rewritten for each subscriber."""
 
     payload_type: int
     wire: int
@@ -60,7 +60,7 @@ class HeaderFields(NamedTuple):
 
 
 class Segment(NamedTuple):
-    """How numbers are mapped between two changes of layer."""
+    """The source stream and timestamp offset that apply between two layer switches."""
 
     id: int
     fanout: PythonFanout
@@ -68,7 +68,7 @@ class Segment(NamedTuple):
     time_offset: int
 
     def find(self, sent: Sent) -> CachedPacket | None:
-        """The packet behind an outgoing one, if it is still kept."""
+        """Returns the cached incoming packet from which a sent one was made, if still there."""
         if self.id != sent.segment or self.generation != self.fanout.generation:
             return None
         return self.fanout.kept(sent.seq)
@@ -130,7 +130,7 @@ class PythonFanout:
         self._outlets = [other for other in self._outlets if other is not outlet]
 
     def restart(self) -> None:
-        """The stream begins anew under fresh numbers: nothing kept can be asked for."""
+        """Clears the retransmission cache, because the stream restarts with new numbers."""
         self._ring = [None] * len(self._ring)
         self.generation += 1
         self._oldest = 0
@@ -141,24 +141,24 @@ class PythonFanout:
         for outlet in self._outlets:
             outlet.forward(packet, seq, vp8, now)
 
-    def _keep(self, kept: CachedPacket) -> None:
-        seq, mask = kept.seq, self._mask
+    def _keep(self, cached: CachedPacket) -> None:
+        seq, mask = cached.seq, self._mask
         before = self._ring[seq & mask]
         if before is not None and before.seq > seq:
             return  # arrived too late to be asked for
-        self._ring[seq & mask] = kept
+        self._ring[seq & mask] = cached
         self._oldest = max(self._oldest, seq - mask)
         while self._oldest < seq:
             old = self._ring[self._oldest & mask]
             if old is not None and old.seq == self._oldest:
-                if kept.at - old.at <= KEEP:
+                if cached.at - old.at <= KEEP:
                     return
                 self._ring[self._oldest & mask] = None
             self._oldest += 1
 
     def kept(self, seq: int) -> CachedPacket | None:
-        found = self._ring[seq & self._mask]
-        return found if found is not None and found.seq == seq else None
+        cached = self._ring[seq & self._mask]
+        return cached if cached is not None and cached.seq == seq else None
 
     def skip(self, seq: int) -> None:
         for outlet in self._outlets:
@@ -169,7 +169,7 @@ class PythonFanout:
 
 
 class PythonOutlet:
-    """One stream as one subscriber gets it; `temporal` leaves frames out."""
+    """Rewrites and sends one stream to one subscriber; `temporal` drops frames."""
 
     __slots__ = (
         "_abs_send_time",
@@ -229,7 +229,7 @@ class PythonOutlet:
         abs_send_time: int,
         transport_cc: int,
     ) -> None:
-        """Payload type and header extension numbers; `passed` has (ours, the publisher's)."""
+        """Sets payload type and extension ids; `passed` holds (outgoing, incoming) id pairs."""
         self._payload_type = payload_type
         self._passed = passed[:MAX_PASSED]
         self._abs_send_time = abs_send_time
@@ -247,7 +247,7 @@ class PythonOutlet:
         time_offset: int,
         vp8: Vp8Descriptor | None,
     ) -> None:
-        """Takes `fanout` from `packet`, whose extended number is `seq`, continuing our numbers."""
+        """Switches to `fanout` at this packet, keeping outgoing sequence numbers continuous."""
         self._offsets = [(seq, self.last_seq + 1 - seq)]
         self._highest = seq - 1
         self.time_offset = time_offset
@@ -300,7 +300,7 @@ class PythonOutlet:
         return None
 
     def _stamp(self, size: int, now: float) -> tuple[int, int]:
-        """The time of sending in 6.18 fixed point, and the transport-wide number, if agreed."""
+        """Returns abs-send-time (6.18 fixed point) and the next transport-wide number, or 0."""
         number = self._log.add(size + HEAD, now) if self._transport_cc else 0
         return int(now * 262144) & 0xFFFFFF, number
 
@@ -309,10 +309,10 @@ class PythonOutlet:
         if self._transport_cc:
             items.append((self._transport_cc, label.number.to_bytes(2, "big")))
         if packet.extensions:
-            for ours, own in self._passed:
-                value = packet.extensions.get(own)
+            for outgoing_id, incoming_id in self._passed:
+                value = packet.extensions.get(incoming_id)
                 if value:
-                    items.append((ours, value))
+                    items.append((outgoing_id, value))
         if self._abs_send_time:
             items.append((self._abs_send_time, label.send_time.to_bytes(3, "big")))
         return self._written(0x80, packet.marker, label, items)
@@ -326,15 +326,17 @@ class PythonOutlet:
         return HEADER.pack(first, second, label.wire, label.timestamp, label.ssrc) + block
 
     def skip(self, seq: int) -> None:
-        """Leaves no gap for a packet that is not sent. Those missing before it keep their numbers,
-        which therefore count as used: padding and the next layer must not take them."""
+        """Renumbers later packets so that a dropped one leaves no gap in the sequence.
+
+        Packets missing before it keep their numbers, which padding and the next layer must not use.
+        """
         if seq > self._highest and self._offsets:
             self._highest = seq
             self._shift(-1)
             self.last_seq = seq + self._offsets[-1][1]
 
     def _shift(self, by: int) -> None:
-        """Moves all numbers after the newest packet."""
+        """Shifts the outgoing sequence numbers of all packets after the newest one."""
         start, offset = self._offsets[-1]
         if start > self._highest:
             self._offsets[-1] = (start, offset + by)
@@ -377,23 +379,23 @@ class PythonOutlet:
         )
 
     def _find(self, wire: int) -> tuple[Sent, Segment | None, CachedPacket | None] | None:
-        """What was sent under that number, if it can be repeated; padding has no packet."""
+        """Looks up a sent packet by its outgoing sequence number; None if it is not cached."""
         sent = self._ring[wire & len(self._ring) - 1]
         if sent is None or sent.wire != wire:
             return None
         if sent.segment < 0:
             return sent, None, None
         segment = self._segments[sent.segment % SEGMENTS]
-        kept = segment.find(sent) if segment is not None else None
-        return (sent, segment, kept) if kept is not None else None
+        cached = segment.find(sent) if segment is not None else None
+        return (sent, segment, cached) if cached is not None else None
 
     def kept(self, wire: int) -> int:
-        """The bytes that repeating `wire` would send, about; -1 if it cannot be repeated."""
-        found = self._find(wire)
-        if found is None:
+        """Returns the approximate size of retransmitting packet `wire`; -1 if it is not cached."""
+        entry = self._find(wire)
+        if entry is None:
             return -1
-        kept = found[2]
-        return HEAD + (len(kept.packet.payload) if kept is not None else PADDING)
+        cached = entry[2]
+        return HEAD + (len(cached.packet.payload) if cached is not None else PADDING)
 
     def resend(self, wire: int, now: float) -> int | None:
         """Sends a packet once more: by RTX where agreed, else exactly as before.
@@ -401,17 +403,17 @@ class PythonOutlet:
         SRTP's AEAD ciphers must never see one number with two texts. Returns the transport-wide
         number if it went out under it again, -1 if by RTX, None if the packet is no longer kept.
         """
-        found = self._find(wire)
-        if found is None:
+        entry = self._find(wire)
+        if entry is None:
             return None
-        sent, segment, kept = found
-        if segment is None or kept is None:
+        sent, segment, cached = entry
+        if segment is None or cached is None:
             label = HeaderFields(
                 self._payload_type, wire, sent.seq, self._ssrc, sent.send_time, sent.number
             )
             self._emit(self._padding(label))
             return sent.number
-        packet, descriptor = kept.packet, sent.descriptor
+        packet, descriptor = cached.packet, sent.descriptor
         payload = descriptor + packet.payload[len(descriptor) :]
         timestamp = packet.timestamp + segment.time_offset & 0xFFFFFFFF
         if self._rtx_payload_type:

@@ -17,7 +17,7 @@ MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. The last quarter is
 
 
 class Feed:
-    """`send_rtp` and `send_rtcp` stand in for those of a `Peer`."""
+    """Batches packets for a local recorder, with the same send methods as a `Peer`."""
 
     def __init__(self) -> None:
         self._rtcp, self._records = bytearray(), bytearray()
@@ -36,7 +36,7 @@ class Feed:
         self._rtcp += packet
 
     def take(self) -> bytes | None:
-        """The message with everything since the last call; None if there is nothing."""
+        """Returns one message with all packets since the last call, or None if there are none."""
         records = (self._native.take_feed() if self._native else b"") + self._records
         rtcp = bytes(self._rtcp)
         self._records.clear()

@@ -31,7 +31,7 @@ class Path(Protocol):
 
 @dataclass(slots=True)
 class CandidatePair:
-    """A path with what its checks said; `nominated` is the last one with USE-CANDIDATE."""
+    """An ICE path and its check results; `nominated` is its last USE-CANDIDATE request."""
 
     path: Path
     relayed: bool
@@ -39,14 +39,13 @@ class CandidatePair:
     nominated: Request | None = None
 
 
-def _place(key: object) -> tuple[str, int] | None:
-    """The host and port of a UDP address, as a candidate writes them."""
+def _udp_key(key: object) -> tuple[str, int] | None:
+    """Returns a UDP address's host and port as in an ICE candidate; None for TCP."""
     return (key[0].removeprefix("::ffff:"), key[1]) if isinstance(key, tuple) else None
 
 
 class IceLite:
-    """The mux calls `checked` for each authenticated STUN request, `on_media` for SRTP and
-    `on_record` for DTLS; `records` is the channel under DTLS."""
+    """The ICE-lite agent of one peer, to which the mux passes its STUN, DTLS and SRTP."""
 
     def __init__(self, forget: Callable[[IceLite], None]) -> None:
         self.credentials: dict[str, str] = {}
@@ -66,7 +65,7 @@ class IceLite:
         self.restart()
 
     def restart(self) -> None:
-        """New credentials; the old ones stay good until the client has moved over (RFC 8445 §9)."""
+        """Creates new ICE credentials; the previous ones stay valid meanwhile (RFC 8445 §9)."""
         while len(self.credentials) > 1:
             del self.credentials[next(iter(self.credentials))]
         self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(12)
@@ -74,12 +73,12 @@ class IceLite:
         self._grace = 0.0 if self.last_check is None else RESTART_GRACE
 
     def note_relay(self, host: str, port: int) -> None:
-        """The client has this address at a TURN server; its checks do not tell."""
+        """Marks a client address as a TURN relay, which its STUN checks do not reveal."""
         self._relayed[host, port] = None
         if len(self._relayed) > MAX_RELAYED:
             del self._relayed[next(iter(self._relayed))]
         for key, pair in self.addresses.items():
-            pair.relayed = pair.relayed or _place(key) == (host, port)
+            pair.relayed = pair.relayed or _udp_key(key) == (host, port)
 
     def checked(self, key: object, path: Path, check: Request, now: float) -> None:
         """Notes an authenticated check from the address `key`.
@@ -90,7 +89,7 @@ class IceLite:
         """
         pair = self.addresses.get(key)
         if pair is None:
-            pair = self.addresses[key] = CandidatePair(path, _place(key) in self._relayed)
+            pair = self.addresses[key] = CandidatePair(path, _udp_key(key) in self._relayed)
         pair.heard = self.last_check = now
         self._grace = 0.0
         used, before = self._pair, pair.nominated
@@ -109,7 +108,7 @@ class IceLite:
         self.reachable.set()
 
     def _rank(self, pair: CandidatePair) -> tuple[bool, int, int]:
-        """What was nominated since the last restart comes first, then UDP, TCP, relays."""
+        """Ranks a pair: nominated since the last restart first, then UDP, TCP and relays."""
         check = pair.nominated
         if check is None:
             return False, 0, 0
@@ -134,7 +133,7 @@ class IceLite:
             self._use(max(living, key=self._rank))
 
     def spare(self) -> object:
-        """The address, not in use, that has been silent for longest."""
+        """Returns the unused address that has been silent for longest."""
         others = [item for item in self.addresses.items() if item[1] is not self._pair]
         return min(others, key=lambda item: item[1].heard)[0]
 

@@ -41,7 +41,7 @@ class IngressFilter:
         self.active = False
 
     def update(self, sock: socket.socket) -> None:
-        """Call after a read that left datagrams waiting, and after every read while `active`."""
+        """Turns the filter on or off by the buffer's fill; call on backlog and while active."""
         if sys.platform != "linux":
             return
         with contextlib.suppress(OSError):

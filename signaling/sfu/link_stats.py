@@ -18,7 +18,7 @@ WRAP = (1 << 24) * 0.064  # seconds after which arrival times begin anew
 
 
 class FeedbackSummary(NamedTuple):
-    """One feedback packet summed up: `known` packets of which it told something new.
+    """Totals of one transport feedback packet, which newly reports on `known` packets.
 
     Times of arrival are continuous over their wrap; `quickest` is the smallest delay, `last` the
     latest arrival, None if nothing with meaningful times arrived. `sent` is when the newest of
@@ -66,7 +66,7 @@ def summarize(outcomes: Sequence[PacketResult], latest: float | None) -> Feedbac
 
 @dataclass(slots=True)
 class _Batch:
-    """What is kept of a summary."""
+    """The totals of one feedback packet, kept for the sliding windows."""
 
     at: float
     packets: int
@@ -77,7 +77,7 @@ class _Batch:
 
 
 class LinkStats:
-    """Works on sums, batch by batch, so that a busy link costs no more than a quiet one."""
+    """Tracks a link's delay, loss and rate from feedback totals, at no cost per packet."""
 
     def __init__(self) -> None:
         self._batches: deque[_Batch] = deque()
@@ -142,7 +142,7 @@ class LinkStats:
         return max(0.0, quickest - self._least)
 
     def _quickest(self) -> float:
-        """The smallest delay of the last while."""
+        """Returns the smallest one-way delay of the last QUEUE_WINDOW seconds."""
         quickest, since = float("inf"), None
         for batch in reversed(self._batches):
             if since is None:
@@ -154,7 +154,7 @@ class LinkStats:
         return quickest
 
     def delivered(self) -> float | None:
-        """bit/s that arrived in that same while; None if too little did to say."""
+        """Returns the bit/s delivered in the last QUEUE_WINDOW; None without enough data."""
         recent = self._recent()
         octets = sum(batch.octets for batch in recent)
         before = [batch.last for batch in self._batches if batch.last is not None]
@@ -166,12 +166,12 @@ class LinkStats:
 
     def _recent(self) -> list[_Batch]:
         """The batches of the last QUEUE_WINDOW seconds, the newest first."""
-        found: list[_Batch] = []
+        recent: list[_Batch] = []
         for batch in reversed(self._batches):
-            if found and batch.at < found[0].at - QUEUE_WINDOW:
+            if recent and batch.at < recent[0].at - QUEUE_WINDOW:
                 break
-            found.append(batch)
-        return found
+            recent.append(batch)
+        return recent
 
     def loss(self) -> float | None:
         """The fraction lost lately; None if too few packets were sent to tell."""
@@ -180,7 +180,7 @@ class LinkStats:
         return max(0.0, self._lost / self._packets)
 
     def rebase(self) -> None:
-        """Takes the present delay for that of the route, which has become longer."""
+        """Resets the base delay to the current delay, after the route has become longer."""
         self._forget_base()
         quickest = self._quickest()
         if quickest != float("inf"):

@@ -25,7 +25,7 @@ LEAD_IN = 0.12  # seconds sent from before the first loud packet: consonants are
 
 @dataclass(slots=True, eq=False)
 class Voice:
-    """The recent levels of one track."""
+    """The recent audio levels and speech activity of one track."""
 
     preferred: bool = False  # by the subscriber, as that of whoever has the floor
     began: float = -math.inf  # its latest sentence
@@ -36,7 +36,7 @@ class Voice:
     _at: float = -math.inf
 
     def add(self, level: int, now: float) -> None:
-        """One packet's level in -dBov (RFC 6464)."""
+        """Adds one packet's audio level, in -dBov (RFC 6464)."""
         self._overlap *= math.exp((self._at - now) / MEMORY)
         self._speech = min(now - self._at, LONGEST_PACKET) if level <= SPEECH else 0.0
         self._power, self._at = self.power(now) + 10 ** (-level / 10), now
@@ -52,7 +52,7 @@ class Voice:
         return now - self._spoke < PAUSE
 
     def note_overlap(self) -> None:
-        """Other voices were selected when the last packet came."""
+        """Counts the last packet's speech as overlapping with the selected voices."""
         self._overlap += self._speech
 
     @property
@@ -60,7 +60,7 @@ class Voice:
         return not self.preferred and self._overlap > BACKGROUND
 
     def begins(self, now: float) -> bool:
-        """Whether its sentence is young enough to be sent from the start, after another's trial."""
+        """Returns whether the voice's sentence began recently enough to send from its start."""
         return self.speaks(now) and now - self.began < TRIAL + PAUSE
 
     def needed_from(self, now: float) -> float:
@@ -71,7 +71,7 @@ class Voice:
 
 
 class Loudest:
-    """Up to `limit` voices are sent however quiet they are."""
+    """Selects the `limit` loudest voices to forward, with no minimum loudness."""
 
     def __init__(self, limit: int) -> None:
         self.limit = limit
@@ -108,8 +108,7 @@ class Loudest:
             self._trial = None
 
     def _judge(self, voice: Voice, now: float) -> None:
-        """Ends the trial when its time is over, one of the two is silent, or the weaker one is
-        background."""
+        """Selects or drops the voice on trial once time is up or one is silent or background."""
         if len(self._selected) >= self.limit:
             weakest = self._weakest(now)
             wins = self._beats(voice, weakest, now)
@@ -123,12 +122,14 @@ class Loudest:
         self._trial = None
 
     def _weakest(self, now: float) -> Voice:
-        return min(self._selected, key=lambda one: (one.speaks(now), one.preferred, one.power(now)))
+        return min(
+            self._selected, key=lambda voice: (voice.speaks(now), voice.preferred, voice.power(now))
+        )
 
     @staticmethod
     def _beats(voice: Voice, other: Voice, now: float) -> bool:
         needed = ADVANTAGE
         if voice.preferred != other.preferred:
             needed = 1 / PREFERENCE if voice.preferred else PREFERENCE
-        ours = voice.speaks(now), voice.power(now)
-        return ours > (other.speaks(now), needed * other.power(now))
+        strength = voice.speaks(now), voice.power(now)
+        return strength > (other.speaks(now), needed * other.power(now))

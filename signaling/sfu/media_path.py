@@ -32,7 +32,7 @@ class Fanout(Protocol):
 
 
 class TemporalSelector(Protocol):
-    """Which temporal layers pass, as `Temporal` does it."""
+    """Selects which VP8 temporal layers are forwarded; the interface of `Temporal`."""
 
     wanted: int
 
@@ -42,7 +42,7 @@ class TemporalSelector(Protocol):
 
 
 class Outlet(Protocol):
-    """One stream as one subscriber gets it; its numbers are attributes of `state`."""
+    """Sends one stream to one subscriber; its counters are attributes of `state`."""
 
     @property
     def state(self) -> Any: ...
@@ -73,7 +73,7 @@ class Outlet(Protocol):
 
 
 def media() -> NativeMedia | None:
-    """The native path, None where Python does everything."""
+    """Returns the native media path, or None if it is not built or is switched off."""
     return None if os.environ.get(SETTING, "1") == "0" else _native()
 
 
@@ -84,20 +84,20 @@ def _native() -> NativeMedia | None:
 
 
 def fanout(codec: str, clock_rate: int, size: int) -> Fanout:
-    found = media()
-    if found is None:
+    native_media = media()
+    if native_media is None:
         return PythonFanout(codec, clock_rate, size)
-    return NativeFanout(found, codec, clock_rate, size)
+    return NativeFanout(native_media, codec, clock_rate, size)
 
 
 def outlet(ssrc: int, size: int, send: Callable[[bytes], None], log: SendHistory) -> Outlet:
-    found = media()
-    if found is None:
+    native_media = media()
+    if native_media is None:
         return PythonOutlet(ssrc, size, send, log)
-    return NativeOutlet(found, ssrc, size, send, log)
+    return NativeOutlet(native_media, ssrc, size, send, log)
 
 
 def feedback(log: SendHistory, transport: object = None) -> NativeFeedback | None:
-    """A quick reader of feedback about `log`; None where Python reads it."""
-    found = media()
-    return None if found is None else NativeFeedback(found, log, transport)
+    """Returns the native reader of transport feedback for `log`; None on the Python path."""
+    native_media = media()
+    return None if native_media is None else NativeFeedback(native_media, log, transport)

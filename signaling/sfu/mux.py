@@ -98,7 +98,7 @@ class Mux:
         return int(sock.getsockname()[1])
 
     def _wake(self) -> None:
-        """A packet has arrived on an idle port: reads it, or switches to polling."""
+        """Reads from an idle port, or switches to polling if packets come in quick succession."""
         sock, now = self._sock, self._clock()
         if sock is None:
             return
@@ -169,7 +169,7 @@ class Mux:
             )
 
     def behind(self, now: float) -> float:
-        """For how many seconds more has come than we could read."""
+        """Returns for how many seconds the socket has had a backlog of unread datagrams."""
         return now - self._emptied if self._full else 0.0
 
     def _read(self, sock: socket.socket) -> int:
@@ -220,7 +220,7 @@ class Mux:
     def _on_datagram(
         self, sock: socket.socket, data: bytes, address: tuple[Any, ...], now: float
     ) -> None:
-        """Anything but media: checks from anybody, DTLS records from those we know."""
+        """Handles a non-media datagram: STUN from anybody, DTLS only from known addresses."""
         if data[0] < 4:
             self.on_check(data, address, now, UdpPath(sock, address), address[0], address[1])
         elif 19 < data[0] < 64 and (agent := self._by_address.get(address)) is not None:

@@ -42,9 +42,9 @@ class NackTracker:
         self._tries.clear()
 
     def due(self, now: float, round_trip: float = 0.0) -> list[int]:
-        """Packets to request now, oldest first; those asked for MAX_TRIES times are given up."""
+        """Returns the packets to NACK now, oldest first, giving up after MAX_TRIES requests."""
         wait = max(INTERVAL, round_trip)
-        asked = []
+        requested = []
         for number, (tries, at) in list(self._tries.items()):
             if tries and now < at + wait:
                 continue
@@ -52,5 +52,5 @@ class NackTracker:
                 del self._tries[number]
                 continue
             self._tries[number] = (tries + 1, now)
-            asked.append(number)
-        return asked
+            requested.append(number)
+        return requested

@@ -48,7 +48,7 @@ class NativeMedia:
         self._data = self.ffi.new("uint8_t **")
 
     def use_srtp(self, protect: int, unprotect: int, unprotect_rtcp: int) -> None:
-        """Addresses of libsrtp's functions, from the library that makes the sessions."""
+        """Gives the C code the addresses of libsrtp's functions, as pylibsrtp has loaded it."""
         pointers = (self.ffi.cast("void *", p) for p in (protect, unprotect, unprotect_rtcp))
         self.lib.media_use_srtp(self.handle, *pointers)
 
@@ -58,7 +58,7 @@ class NativeMedia:
         return self._next
 
     def __enter__(self) -> None:
-        """Begins a batch, which leaves together at its end."""
+        """Begins a batch, whose packets are sent together when it ends."""
         self.batching = True
 
     def __exit__(self, *error: object) -> None:
@@ -71,7 +71,7 @@ class NativeMedia:
             self.flush()
 
     def flush(self) -> None:
-        """Sends what is queued; what cannot leave by a datagram goes to its transport's `hand`."""
+        """Sends the queued packets; those without a UDP route go to their transport's `hand`."""
         while self.lib.media_flush(self.handle):
             pending = list(self._handed())
             self.lib.media_handed_clear(self.handle)
@@ -155,12 +155,11 @@ class NativeTransport:
         self.send(packet)
 
     def ingest(self, data: bytes, now: float) -> None:
-        """One media packet that came by other ways than the port."""
+        """Processes a media packet that did not arrive on the UDP port, e.g. over TCP."""
         self.media.ingest(self, data, now)
 
     def open(self, tx: int, rx: int, gcm: bytes = b"") -> None:
-        """Begins with libsrtp's sessions, given by address; their owner keeps them alive.
-        `gcm` is as in `Srtp`."""
+        """Starts SRTP with the addresses of libsrtp sessions, which the caller keeps alive."""
         if gcm:
             self._cipher = srtp_encrypt.prepare(self.media.ffi, self.state.cipher, gcm)
         cast = self.media.ffi.cast
@@ -194,7 +193,7 @@ class NativeTransport:
             self.on_rtp(data, now)
 
     def expect(self, streams: list[KnownStream], transport_cc: int, level: int) -> None:
-        """The streams that may be handled without Python."""
+        """Registers the incoming streams that the C code may forward without Python."""
         self._expected = streams
         self.state.stream_count = 0
         self._streams = self.media.ffi.new("stream_t[]", len(streams) or 1)
@@ -207,14 +206,13 @@ class NativeTransport:
         self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
 
     def take_run(self, first: int) -> tuple[int, bytes] | None:
-        """What C has received, if it simply follows from number `first` on, as `Arrivals.run`
-        takes it."""
+        """Takes the C code's arrivals as (reference time, deltas), if gapless from `first`."""
         deltas, count = self.media.deltas, self.state.arrival_count
         reference = self.media.lib.arrivals_run(self.state, first & 0xFFFF, deltas)
         return None if reference < 0 else (reference, self.media.ffi.buffer(deltas, count)[:])
 
     def take_arrivals(self) -> Iterator[tuple[int, float]]:
-        """The transport-wide numbers and times of what C has received."""
+        """Takes the (transport-wide number, arrival time) pairs that the C code has recorded."""
         state, unpack = self.state, self.media.ffi.unpack
         count = state.arrival_count
         numbers, times = unpack(state.arrival_numbers, count), unpack(state.arrival_times, count)
@@ -223,7 +221,7 @@ class NativeTransport:
 
 
 class NativePort:
-    """The addresses known on one UDP socket, and reading from it."""
+    """Reads one UDP socket in C, and routes packets to transports by their address."""
 
     def __init__(self, media: NativeMedia) -> None:
         self.media = media
@@ -243,9 +241,7 @@ class NativePort:
         self._lib.port_listen(self._handle, address, len(address), transport.state)
 
     def receive(self, fd: int, now: float, datagram: Callable[[bytes, bytes], None]) -> int:
-        """Reads a batch; `datagram(data, address)` gets what is not media.
-
-        Returns how many datagrams there were."""
+        """Reads a batch and returns its size; non-media goes to `datagram(data, address)`."""
         media, items = self.media, self._items
         count = self._lib.media_receive(media.handle, self._handle, fd, now, items, self._count)
         for index in range(count):
@@ -306,15 +302,15 @@ class NativeFanout:
         self._lib.fanout_skip(self.state, seq)
 
     def take_levels(self) -> list[int]:
-        """Audio levels of what C has received since the last call."""
+        """Returns the audio levels that the C code has collected since the last call."""
         state = self.state
-        found = list(self._media.ffi.unpack(state.levels, state.level_count))
+        levels = list(self._media.ffi.unpack(state.levels, state.level_count))
         state.level_count = 0
-        return found
+        return levels
 
 
 class NativeTemporal:
-    """Which temporal layers pass, as `Temporal` does it."""
+    """Selects which VP8 temporal layers are forwarded, like `Temporal` but in C."""
 
     def __init__(self, ffi: Any, state: Any) -> None:
         self._unpack = ffi.unpack  # several times quicker than slicing
@@ -341,7 +337,7 @@ class NativeTemporal:
 
 
 def shared(ffi: Any, log: SendHistory) -> tuple[Any, Any, Any]:
-    """The log's counter, times and sizes as C sees them."""
+    """Returns C pointers to the send history's counter, times and sizes."""
     return (
         ffi.from_buffer("uint64_t[]", log.counter),
         ffi.from_buffer("double[]", log.times),
@@ -350,7 +346,7 @@ def shared(ffi: Any, log: SendHistory) -> tuple[Any, Any, Any]:
 
 
 class NativeOutlet:
-    """One stream as one subscriber gets it; `temporal` leaves frames out."""
+    """Rewrites and sends one stream to one subscriber in C; `temporal` drops frames."""
 
     def __init__(
         self,
@@ -437,7 +433,7 @@ class NativeOutlet:
 
 
 def sockaddr(address: tuple[Any, ...]) -> bytes:
-    """An address of Python's sockets as in C: 8 bytes of sockaddr_in, 28 of sockaddr_in6."""
+    """Packs a Python socket address as a C sockaddr_in (8 bytes) or sockaddr_in6 (28)."""
     host, port = address[:2]
     if len(address) == 2:
         packed = socket.inet_pton(socket.AF_INET, host)
@@ -453,7 +449,7 @@ def sockaddr(address: tuple[Any, ...]) -> bytes:
 
 
 def address_of(data: bytes) -> tuple[Any, ...]:
-    """The reverse of `sockaddr`, as recvfrom would give it."""
+    """Unpacks a C sockaddr into a Python socket address."""
     (port,) = struct.unpack_from("!H", data, 2)
     if len(data) == 8:
         return socket.inet_ntop(socket.AF_INET, data[4:]), port

@@ -10,7 +10,7 @@ from signaling.sfu.send_history import SIZE, SendHistory
 
 
 class NativeFeedback:
-    """Reads feedback about what `log` says was sent; it comes over `transport`, if that is ours."""
+    """Summarises in C the transport-wide feedback about the packets in `log`."""
 
     def __init__(self, media: NativeMedia, log: SendHistory, transport: object = None) -> None:
         self._null, self._read = media.ffi.NULL, media.lib.feedback_read
@@ -26,14 +26,13 @@ class NativeFeedback:
             self._transport, transport.feedback = transport.state, self
 
     def read(self, body: bytes, latest: float | None) -> FeedbackSummary | None:
-        """As `SendHistory.outcomes` and `summarize` do it; None, and nothing done, if the body is
-        malformed or the receiver's clock has jumped."""
+        """Summarises a feedback packet; ignores it (None) if malformed or after a clock jump."""
         summary = self._one
         summary.has_latest, summary.latest = latest is not None, latest or 0.0
         return _summary(summary) if self._read(summary, body, len(body)) else None
 
     def gather(self, ceiling: float, latest: float | None) -> None:
-        """Until `take`, C absorbs feedback that reports no loss and no delay above `ceiling`."""
+        """Lets C accumulate feedback without loss or delay above `ceiling`, until `take`."""
         if self._transport is not None:
             summary = self._gathered
             summary.known, summary.has_latest, summary.latest = 0, latest is not None, latest or 0.0
@@ -41,7 +40,7 @@ class NativeFeedback:
             self._transport.stable, self._gathers = self._stable, True
 
     def take(self) -> tuple[FeedbackSummary, float] | None:
-        """The accumulated feedback, and when the last of it arrived."""
+        """Stops accumulating; returns the feedback's summary and when the last of it arrived."""
         if not self._gathers:
             return None
         self._transport.stable, self._gathers = self._null, False

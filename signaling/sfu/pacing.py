@@ -61,7 +61,7 @@ class Pacer:
         item.send(now)
 
     def forget(self, owner: object) -> None:
-        """Drops what waits of one track, because another version of it begins."""
+        """Drops a track's queued packets, because it switches layers or stops."""
         if any(item.owner is owner for item in self._queue):
             self._queue = deque(item for item in self._queue if item.owner is not owner)
             self._queued = sum(item.size for item in self._queue)

@@ -30,7 +30,7 @@ LOSSY_BUFFERED = 64 << 10
 
 
 def _native() -> NativeMedia | None:
-    """The native path, told which libsrtp made the sessions."""
+    """Returns the native media path, if any, linked to pylibsrtp's SRTP functions."""
     media = media_path.media()
     if media is not None:
         media.use_srtp(*srtp_functions())
@@ -42,7 +42,7 @@ class Peer:
 
     `on_rtp` and `on_rtcp` get decrypted packets, `on_message` (channel label, bytes);
     `on_connected` and `on_closed` are called at most once each. On the native path `on_rtp` gets
-    only what `native` leaves to Python, and `send_rtp` is a way that native outlets take.
+    only what `native` leaves to Python, and `send_rtp` is the transport of native outlets.
     """
 
     def __init__(self, mux: Mux) -> None:
@@ -57,7 +57,7 @@ class Peer:
         self._srtp: Srtp | None = None
         self._task: asyncio.Task[None] | None = None
         self._data_task: asyncio.Task[None] | None = None
-        self.only_gcm = False  # the client is known to take nothing less
+        self.only_gcm = False  # the client is known to support AES-GCM
         self.connected = False
         self.secured = False  # the DTLS handshake is complete too: data channels can open
         self.closed = False
@@ -85,7 +85,7 @@ class Peer:
 
     @property
     def rejected(self) -> int:
-        """Packets that were forged or replayed."""
+        """The number of incoming packets rejected as forged or replayed."""
         return self._rejected + (self.native.state.rejected if self.native else 0)
 
     @property
@@ -94,7 +94,7 @@ class Peer:
 
     @property
     def round_trip(self) -> float:
-        """Seconds, as the handshake took them; 0 until then."""
+        """The round-trip time in seconds, measured in the DTLS handshake; 0 until then."""
         return self.ice.records.round_trip
 
     @property
@@ -160,7 +160,7 @@ class Peer:
         self.on_closed()
 
     def enable_data(self) -> None:
-        """To be called when the description has an application section."""
+        """Sets up SCTP for data channels; call when the SDP has an application section."""
         if self._sctp is None:
             self._sctp = RTCSctpTransport(self._handshake.transport)
             self._sctp.on("datachannel", self._on_channel)
@@ -236,7 +236,7 @@ class Peer:
             log.exception("a media packet could not be handled")
 
     def _send_raw(self, data: bytes) -> None:
-        """Sends what is protected already by the path in use."""
+        """Sends an already encrypted packet over the current ICE path."""
         if self.ice.path is not None:
             self.ice.path.send(data)
 

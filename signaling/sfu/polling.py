@@ -16,8 +16,10 @@ NORMAL_LAG = 0.01
 
 
 def next_aligned(now: float, interval: float) -> float:
-    """A time about `interval` from now that is the same for all callers, so that the upkeep of
-    connections runs together and finds its code in the CPU cache."""
+    """Returns a multiple of `interval` about one interval from now.
+
+    Connections' upkeep then runs together, and finds its code in the CPU cache.
+    """
     return (int(now / interval + 0.25) + 1) * interval
 
 

@@ -10,7 +10,7 @@ OFF = -1  # no layer
 
 @dataclass(slots=True)
 class VideoPreference:
-    """`quality` 0..2 or the size of the picture in pixels; `frames` a second, 0 for all.
+    """A subscriber's request for a track: quality 0..2 or pixel size, and fps (0: unlimited).
 
     On an audio track, any limit of `frames` asks for compact audio, in which any `priority`
     prefers that voice.
@@ -24,7 +24,7 @@ class VideoPreference:
     frames: int = 0
 
     def layer(self, layers: int, sizes: Sequence[tuple[int, int]]) -> int:
-        """The index of the requested layer, OFF if none."""
+        """Returns the index of the simulcast layer that fits this preference, or OFF."""
         if self.disabled:
             return OFF
         top = layers - 1

@@ -1,5 +1,4 @@
-"""Bandwidth probing: sends at a higher rate for a moment, with padding, and judges the result.
-Pure."""
+"""Bandwidth probing: briefly sends padding at a higher rate and evaluates the result. Pure."""
 
 from __future__ import annotations
 
@@ -17,7 +16,7 @@ GROWTH = 0.03  # seconds the queue may have grown by the end
 
 @dataclass(frozen=True, slots=True)
 class ProbeResult:
-    """`rate` is what arrived, in bit/s; `passed` says that no queue built up.
+    """A bandwidth probe's outcome: the bit/s delivered, and whether no queue built up.
 
     `known` is False when some feedback came, but that for most packets was lost.
     """
@@ -28,7 +27,7 @@ class ProbeResult:
 
 
 class Probe:
-    """One attempt at `target` bit/s, from packet number `first` on."""
+    """One bandwidth probe at `target` bit/s, starting at packet number `first`."""
 
     def __init__(self, target: float, first: int, now: float) -> None:
         self.target = target
@@ -39,14 +38,14 @@ class Probe:
         self._seen: dict[int, PacketResult] = {}
 
     def due(self, sent: int, now: float) -> int:
-        """Bytes of padding to send now, when `sent` bytes have gone out since it began."""
+        """Returns the bytes of padding to send now, given `sent` bytes since the probe began."""
         if self.last is not None:
             return 0
         # What one round of upkeep sends covers the time until the next one.
         return int(self.target / 8 * min(now - self.began + 0.05, DURATION)) - sent
 
     def finish(self, following: int, now: float) -> bool:
-        """Ends the sending when its time is over; `following` is the next unused number."""
+        """Ends sending when the probe's time is up; `following` is the next packet number."""
         if self.last is None and now - self.began >= DURATION - 0.01:
             self.last = following - 1
             self._ended = now
@@ -58,25 +57,29 @@ class Probe:
                 self._seen[outcome.number] = outcome
 
     def verdict(self, now: float, round_trip: float, usual_loss: float) -> ProbeResult | None:
-        """The outcome; None while it is awaited. Silence means failure."""
+        """Returns the probe's result, or None while waiting. No feedback at all means failure."""
         if self.last is None:
             return None
         packets = self.last - self.first + 1
         late = now - self._ended > round_trip + FEEDBACK_TIMEOUT
         if self.last not in self._seen and not late and len(self._seen) < packets:
             return None
-        arrived = [o for o in self._seen.values() if o.arrived is not None and not o.repeated]
+        arrived = [
+            outcome
+            for outcome in self._seen.values()
+            if outcome.arrived is not None and not outcome.repeated
+        ]
         if len(self._seen) < KNOWN * packets:
             return ProbeResult(False, 0.0, known=not self._seen)
         if len(arrived) < MIN_PACKETS:
             return ProbeResult(False, 0.0)
         arrived.sort(key=lambda outcome: outcome.number)
-        times = [o.arrived for o in arrived if o.arrived is not None]
+        times = [outcome.arrived for outcome in arrived if outcome.arrived is not None]
         span = max(max(times) - min(times), 0.001)
         sending = max(arrived[-1].sent - arrived[0].sent, 0.001)
         octets = sum(outcome.size for outcome in arrived) - arrived[0].size
         rate = octets * 8 / max(span, sending)
-        delays = [t - o.sent for t, o in zip(times, arrived, strict=True)]
+        delays = [arrival - outcome.sent for arrival, outcome in zip(times, arrived, strict=True)]
         third = max(2, len(delays) // 3)
         growth = min(delays[-third:]) - min(delays[:third])
         lost = 1 - len(arrived) / len(self._seen)

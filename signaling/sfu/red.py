@@ -20,14 +20,14 @@ MIN_BANDWIDTH = 150_000  # bit/s below which there is no room for RED
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """An earlier packet repeated; `age` is how much smaller its timestamp was."""
+    """An earlier audio frame repeated in a RED packet; `age` is its timestamp offset."""
 
     age: int
     data: bytes
 
 
 def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
-    """The redundant blocks, oldest first, and the primary data; None if malformed."""
+    """Splits a RED payload into redundant blocks and primary data; None if it is malformed."""
     heads: list[tuple[int, int]] = []
     at = 0
     while True:
@@ -51,7 +51,7 @@ def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
 
 
 def pack(payload_type: int, data: bytes, block: Block | None = None) -> bytes:
-    """A redundant payload that repeats `block`, if there is one and a header can describe it."""
+    """Builds a RED payload from `data`, with `block` as redundancy if it fits a header."""
     primary = bytes((payload_type & 0x7F,))
     if block is None or not 0 < block.age <= MAX_AGE or len(block.data) > MAX_SIZE:
         return primary + data
@@ -67,7 +67,7 @@ class RedPolicy:
         self._lost_at = 0.0
 
     def update(self, loss: float, budget: float | None, now: float) -> bool:
-        """Takes the recent loss and the link's budget in bit/s, None if it is unlimited."""
+        """Turns RED on or off by loss and budget (bit/s or None); returns whether it is on."""
         if loss > CLEAN:
             self._lost_at = now
         if budget is not None and budget < MIN_BANDWIDTH:
@@ -80,7 +80,7 @@ class RedPolicy:
 
 
 class Stream(Protocol):
-    """The receiver of one form of the audio."""
+    """The receiver of either the RED or the plain Opus form of an audio track."""
 
     ssrc: int | None
 
@@ -107,7 +107,7 @@ class RedStream(Generic[S]):
         self.whole = whole
 
     def receive(self, packet: Packet, now: float) -> None:
-        """Takes a packet of either form, a late or repeated one too."""
+        """Passes a RED or plain packet, even a late one, to both forms of the stream."""
         if packet.ssrc != self.whole.ssrc:
             self.whole.reset(packet.ssrc)
         if not packet.payload:
@@ -120,16 +120,16 @@ class RedStream(Generic[S]):
             self.plain.receive(packet, now)
             self.whole.receive(_with(packet, pack(self.inner, packet.payload)), now)
             return
-        found = unpack(packet.payload)
-        if found is None:
+        unpacked = unpack(packet.payload)
+        if unpacked is None:
             return
-        blocks, data = found
+        blocks, data = unpacked
         self._recover(packet, blocks, now)
         self.plain.receive(_with(packet, data), now)
         self.whole.receive(packet, now)
 
     def _recover(self, packet: Packet, blocks: list[Block], now: float) -> None:
-        """Fills the gap between the newest packet and this one, as far as it is repeated here."""
+        """Recovers the lost packets before this one from its redundant blocks."""
         if self.whole.newest is None:
             return
         highest, timestamp = self.whole.newest

@@ -20,7 +20,7 @@ LOW_DURATION = 1.0  # seconds a REMB must stay low: it lags behind when a stream
 
 
 class RembEstimator:
-    """`limit` is the budget in bit/s, None while there is no sign of a limited link."""
+    """Estimates bandwidth from REMB and loss: `limit` in bit/s, None if unlimited."""
 
     def __init__(self) -> None:
         self.limit: float | None = None
@@ -32,7 +32,7 @@ class RembEstimator:
         self._estimate: float | None = None
 
     def on_estimate(self, bitrate: int, sending: float, now: float) -> None:
-        """A REMB while we send `sending` bit/s."""
+        """Updates the limit from a REMB estimate, received while sending `sending` bit/s."""
         self._estimate = float(bitrate)
         if bitrate < 0.85 * sending and sending > MIN_RELIABLE_RATE:
             if self._low_since is None:
@@ -46,7 +46,7 @@ class RembEstimator:
             self.limit = float(bitrate)
 
     def on_loss(self, fraction: float, sending: float, now: float) -> None:
-        """A receiver report's loss; at most one reaction per second.
+        """Lowers the limit on heavy loss in a receiver report, at most once a second.
 
         Radio links lose packets at random: sending less does not help there. Only where the REMB,
         which looks at delay, agrees that the link is full may the limit fall to the very bottom.

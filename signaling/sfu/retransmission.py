@@ -13,7 +13,7 @@ KEYFRAME_AFTER = 6  # requests after which clients are about to give a packet up
 
 
 class RetransmissionLimiter:
-    """Remembers the recent NACKs, for at most `kept` packets."""
+    """Rate-limits retransmissions, remembering the NACKs of at most `kept` packets."""
 
     def __init__(self, kept: int) -> None:
         self._kept = kept
@@ -21,14 +21,13 @@ class RetransmissionLimiter:
         self._answers, self._since = 0, float("-inf")
 
     def sent_early(self, seq: int, now: float) -> None:
-        """Notes a copy that nobody has asked for yet."""
+        """Records that a packet was resent before any NACK asked for it."""
         self._note(seq, now, 0)
 
     def ask(self, seq: int, now: float, round_trip: float) -> int:
-        """How many times `seq` has been requested, if it is to be retransmitted now.
+        """Handles a NACK; returns the packet's request count if it should be resent now, else 0.
 
-        0 if the last copy may still be in flight, where more would only fill the link, or if the
-        rate limit is reached.
+        It is not resent while the last copy may be in flight, or above the rate limit.
         """
         if now - self._since >= WINDOW:
             self._answers, self._since = 0, now

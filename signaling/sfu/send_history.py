@@ -21,7 +21,7 @@ BYTES = REPORTED - 1  # the size alone
 
 
 class PacketResult(NamedTuple):
-    """What became of one packet: sent and arrived in seconds of two unrelated clocks.
+    """A packet's send and arrival times from feedback, in seconds on two unrelated clocks.
 
     `arrived` is None if the packet was lost. `late` says that it had been reported as lost before,
     `repeated` that its bytes were sent more than once, so that its first copy was probably lost
@@ -76,14 +76,14 @@ class SendHistory:
         )
 
     def outcomes(self, feedback: Feedback) -> list[PacketResult]:
-        """What a feedback packet tells that was not known yet, in order of sending.
+        """Matches a feedback packet to the history; returns the new results in sending order.
 
         Numbers never sent, forgotten, or reported before are left out: a receiver may repeat
         itself, and a hostile one may say anything.
         """
         following = self.counter[0]
         first = unwrap(feedback.base, following)
-        found = []
+        results = []
         sizes, times, oldest = self.sizes, self.times, following - SIZE
         for number, arrived in enumerate(feedback.arrivals, first):
             if not oldest <= number < following:
@@ -96,5 +96,7 @@ class SendHistory:
             if arrived is None and late:
                 continue
             sizes[index] = size | (MISSED if arrived is None else REPORTED)
-            found.append(PacketResult(number, size & BYTES, times[index], arrived, late, repeated))
-        return found
+            results.append(
+                PacketResult(number, size & BYTES, times[index], arrived, late, repeated)
+            )
+        return results

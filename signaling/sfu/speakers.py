@@ -12,7 +12,7 @@ SMOOTHING = 0.5
 
 @dataclass(frozen=True, slots=True)
 class Speaker:
-    """`level` runs from 0 to 1."""
+    """A participant's speaking state, with a loudness `level` from 0 to 1."""
 
     sid: str
     level: float
@@ -37,7 +37,7 @@ class Speakers:
         self._next = 0.0
 
     def level(self, sid: str, decibels: int) -> None:
-        """One packet's level, 0 (loudest) to 127 (silence) below overload."""
+        """Adds one packet's audio level in -dBov, from 0 (loudest) to 127 (silence)."""
         meter = self._meters.get(sid)
         if meter is None:
             meter = self._meters[sid] = _Meter()

@@ -17,9 +17,9 @@ def prepare(ffi: Any, state: Any, master: bytes) -> object:
     """Fills a `cipher_t` from AES-GCM's master key and salt, and returns what owns its context.
     Where OpenSSL cannot be reached it stays empty, and libsrtp encrypts."""
     openssl = _openssl(ffi)
-    if openssl is None or not (made := openssl.EVP_CIPHER_CTX_new()):
+    if openssl is None or not (pointer := openssl.EVP_CIPHER_CTX_new()):
         return None
-    context = ffi.gc(made, openssl.EVP_CIPHER_CTX_free)
+    context = ffi.gc(pointer, openssl.EVP_CIPHER_CTX_free)
     key = _derived(master, KEY_LABEL, len(master) - SALT)
     cipher = {16: openssl.EVP_aes_128_gcm, 32: openssl.EVP_aes_256_gcm}[len(key)]()
     if openssl.EVP_EncryptInit_ex(context, cipher, ffi.NULL, key, ffi.NULL) != 1:
@@ -29,7 +29,7 @@ def prepare(ffi: Any, state: Any, master: bytes) -> object:
 
 
 def _derived(master: bytes, label: int, size: int) -> bytes:
-    """RFC 3711 §4.3.1 and §4.3.3; the shorter salt is filled up at its end."""
+    """Derives an SRTP session key or salt (RFC 3711 §4.3.1, §4.3.3), zero-padding the salt."""
     counter = bytearray(master[-SALT:].ljust(16, b"\0"))
     counter[7] ^= label
     stream = Cipher(algorithms.AES(master[:-SALT]), modes.CTR(bytes(counter)))

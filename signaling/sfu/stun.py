@@ -36,7 +36,7 @@ class Request:
     priority: int = 0
 
     def is_signed_by(self, password: str) -> bool:
-        """RFC 8489 §14.5: HMAC-SHA1 over the message up to the attribute, length adjusted."""
+        """Checks the request's MESSAGE-INTEGRITY against an ICE password (RFC 8489 §14.5)."""
         body = bytearray(self.raw[: self.integrity_at])
         struct.pack_into("!H", body, 2, self.integrity_at - 20 + 24)
         tag = self.raw[self.integrity_at + 4 : self.integrity_at + 24]
@@ -44,7 +44,7 @@ class Request:
 
 
 def parse(data: bytes) -> Request | None:
-    """The Binding request in a datagram; None for anything else, malformed included."""
+    """Parses a STUN Binding request; returns None for anything else or if it is malformed."""
     if not 20 <= len(data) <= MAX_MESSAGE:
         return None
     kind, length, cookie, transaction = HEADER.unpack_from(data)
@@ -87,7 +87,7 @@ def parse(data: bytes) -> Request | None:
 
 
 def success(request: Request, host: str, port: int, password: str) -> bytes:
-    """The signed answer telling the client the address it was seen at."""
+    """Builds the signed Binding response, which tells the client its observed address."""
     version = socket.AF_INET6 if ":" in host else socket.AF_INET
     address = socket.inet_pton(version, host.partition("%")[0]).removeprefix(MAPPED)
     size = len(address)
@@ -111,7 +111,7 @@ def _sign(kind: int, transaction: bytes, body: bytes, password: str) -> bytes:
 def request(
     username: str, password: str, transaction: bytes, nominate: bool = True, priority: int = 0
 ) -> bytes:
-    """A signed Binding request, as a client sends it."""
+    """Builds a signed Binding request, as a client would send it."""
     name = username.encode()
     body = struct.pack("!HH", USERNAME, len(name)) + name + b"\0" * (-len(name) % 4)
     if priority:

@@ -29,7 +29,7 @@ class Subscription:
     shown_since: float = 0.0
 
     def best(self, wanted: int, now: float) -> tuple[int, int]:
-        """The layer and temporal layer of the last of the track's options."""
+        """Returns the best available (simulcast layer, temporal layer) for the preference."""
         source = self.down.source
         if source.muted:
             return min(wanted, len(source.layers) - 1), ALL
@@ -49,7 +49,7 @@ class Subscription:
         return began is None or now - began < SMALL_START + round_trip
 
     def audio_rate(self, now: float) -> float:
-        """bit/s that a track of audio takes on the link; 0 for pictures."""
+        """Returns the bit/s that this track uses on the link if it is audio; 0 for video."""
         down, layer = self.down, self.down.audio_layer
         if down.source.kind != "audio" or not down.bound or self.preference.disabled:
             return 0.0
@@ -61,9 +61,9 @@ class Subscription:
         return layer.bitrate + min(AUDIO_HEADERS, layer.bitrate)
 
     def demand(self, wanted: int, speaks: bool, now: float) -> Demand:
-        """The video's options on a limited link, and its priority."""
+        """Returns the video's quality options and priority, for the bandwidth allocator."""
         source, preference = self.down.source, self.preference
-        layers = [LayerState(la.alive(now), la.steady_rate(now)) for la in source.layers]
+        layers = [LayerState(layer.alive(now), layer.steady_rate(now)) for layer in source.layers]
         if source.muted:
             return Demand(source.sid, [Option(min(wanted, len(layers) - 1), ALL, 0.0)])
         temporal = self.down.temporal
@@ -75,13 +75,13 @@ class Subscription:
         guessed = simulcast and len(shares) == 1 and self.down.packets < MEASURED
         if guessed:
             shares = GUESSED_SHARES
-        found = options(layers, wanted, shares, level, guessed)
+        choices = options(layers, wanted, shares, level, guessed)
         shown = self.shown
         current = None
         if shown is not None:
-            better = [(option.layer, option.temporal) for option in found]
-            held = (shown.layer, shown.temporal)
-            current = max((i for i, pair in enumerate(better) if pair <= held), default=None)
+            pairs = [(option.layer, option.temporal) for option in choices]
+            shown_pair = (shown.layer, shown.temporal)
+            current = max((i for i, pair in enumerate(pairs) if pair <= shown_pair), default=None)
         priority = (preference.priority, int(speaks))
         area = preference.width * preference.height or (self.sizes[wanted][0] if self.sizes else 0)
-        return Demand(source.sid, found, current, priority, area)
+        return Demand(source.sid, choices, current, priority, area)

@@ -17,7 +17,7 @@ MAX_BUFFERED = 512 << 10  # bytes queued towards a slow client; media beyond it 
 
 
 class TcpLink(asyncio.Protocol):
-    """One client connection: unframes what comes, frames what goes, drops media when slow."""
+    """One ICE-TCP connection: handles length framing, and drops media if the client is slow."""
 
     preference = HOST_TCP
 

@@ -13,13 +13,13 @@ SYNC = 0x20  # the picture needs none above the lowest level (RFC 7741 §4.2, Y)
 
 
 def level_for(rates: Sequence[float], frames: float) -> int:
-    """The highest level that keeps to `frames` a second, given the pictures up to each level."""
+    """Returns the highest temporal layer whose cumulative frame rate fits `frames` a second."""
     fitting = [level for level, rate in enumerate(rates) if rate <= frames * 1.2]
     return max(fitting, default=0) if rates else ALL
 
 
 class Temporal:
-    """Decides which pictures pass, and measures what each level costs.
+    """Selects the VP8 temporal layers to forward, and measures the rates of each.
 
     `wanted` is the highest level to pass. Less takes effect with the next picture, more where a
     picture says that it can be decoded without those left out.
@@ -38,15 +38,15 @@ class Temporal:
 
     @property
     def shares(self) -> tuple[float, ...]:
-        """The part of the stream's rate that levels up to each index need; (1.0,) if it has one."""
+        """The cumulative share of the bitrate at each temporal layer; (1.0,) for just one."""
         return self._shares
 
     def level_for(self, frames: float) -> int:
-        """The highest level that keeps to `frames` a second; the lowest if none does."""
+        """Returns the highest temporal layer within `frames` a second, or else the lowest."""
         return level_for(self._rates, frames)
 
     def enter(self) -> None:
-        """A keyframe: every level may begin."""
+        """Switches to the wanted temporal layer, which a keyframe always allows."""
         self._now = self.wanted
 
     def passes(self, descriptor: Vp8Descriptor, octets: int, now: float) -> bool:

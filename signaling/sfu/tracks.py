@@ -115,7 +115,7 @@ class Layer:
 
     @property
     def needs_keyframe(self) -> bool:
-        """Whether the next keyframe is awaited though everybody has entered."""
+        """Whether a subscriber that already receives this layer has requested a keyframe."""
         return self._needs_keyframe
 
     @needs_keyframe.setter
@@ -124,7 +124,7 @@ class Layer:
         self._update_intercept()
 
     def _update_intercept(self) -> None:
-        """Native code leaves the packets to us while one of them may change something."""
+        """Tells native code which packets to pass to Python: none, keyframes or all."""
         waited = bool(self._waiting or self._standby_sinks) or self._needs_keyframe
         whole = bool(self._paced or self._taps) or (waited and self.track.codec != "vp8")
         self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
@@ -147,7 +147,7 @@ class Layer:
         return at >= 0 and now - at < SILENT
 
     def reset(self, ssrc: int) -> None:
-        """A new SSRC for the layer: the sender began anew with fresh numbers and clock."""
+        """Sets the layer's SSRC and, if the sender restarted, resets its numbers and clock."""
         fresh = self.ssrc is None
         self.ssrc = self._state.ssrc = ssrc
         if fresh:
@@ -220,7 +220,7 @@ class Layer:
             tap.receive(packet, now)
 
     def recover(self, packet: Packet, now: float) -> None:
-        """Takes a lost packet that another one repeated. For the sender's reports it stays lost."""
+        """Receives a packet recovered from redundancy; receiver reports still count it as lost."""
         before = self._state.packets
         self.receive(packet, now)
         self._state.packets = before
@@ -250,7 +250,7 @@ class Layer:
             tap.on_sender_report(report, now)
 
     def report_block(self, now: float) -> bytes | None:
-        """The reception report about this stream, None if it has not begun."""
+        """Builds this stream's RTCP report block; returns None before its first packet."""
         state = self._state
         if self.ssrc is None or not state.started:
             return None
@@ -306,9 +306,9 @@ class Layer:
         self._update_intercept()
 
     def detach(self, sink: Sink) -> None:
-        for those in (self._waiting, self._standby_sinks):
-            if sink in those:
-                those.remove(sink)
+        for sinks in (self._waiting, self._standby_sinks):
+            if sink in sinks:
+                sinks.remove(sink)
                 self._update_intercept()
         if sink in self._sinks:
             self.fanout.remove(sink.outlet)
@@ -336,7 +336,7 @@ class UpTrack:
         self.codec = codec
         self.fmtp = fmtp
         self.clock_rate = clock_rate
-        self.screen = False  # what is shown there is talked about, whoever speaks
+        self.screen = False  # a screen share: as important as a speaker's camera
         self.closed = False
         self.loss = 0.0
         self._muted = False
@@ -372,7 +372,7 @@ class UpTrack:
         self._notify()
 
     def watch(self, changed: Callable[[], None]) -> None:
-        """`changed` is called when a layer begins or falls silent, and at each mute."""
+        """Registers a callback for when a layer starts or stops, or the mute state changes."""
         self._watching.append(changed)
 
     def ignore(self, changed: Callable[[], None]) -> None:
@@ -390,7 +390,7 @@ class UpTrack:
             self._notify()
 
     def alive(self, now: float) -> tuple[bool, ...]:
-        """Which layers are coming in."""
+        """Returns for each layer whether its packets are currently arriving."""
         return tuple([layer.alive(now) for layer in self.layers])
 
     def layer(self, rid: str) -> Layer | None:
@@ -400,7 +400,7 @@ class UpTrack:
         return None
 
     def set_muted(self, muted: bool, now: float) -> None:
-        """While muted nothing is forwarded; afterwards pictures resume at a keyframe."""
+        """Mutes or unmutes the track; after unmuting, video resumes at a keyframe."""
         if muted == self.muted:
             return
         self.muted = muted

@@ -101,19 +101,19 @@ class Arrivals:
 
     @property
     def following(self) -> int | None:
-        """The next number, if all before it have been told."""
+        """The next expected sequence number; None while some arrivals are unreported."""
         return None if self._times else self._next
 
     def run(self, reference: int, deltas: bytes) -> bytes:
-        """The feedback on packets from `following` on, each so many ticks after the one before."""
+        """Encodes feedback for consecutive packets from `following`, given their time deltas."""
         first, count = self._next, len(deltas)
         assert first is not None
         self._highest, self._next = first + count - 1, first + count
         return self._body(first, count, reference, struct.pack("!H", 1 << 13 | count) + deltas)
 
     def feedback(self) -> list[bytes]:
-        """Bodies of the feedback packets for everything received since the last call."""
-        bodies = []
+        """Returns the feedback payloads for all packets received since the last call."""
+        payloads = []
         while self._times and self._next is not None:
             first, last = self._next, max(self._times)
             last = min(last, first + MAX_PACKETS - 1)
@@ -122,9 +122,9 @@ class Arrivals:
             if start is None:  # a long gap: start at the next packet that did arrive
                 self._next = min(self._times)
                 continue
-            bodies.append(self._encode(first, int(start / REFERENCE), arrivals))
+            payloads.append(self._encode(first, int(start / REFERENCE), arrivals))
             self._next = last + 1
-        return bodies
+        return payloads
 
     def _encode(self, first: int, reference: int, arrivals: list[float | None]) -> bytes:
         clock = reference * TICKS
@@ -153,7 +153,7 @@ class Arrivals:
 
 
 def _chunks(symbols: list[int]) -> list[bytes]:
-    """Run-length chunks where seven or more symbols repeat, two-bit vectors elsewhere."""
+    """Encodes packet statuses as run-length chunks (seven or more alike) or two-bit vectors."""
     chunks, at = [], 0
     while at < len(symbols):
         run = at

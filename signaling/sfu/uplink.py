@@ -21,7 +21,7 @@ MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
 @dataclass(slots=True)
 class Source:
-    """One negotiated sending section of the client."""
+    """An SDP media section in which the client sends a track, with its payload types and SSRCs."""
 
     mid: str
     track: UpTrack
@@ -59,7 +59,7 @@ class Uplink:
         self.overrun = False  # our socket buffer overflows: NACKs would only cause more loss
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
-        """Takes over the outcome of a negotiation; learned streams of kept tracks stay."""
+        """Applies a negotiation's sources and extensions, keeping the SSRCs of remaining tracks."""
         self._sources = {source.mid: source for source in sources}
         self.idle_until = 0.0
         self._ids = extensions
@@ -91,7 +91,7 @@ class Uplink:
             self._native.expect(streams, self._twcc, self._level)
 
     def _collect(self, now: float) -> list[bytes]:
-        """Catches up with what native code has received; returns the feedback on all that came."""
+        """Collects native code's audio levels and arrivals; returns the TWCC feedback to send."""
         if self._native is None:
             return self._arrivals.feedback()
         self._last_ssrc = self._native.state.last_ssrc
@@ -108,7 +108,7 @@ class Uplink:
         return self._arrivals.feedback()
 
     def _assign(self, source: Source) -> None:
-        """Streams announced by SSRC; never used with simulcast, where Firefox lists them too."""
+        """Maps the SDP's SSRCs to a track's only layer. Firefox's simulcast SSRCs are unused."""
         layer = source.track.layers[0]
         for ssrc in source.ssrcs:
             if ssrc not in self._by_ssrc:
@@ -208,7 +208,7 @@ class Uplink:
                     self._send(rtcp.pli(self._ssrc, layer.ssrc))
 
     def tick(self, now: float, round_trip: float) -> None:
-        """Feedback, repair requests, keyframe requests and reports; called every 50 ms."""
+        """Sends due feedback, NACKs, keyframe requests and reports; call every 50 ms."""
         if now < self.idle_until:
             return
         if now >= self._next_feedback:

@@ -1,4 +1,4 @@
-"""HTTP connection limits: a header timeout and a maximum for each address (against slowloris).
+"""uvicorn's protocols, with a header timeout and a limit for each address (against slowloris).
 
 uvicorn by itself waits forever for a client that sends nothing, or a little at a time. Each such
 connection takes a file descriptor, and memory for TLS.
@@ -21,8 +21,7 @@ MAX_PER_ADDRESS = 600  # WebSockets not counted: a hundred browsers that open a 
 
 
 def network(host: str) -> str:
-    """The key for limits: an IPv4 address, or the /64 network of an IPv6 one, which is one
-    subscriber."""
+    """Returns a client's key for limits: its IPv4 address, or its IPv6 /64 (one subscriber)."""
     try:
         address = ipaddress.ip_address(host.partition("%")[0])
     except ValueError:
@@ -33,8 +32,7 @@ def network(host: str) -> str:
 
 
 class LimitedConnection(H11Protocol):
-    """An HTTP connection, limited until it becomes a WebSocket; those are limited for each
-    sign-in."""
+    """An HTTP connection with a header timeout and per-address limit, until it is a WebSocket."""
 
     header_timeout = HEADER_TIMEOUT
     max_per_address: float = MAX_PER_ADDRESS
@@ -107,6 +105,6 @@ class ProxiedConnection(LimitedConnection):
 
 def raise_file_limit() -> None:
     """Raises the limit of open files to the hard limit: a shell gives 1024, sockets included."""
-    most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     with contextlib.suppress(ValueError, OSError):
-        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+        resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))

@@ -21,16 +21,16 @@ def may_scrape(token: str, headers: Mapping[str, str], address: str) -> bool:
 
 
 def has_token(token: str, headers: Mapping[str, str]) -> bool:
-    scheme, _, given = headers.get("authorization", "").partition(" ")
+    scheme, _, presented = headers.get("authorization", "").partition(" ")
     if scheme.lower() != "bearer":
         return False
-    return hmac.compare_digest(given.strip().encode(), token.encode())
+    return hmac.compare_digest(presented.strip().encode(), token.encode())
 
 
 def _loopback(address: str) -> bool:
     try:
-        found = ipaddress.ip_address(address)
+        ip = ipaddress.ip_address(address)
     except ValueError:
         return False
-    mapped = found.ipv4_mapped if isinstance(found, ipaddress.IPv6Address) else None
-    return (mapped or found).is_loopback
+    mapped = ip.ipv4_mapped if isinstance(ip, ipaddress.IPv6Address) else None
+    return (mapped or ip).is_loopback

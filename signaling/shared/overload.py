@@ -22,7 +22,7 @@ class OverloadTracker:
             self._at = now
 
     def ago(self, now: float) -> int | None:
-        """Whole seconds; None if never."""
+        """Returns the whole seconds since the last overload, or None if there was none."""
         return None if self._at is None else int(now - self._at)
 
 

@@ -15,7 +15,7 @@ PORTS = range(65536)
 
 
 class SettingsReader:
-    """`unreadable` words the problem with a secret's file; it gets `name`, `file` and `reason`."""
+    """Reads typed settings and collects `problems`; `unreadable` formats secret-file errors."""
 
     def __init__(self, env: Mapping[str, str], *, unreadable: Message) -> None:
         self._env, self._unreadable = env, unreadable
@@ -25,27 +25,27 @@ class SettingsReader:
         return self._env.get(name) or default
 
     def items(self, name: str, default: str = "") -> tuple[str, ...]:
-        """A comma-separated list, without blank items."""
+        """Reads a comma-separated list, skipping blank items."""
         return tuple(filter(None, map(str.strip, self.text(name, default).split(","))))
 
     def path(self, name: str, default: Path) -> Path:
-        """An absolute path."""
+        """Reads a setting as an absolute path."""
         return Path(self.text(name) or default).resolve()
 
     def optional_path(self, name: str) -> Path | None:
-        """An absolute path; None if the setting is blank."""
+        """Reads a setting as an absolute path, or None if it is blank."""
         text = self.text(name).strip()
         return Path(text).resolve() if text else None
 
     def number(
         self, name: str, default: int, invalid: Message, allowed: Container[int] | None = None
     ) -> int:
-        """A whole number without a sign. `invalid` words the problem from `name` and `value`."""
+        """Reads a non-negative integer; `invalid(name, value)` formats the error message."""
         number = self._parse(name, self.text(name, str(default)), invalid, allowed)
         return default if number is None else number
 
     def numbers(self, name: str, invalid: Message) -> tuple[int, ...]:
-        """A comma-separated list of whole numbers; `invalid` as for `number`."""
+        """Reads a comma-separated list of integers; `invalid` is as for `number`."""
         parsed = (self._parse(name, item, invalid, None) for item in self.items(name))
         return tuple(number for number in parsed if number is not None)
 
@@ -54,7 +54,7 @@ class SettingsReader:
         return bool(self.text(name) or self.text(f"{name}_FILE"))
 
     def secret(self, name: str) -> str:
-        """The content of the file that NAME_FILE names, else the value of NAME."""
+        """Reads a secret from the file that NAME_FILE names, or else from NAME."""
         if file := self.text(f"{name}_FILE"):
             try:
                 return Path(file).read_text("utf-8").strip()

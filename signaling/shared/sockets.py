@@ -1,4 +1,4 @@
-"""How a WebSocket of the application or of the media engine ends."""
+"""Closes WebSockets and reports their handlers' failures, for the application and the engine."""
 
 import asyncio
 import logging
