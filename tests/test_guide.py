@@ -31,7 +31,7 @@ def test_screens_link_to_headings_of_the_guide() -> None:
         for page in PAGES
         for heading in re.findall(r"^#+ (.+)$", page.read_text("utf-8"), re.M)
     }
-    linked = set(GUIDE_LINK.findall(sources("web/src/routes/**/*.svelte", "web/src/routes/*.ts")))
+    linked = set(GUIDE_LINK.findall(sources("web/src/**/*.svelte", "web/src/*.ts")))
     assert len(linked) > 5
     assert linked - anchors == set()
 

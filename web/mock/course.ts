@@ -1,6 +1,6 @@
 /** Fictional tasks, petitions, a score and a calendar. Development and tests only. */
 import type { SessionView } from '../src/lib/api/types.ts';
-import type { Calendars, CellCalendar, ScoreLine } from '../src/routes/course/types.ts';
+import type { Calendars, CellCalendar, ScoreLine } from '../src/features/session/types.ts';
 import { baseView } from './session.ts';
 
 const task = {

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { components } from '../src/lib/api/schema.ts';
 import type { Motion, SessionView } from '../src/lib/api/types.ts';
-import { canonical } from '../src/lib/session/canonical.ts';
+import { canonical } from '../src/lib/api/canonical.ts';
 import { at } from './clock.ts';
 import { votingView } from './stages.ts';
 

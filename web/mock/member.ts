@@ -1,7 +1,7 @@
 /** A fictional member's home page, tasks and record. Development and tests only. */
-import type { MemberHome } from '../src/routes/member/current-action.ts';
-import type { MemberRecord } from '../src/routes/record/types.ts';
-import type { Task } from '../src/routes/work/types.ts';
+import type { MemberHome } from '../src/features/session/current-action.ts';
+import type { MemberRecord } from '../src/features/notebook/record/types.ts';
+import type { Task } from '../src/features/notebook/tasks/types.ts';
 import { calendar } from './course.ts';
 
 const evening = (day: string) => `${day}T19:30:00+07:00`;

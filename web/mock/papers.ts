@@ -1,7 +1,7 @@
 /** A fictional report: its text, and the views in which the chair shows it. */
 import type { Recording, SessionView } from '../src/lib/api/types.ts';
-import type { PaperText, TextBlock } from '../src/routes/papers/paper.ts';
-import { blockPlace } from '../src/routes/papers/places.ts';
+import type { PaperText, TextBlock } from '../src/features/documents/papers/paper.ts';
+import { blockPlace } from '../src/features/documents/papers/places.ts';
 
 /** What stands between stars is bold. */
 function block(kind: TextBlock['kind'], label: string, text: string, more = {}): TextBlock {

@@ -1,5 +1,5 @@
 /** A fictional cell in the committee's register. */
-import type { CellRegister, RegisterMember } from '../src/routes/register/register.ts';
+import type { CellRegister, RegisterMember } from '../src/features/oversight/register/register.ts';
 
 const cell = {
   peer_id: 'peer1',

@@ -1,6 +1,6 @@
 /** The fictional yearly review and rehearsal. */
-import type { Rehearsal } from '../src/routes/rehearsal/latest.ts';
-import type { MyReview, YearReview, YearSummary } from '../src/routes/review/review.ts';
+import type { Rehearsal } from '../src/features/notebook/rehearsal/latest.ts';
+import type { MyReview, YearReview, YearSummary } from '../src/features/notebook/review/review.ts';
 
 const NAMES = ['Lò Văn Chung', 'Hà Thị Mến', 'Lường Thị Sen', 'Trần Thị Bích Ngọc', 'Giàng A Páo'];
 

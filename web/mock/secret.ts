@@ -1,8 +1,8 @@
 /** Fictional secret votes on devices, one for each kind of slip. Development and tests only. */
 import type { Motion, SessionView } from '../src/lib/api/types.ts';
-import { boxId, makeElection } from '../src/lib/secret/belenios/election.ts';
-import { G, writePoint } from '../src/lib/secret/belenios/group.ts';
-import type { Slip } from '../src/lib/secret/slip.ts';
+import { boxId, makeElection } from '../src/features/secret_ballots/belenios/election.ts';
+import { G, writePoint } from '../src/features/secret_ballots/belenios/group.ts';
+import type { Slip } from '../src/features/secret_ballots/protocol/slip.ts';
 import { boxScenes } from './box-console.ts';
 import { at } from './clock.ts';
 import { installation } from './me.ts';

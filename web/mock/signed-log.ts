@@ -1,7 +1,7 @@
 /** A short log that is really chained and signed, for pages that check one. Its keys are public. */
 import { createHash } from 'node:crypto';
 import { p256 } from '@noble/curves/nist.js';
-import { canonical, type Json } from '../src/lib/session/canonical.ts';
+import { canonical, type Json } from '../src/lib/api/canonical.ts';
 
 /** What precedes a P-256 point in a SubjectPublicKeyInfo. */
 const SPKI = Buffer.from('3059301306072a8648ce3d020106082a8648ce3d030107034200', 'hex');

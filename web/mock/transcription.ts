@@ -1,5 +1,5 @@
 /** What a machine made of a fictional discussion. */
-import type { SessionWords, SpokenLine } from '../src/routes/transcription/types.ts';
+import type { SessionWords, SpokenLine } from '../src/features/recordings/transcription/types.ts';
 
 const BEGAN = Date.parse('2026-12-03T12:50:00Z');
 const SAID: [string, string, SpokenLine['likely']][] = [

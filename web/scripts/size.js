@@ -41,17 +41,22 @@ function closure(sources, files = new Set(['index.html', ...head]), seen = new S
   return files;
 }
 
-const page = (path) => `src/routes/${path}.svelte`;
+const page = (path) => `src/${path}.svelte`;
 // `start` and `room` are put together in vite.config.ts.
 const signIn = ['start'];
 const vote = [...signIn, 'room'];
 const sheets = ['People', 'Documents', 'Chat', 'Result', 'Minutes', 'Leave'];
 const room = [
   ...vote,
-  ...['frame/Frame', 'frame/Start', 'session/SessionPage'].map(page),
-  'src/routes/leaders.ts',
-  ...['Home', 'DeviceTest', 'room/RoomStage'].map((name) => page(`member/${name}`)),
-  ...sheets.map((name) => page(`member/room/${name}Sheet`)),
+  ...[
+    'frame/Frame',
+    'frame/Start',
+    'features/home/Home',
+    'features/meeting/sessions/SessionPage',
+  ].map(page),
+  'src/later-pages.ts',
+  ...['DeviceTest', 'RoomStage'].map((name) => page(`features/meeting/room/${name}`)),
+  ...sheets.map((name) => page(`features/meeting/room/${name}Sheet`)),
   'src/fonts/more.css',
 ];
 

@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
-  import { loadWithRetry } from '$lib/lazy-load';
+  import { loadWithRetry } from '$lib/browser/lazy-load';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { texts } from '$lib/i18n';
-  import { self } from '$lib/me.svelte';
-  import { go, inRehearsal, match, router, type Page } from '$lib/router.svelte';
+  import { self } from '$lib/state/me.svelte';
+  import { go, inRehearsal, match, router, type Page } from '$lib/browser/router.svelte';
   import { ui } from '$texts/vi/ui';
-  import { allPages, pages } from './routes';
+  import { allPages, pages } from './pages';
 
   const t = texts(ui);
   let table = $state.raw(pages);
@@ -49,7 +49,7 @@
     }
     let current = true;
     const path = router.path;
-    const frame = page.place && loadWithRetry(() => import('./routes/frame/Frame.svelte'));
+    const frame = page.place && loadWithRetry(() => import('./frame/Frame.svelte'));
     void Promise.all([loadWithRetry(page.load), frame]).then(([module, around]) => {
       if (current)
         shown = { page: module.default, params, path, row: page, frame: around?.default };
@@ -59,10 +59,10 @@
 </script>
 
 {#if self.installation?.demo}
-  <Lazy of={() => import('./routes/demo/DemoBar.svelte')} given={{}} />
+  <Lazy of={() => import('$features/demo/DemoBar.svelte')} given={{}} />
 {/if}
 {#if inRehearsal()}
-  <Lazy of={() => import('./routes/rehearsal/Band.svelte')} given={{}} />
+  <Lazy of={() => import('$features/notebook/rehearsal/Band.svelte')} given={{}} />
 {/if}
 {#if !found && table !== pages}
   <main class="page">

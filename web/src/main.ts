@@ -2,10 +2,10 @@
 import { mount } from 'svelte';
 import './app.css';
 import App from './App.svelte';
-import { guardPageText } from '$lib/text-guard';
+import { guardPageText } from '$lib/browser/text-guard';
 import { texts } from '$lib/i18n';
-import { loadWithRetry, onSlowLoad } from '$lib/lazy-load';
-import { followLinks } from '$lib/router.svelte';
+import { loadWithRetry, onSlowLoad } from '$lib/browser/lazy-load';
+import { followLinks } from '$lib/browser/router.svelte';
 import { ui } from '$texts/vi/ui';
 
 const page = document.getElementById('app')!;
@@ -14,7 +14,7 @@ const t = texts(ui);
 onSlowLoad((why) => (page.previousElementSibling!.textContent = why && t(why)));
 const begin = () => mount(App, { target: page });
 if ('toSorted' in []) begin();
-else void loadWithRetry(() => import('$lib/polyfills')).then(begin);
+else void loadWithRetry(() => import('$lib/browser/polyfills')).then(begin);
 
 guardPageText(page, () => {
   // Also what stands above the page, as the sheet of a vote does.
@@ -26,7 +26,7 @@ guardPageText(page, () => {
 
 // The other weights of the typeface wait until the page is of use; the browser thickens 400.
 addEventListener('load', () => {
-  void loadWithRetry(() => import('$lib/app/start'));
+  void loadWithRetry(() => import('./frame/start'));
   const line = (navigator as { connection?: { saveData?: boolean } }).connection;
   if (!line?.saveData) setTimeout(() => void import('./fonts/more.css'), 0);
 });

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { Action } from '../src/lib/action.svelte';
+import { Action } from '../src/lib/state/action.svelte';
 import { ApiError } from '../src/lib/api/client';
 import { errors } from '../src/texts/vi/errors';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { remaining, type KeptSummons } from '../src/lib/app/kept';
-import { nextStep, type Activity, type SessionActivity } from '../src/lib/app/safe-moment';
+import { remaining, type KeptSummons } from '../src/features/notebook/app/kept';
+import { nextStep, type Activity, type SessionActivity } from '../src/frame/safe-moment';
 
 const calm: Activity = { session: null, idle: Infinity, unfinished: false, broken: false };
 const inSession = (session: Partial<SessionActivity>, more: Partial<Activity> = {}) =>

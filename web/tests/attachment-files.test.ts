@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { needsPreview, validateFiles } from '../src/routes/convene/attachment-files';
+import { needsPreview, validateFiles } from '../src/features/documents/papers/attachment-files';
 
 const file = (name: string, size = 1000) => ({ name, size }) as File;
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { LiveSession } from '$lib/session/live.svelte';
-import { BoardFeed } from '../src/routes/officer/feed.svelte';
-import { feed } from '../src/routes/transcription/feed.svelte';
+import { LiveSession } from '$features/session/protocol/live.svelte';
+import { BoardFeed } from '../src/features/oversight/portal/feed.svelte';
+import { feed } from '../src/features/recordings/transcription/feed.svelte';
 
 let opened = 0;
 let lifetimeMs = 0;

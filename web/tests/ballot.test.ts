@@ -6,8 +6,8 @@ import {
   checkInStatement,
   nextCounter,
   previousBallot,
-} from '../src/lib/session/ballot';
-import { makeKey } from '../src/lib/session/keys';
+} from '../src/features/session/protocol/ballot';
+import { makeKey } from '../src/features/session/protocol/keys';
 
 const view = (more: Partial<SessionView> = {}) =>
   ({

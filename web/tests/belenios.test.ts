@@ -3,13 +3,13 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Prover } from '$lib/secret/belenios/ballot';
-import { boxId, makeElection, votes, type Terms } from '$lib/secret/belenios/election';
-import { Invalid, randomToken, readPoint } from '$lib/secret/belenios/group';
-import * as pedersen from '$lib/secret/belenios/pedersen';
-import { addUp, makeShare } from '$lib/secret/belenios/tally';
-import { answer } from '$lib/secret/jobs';
-import type { Marks, Slip } from '$lib/secret/slip';
+import { Prover } from '$features/secret_ballots/belenios/ballot';
+import { boxId, makeElection, votes, type Terms } from '$features/secret_ballots/belenios/election';
+import { Invalid, randomToken, readPoint } from '$features/secret_ballots/belenios/group';
+import * as pedersen from '$features/secret_ballots/belenios/pedersen';
+import { addUp, makeShare } from '$features/secret_ballots/belenios/tally';
+import { answer } from '$features/secret_ballots/protocol/jobs';
+import type { Marks, Slip } from '$features/secret_ballots/protocol/slip';
 import { seeded } from './seeded';
 
 const peer = spawn('.venv/bin/python', ['-m', 'web.tests.belenios_peer'], {

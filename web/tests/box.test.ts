@@ -1,18 +1,18 @@
 /** What a voter's phone and a board member's phone accept of a box, and what they refuse. */
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { makeElection } from '$lib/secret/belenios/election';
-import { addUp } from '$lib/secret/belenios/tally';
-import { checkElection, countedBallots, fetchBox } from '$lib/secret/check';
-import { PartElsewhere, answerRound } from '$lib/secret/key-rounds';
-import { eraseAtSignOut, eraseAtVisit } from '$lib/secret/left-behind';
-import { addUpBox, decryptOnce } from '$lib/secret/opening';
-import * as parts from '$lib/secret/parts';
-import { BoardPhone } from '$lib/secret/trustee.svelte';
-import { saveKey, storedKey } from '$lib/session/keys';
+import { makeElection } from '$features/secret_ballots/belenios/election';
+import { addUp } from '$features/secret_ballots/belenios/tally';
+import { checkElection, countedBallots, fetchBox } from '$features/secret_ballots/protocol/check';
+import { PartElsewhere, answerRound } from '$features/secret_ballots/protocol/key-rounds';
+import { eraseAtSignOut, eraseAtVisit } from '$features/secret_ballots/protocol/left-behind';
+import { addUpBox, decryptOnce } from '$features/secret_ballots/protocol/opening';
+import * as parts from '$features/secret_ballots/protocol/parts';
+import { BoardPhone } from '$features/secret_ballots/protocol/trustee.svelte';
+import { saveKey, storedKey } from '$features/session/protocol/keys';
 import { BOX, Cell, TERMS } from './box-cell';
 
-vi.mock('$lib/secret/worker?worker', async () => {
-  const { answer } = await import('$lib/secret/jobs');
+vi.mock('$features/secret_ballots/protocol/worker?worker', async () => {
+  const { answer } = await import('$features/secret_ballots/protocol/jobs');
   return {
     default: class {
       onmessage = (_: { data: unknown }) => {};

@@ -7,8 +7,8 @@ import {
   sha256,
   statementHash,
   type Json,
-} from '../src/lib/session/canonical';
-import { sign, type DeviceKey } from '../src/lib/session/keys';
+} from '../src/lib/api/canonical';
+import { sign, type DeviceKey } from '../src/features/session/protocol/keys';
 import { shortHash, fingerprint, inGroups } from '../src/lib/ui/fingerprint';
 
 interface Vectors {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventHeader } from '../src/lib/api/types';
-import { statementHash } from '../src/lib/session/canonical';
-import { verifyChain } from '../src/lib/session/chain';
+import { statementHash } from '../src/lib/api/canonical';
+import { verifyChain } from '../src/features/session/protocol/chain';
 
 const SESSION = 's1';
 const GENESIS = '0'.repeat(64);

@@ -3,10 +3,10 @@
 import { mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import DateField from '../src/lib/ui/DateField.svelte';
-import Roles from '../src/routes/admin/Roles.svelte';
-import Changes from '../src/routes/convene/Changes.svelte';
-import SummonsList from '../src/routes/convene/SummonsList.svelte';
-import Outcome from '../src/routes/member/session/Outcome.svelte';
+import Roles from '../src/features/accounts/people/Roles.svelte';
+import Changes from '../src/features/meeting/convening/Changes.svelte';
+import SummonsList from '../src/features/meeting/convening/SummonsList.svelte';
+import Outcome from '../src/features/meeting/summons/Outcome.svelte';
 import { settle, stubServer } from './server';
 
 const zone = process.env.TZ;

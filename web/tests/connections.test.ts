@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 
 let stopped = 0;
-vi.mock('../src/lib/session/live.svelte', () => ({
+vi.mock('../src/features/session/protocol/live.svelte', () => ({
   LiveSession: class {
     start = () => Promise.resolve();
     stop = () => void stopped++;
@@ -9,7 +9,7 @@ vi.mock('../src/lib/session/live.svelte', () => ({
 }));
 vi.stubGlobal('window', globalThis);
 
-const { acquireSession } = await import('../src/lib/session/connections.svelte');
+const { acquireSession } = await import('../src/features/session/protocol/connections.svelte');
 
 test('a page that leaves twice does not take the connection from the next one', () => {
   vi.useFakeTimers();

@@ -5,17 +5,24 @@ import { discussionView } from '../mock/sequence';
 import { baseView } from '../mock/session';
 import { closedView, rollCallView, votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
-import { plainBody, promptFor } from '../src/routes/chair/acts';
-import { barOf } from '../src/routes/chair/bar';
-import { expectedEnd, inOrder } from '../src/routes/chair/clock';
-import { groupPeople } from '../src/routes/chair/groups';
-import { decisionsOf } from '../src/routes/chair/thresholds.svelte';
-import { deliverySteps, timeLeft } from '../src/routes/after/delivery';
-import { bodyOf, missing, moved, newItem, total, usualAgenda } from '../src/routes/convene/agenda';
-import { countOf, search } from '../src/routes/officer/board';
-import { groupDocuments } from '../src/routes/dossier/documents';
-import { pointsOf, stillHeard } from '../src/routes/dossier/points';
-import { sectionOf } from '../src/routes/secretary/notes';
+import { plainBody, promptFor } from '../src/features/session/console/acts';
+import { barOf } from '../src/features/meeting/console/bar';
+import { expectedEnd, inOrder } from '../src/features/session/console/clock';
+import { groupPeople } from '../src/features/meeting/console/groups';
+import { decisionsOf } from '../src/features/accounts/rules/thresholds.svelte';
+import { deliverySteps, timeLeft } from '../src/features/meeting/closed/delivery';
+import {
+  bodyOf,
+  missing,
+  moved,
+  newItem,
+  total,
+  usualAgenda,
+} from '../src/features/session/agenda';
+import { countOf, search } from '../src/features/oversight/portal/board';
+import { groupDocuments } from '../src/features/oversight/dossier/documents';
+import { pointsOf, stillHeard } from '../src/features/recordings/playback/points';
+import { sectionOf } from '../src/features/meeting/secretary/notes';
 import {
   correction,
   jumps,
@@ -24,7 +31,7 @@ import {
   segmentAt,
   speakerAt,
   ticks,
-} from '../src/routes/dossier/timeline';
+} from '../src/features/recordings/playback/timeline';
 
 describe('the people column', () => {
   it('puts whoever dropped first and never loses anybody', () => {

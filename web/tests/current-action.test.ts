@@ -5,7 +5,7 @@ import {
   nextSession,
   type MemberHome,
   type Situation,
-} from '../src/routes/member/current-action';
+} from '../src/features/session/current-action';
 
 const now = Date.parse('2026-12-09T10:00:00+07:00');
 const inDays = (days: number) => new Date(now + days * 86_400_000).toISOString();

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { oneRoomView } from '../mock/sequence';
 import { votingView } from '../mock/stages';
-import { ConsoleController } from '../src/routes/chair/controller.svelte';
-import { labelsOf } from '../src/routes/chair/labels';
+import { ConsoleController } from '../src/features/session/console/controller.svelte';
+import { labelsOf } from '../src/features/meeting/console/labels';
 
 function slow() {
   const given: string[] = [];

@@ -1,7 +1,7 @@
 /** Which part of a draft the stage scrolls to. */
 import { expect, test } from 'vitest';
 import { draft as mockDraft } from '../mock/draft';
-import { focusOf } from '../src/routes/resolution/shown';
+import { focusOf } from '../src/features/session/draft/shown';
 
 test('the chair sees the amendment that the next step decides, and others the newest', () => {
   const draft = mockDraft();

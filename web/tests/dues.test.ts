@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
-import { allPaid, changes, choose, chosen, range, tally } from '../src/routes/dues/sheet';
-import type { Line } from '../src/routes/dues/sheet';
+import {
+  allPaid,
+  changes,
+  choose,
+  chosen,
+  range,
+  tally,
+} from '../src/features/notebook/dues/sheet';
+import type { Line } from '../src/features/notebook/dues/sheet';
 
 /** One letter for each month: paid, exempt, unpaid, or `-` for not owed. */
 const line = (id: string, year: string, more: Partial<Line> = {}): Line => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ApiError } from '../src/lib/api/client';
-import { Edit } from '../src/lib/edit.svelte';
-import { merge } from '../src/lib/merge';
+import { Edit } from '../src/lib/state/edit.svelte';
+import { merge } from '../src/lib/state/merge';
 
 const rows = (keys: string) => [...keys].map((key) => ({ key, title: key, minutes: 10 }));
 const keys = (list: { key: string }[]) => list.map(({ key }) => key).join('');

@@ -1,6 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import type { Authorisation, Cell, Member, Peer, StaffPerson } from '../src/lib/api/types';
-import { administratorsSteps, committeesSteps, leadersSteps } from '../src/routes/first-steps';
+import {
+  administratorsSteps,
+  committeesSteps,
+  leadersSteps,
+} from '../src/features/accounts/people/first-steps';
 
 const cell = { id: 'c1', name: 'Chi bộ bản Nà Lúa' } as Cell;
 const chung = { id: 'm1', name: 'Lò Văn Chung', roles: [], has_factor: false } as unknown as Member;

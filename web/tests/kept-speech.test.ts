@@ -1,14 +1,14 @@
 /** Kept speech between the device's storage and the server: sending, resuming and erasing. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openSessions } from '$lib/app/open-sessions';
-import { keptSpeech } from '$lib/late-speech/kept.svelte';
-import { blockAt, RATE } from '$lib/late-speech/pcm';
-import { spansOf } from '$lib/late-speech/plan';
-import { speechSessions } from '$lib/late-speech/sessions.svelte';
-import { merge, subtract, total } from '$lib/late-speech/spans';
-import { SpeechStore } from '$lib/late-speech/store';
-import { makeKey, saveKey } from '$lib/session/keys';
-import type { LiveSession } from '$lib/session/live.svelte';
+import { openSessions } from '$features/session/protocol/open-sessions';
+import { keptSpeech } from '$features/recordings/late-speech/kept.svelte';
+import { blockAt, RATE } from '$features/recordings/late-speech/pcm';
+import { spansOf } from '$features/recordings/late-speech/plan';
+import { speechSessions } from '$features/recordings/late-speech/sessions.svelte';
+import { merge, subtract, total } from '$features/recordings/late-speech/spans';
+import { SpeechStore } from '$features/recordings/late-speech/store';
+import { makeKey, saveKey } from '$features/session/protocol/keys';
+import type { LiveSession } from '$features/session/protocol/live.svelte';
 import { settle } from './server';
 
 const HOLE = { start: 2000, end: 14_000 };

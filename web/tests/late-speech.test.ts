@@ -1,12 +1,18 @@
 /** The pure parts of late speech: spans, samples, the clock, and what is offered or erased. */
 import { expect, test } from 'vitest';
 import type { SessionView } from '$lib/api/types';
-import { ArrivalClock } from '$lib/late-speech/arrival-clock';
-import { blockAt, cut, dated, PER_MS, RATE, resample } from '$lib/late-speech/pcm';
-import { firstOffer, firstPiece, holdsFloor, plan } from '$lib/late-speech/plan';
-import { intersect, merge, subtract, total, type Span } from '$lib/late-speech/spans';
+import { ArrivalClock } from '$features/recordings/late-speech/arrival-clock';
+import { blockAt, cut, dated, PER_MS, RATE, resample } from '$features/recordings/late-speech/pcm';
+import { firstOffer, firstPiece, holdsFloor, plan } from '$features/recordings/late-speech/plan';
+import {
+  intersect,
+  merge,
+  subtract,
+  total,
+  type Span,
+} from '$features/recordings/late-speech/spans';
 import { lengthOf } from '$texts/vi/late-speech';
-import { lastUnheard, unsentSpeech } from '../src/routes/chair/unheard';
+import { lastUnheard, unsentSpeech } from '../src/features/meeting/console/unheard';
 import { seeded } from './seeded';
 
 const span = (start: number, end: number) => ({ start, end });

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { loadWithRetry, onSlowLoad } from '../src/lib/lazy-load';
+import { loadWithRetry, onSlowLoad } from '../src/lib/browser/lazy-load';
 
 afterEach(() => {
   vi.useRealTimers();

@@ -2,12 +2,12 @@
 /** Components show why their data is missing, and leave no timer behind. */
 import { mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Action } from '../src/lib/action.svelte';
-import FixityChecks from '../src/routes/archive/FixityChecks.svelte';
-import RoomDevices from '../src/routes/chair/RoomDevices.svelte';
-import RecordingCopy from '../src/routes/dossier/RecordingCopy.svelte';
-import Films from '../src/routes/dossier/Films.svelte';
-import { HallDevice } from '../src/routes/hall/device.svelte';
+import { Action } from '../src/lib/state/action.svelte';
+import FixityChecks from '../src/features/archive/FixityChecks.svelte';
+import RoomDevices from '../src/features/meeting/console/RoomDevices.svelte';
+import RecordingCopy from '../src/features/oversight/dossier/RecordingCopy.svelte';
+import Films from '../src/features/recordings/playback/Films.svelte';
+import { HallDevice } from '../src/features/meeting/hall/device.svelte';
 import { settle, stubServer } from './server';
 
 const base = '/api/officer/sessions/s';

@@ -1,13 +1,19 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { EventHeader, Head, Installation, KeyAcceptance } from '../src/lib/api/types';
-import { confirmKeyChange, pendingKeyChange } from '../src/lib/session/key-acceptance';
-import { base64url, canonicalBytes, statementHash, type Json } from '../src/lib/session/canonical';
-import { faultTitle } from '../src/lib/session/fault';
-import { PLACE, pin, repin, trusted } from '../src/lib/session/pins';
-import * as storage from '../src/lib/session/storage';
-import type { Rotation } from '../src/lib/session/key-rotation';
-import { verifier } from '../src/lib/session/verifier';
-import { LogVerifier, createLogVerifier as pinnedWatch } from '../src/lib/session/log-verifier';
+import {
+  confirmKeyChange,
+  pendingKeyChange,
+} from '../src/features/session/protocol/key-acceptance';
+import { base64url, canonicalBytes, statementHash, type Json } from '../src/lib/api/canonical';
+import { faultTitle } from '../src/features/session/protocol/fault';
+import { PLACE, pin, repin, trusted } from '../src/features/session/protocol/pins';
+import * as storage from '../src/features/session/protocol/storage';
+import type { Rotation } from '../src/features/session/protocol/key-rotation';
+import { verifier } from '../src/features/session/protocol/verifier';
+import {
+  LogVerifier,
+  createLogVerifier as pinnedWatch,
+} from '../src/features/session/protocol/log-verifier';
 
 const SESSION = 's1';
 const TIME = '2026-12-03T12:30:00.000Z';

@@ -3,9 +3,14 @@ import { forceCloseDatabase } from 'fake-indexeddb';
 import { afterEach, expect, test, vi } from 'vitest';
 import { get, ApiError, errorMessage } from '../src/lib/api/client';
 import type { Ack, Motion } from '../src/lib/api/types';
-import * as storage from '../src/lib/session/storage';
-import { Outbox, type Item } from '../src/lib/session/outbox.svelte';
-import { entryOf, receiptOf, sentElsewhere, type Receipt } from '../src/lib/session/receipts';
+import * as storage from '../src/features/session/protocol/storage';
+import { Outbox, type Item } from '../src/features/session/protocol/outbox.svelte';
+import {
+  entryOf,
+  receiptOf,
+  sentElsewhere,
+  type Receipt,
+} from '../src/features/session/protocol/receipts';
 
 const ack = { seq: 7, hash: 'x', time: '2026-12-03T12:30:00Z', key_id: 'k' } as Ack;
 
@@ -56,7 +61,7 @@ test('a database connection that the phone has dropped is opened again', async (
     return request;
   });
   vi.resetModules();
-  const fresh = await import('../src/lib/session/storage');
+  const fresh = await import('../src/features/session/protocol/storage');
   await fresh.write('heads', 'a', 1);
   // Without a word, as when the page slept.
   connections[0]!.close();

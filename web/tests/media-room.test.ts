@@ -14,7 +14,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { blur } from '../src/lib/media/blur/choice.svelte';
 import { devices } from '../src/lib/media/devices.svelte';
 import { MediaRoom } from '../src/lib/media/room.svelte';
-import { mediaNotice } from '../src/routes/member/room/media-notice';
+import { mediaNotice } from '../src/features/meeting/room/media-notice';
 import { engine, Source, Stream } from './engine';
 
 setLogLevel('silent');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sharedNames } from '../src/routes/convene/namesakes';
+import { sharedNames } from '../src/features/notebook/roster/namesakes';
 
 test('a name is shared only by current members, and is listed once', () => {
   const current = ['Lò Văn Hùng', 'Lò Văn Hưng', 'Lò Văn Hùng', 'Lò Thị Sen', 'Lò Văn Hùng'];

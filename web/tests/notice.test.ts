@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SessionView } from '../src/lib/api/types';
-import { notice, type Notice } from '../src/routes/member/room/notice';
+import { notice, type Notice } from '../src/features/meeting/room/notice';
 
 const said = (view: object, media: Notice) =>
   notice(

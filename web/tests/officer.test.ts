@@ -1,7 +1,7 @@
 /** What the officer's pages make of an address and of a time. */
 import { expect, test } from 'vitest';
-import { momentOf, listenLink } from '../src/routes/dossier/link';
-import { hourOrDay } from '../src/routes/officer/board';
+import { momentOf, listenLink } from '../src/features/recordings/playback/link';
+import { hourOrDay } from '../src/features/oversight/portal/board';
 
 test('a link to listen plays its moment, and a search hit only names it', () => {
   const at = 1798161298224;

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ApiError } from '../src/lib/api/client';
 import type { Ack } from '../src/lib/api/types';
-import * as storage from '../src/lib/session/storage';
-import { Outbox, type Item } from '../src/lib/session/outbox.svelte';
+import * as storage from '../src/features/session/protocol/storage';
+import { Outbox, type Item } from '../src/features/session/protocol/outbox.svelte';
 
 const ack = (item: Item): Ack => ({
   seq: 7,

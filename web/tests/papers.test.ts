@@ -3,16 +3,21 @@ import { expect, test } from 'vitest';
 import { paperText, showing, showings } from '../mock/papers';
 import { recording } from '../mock/recording';
 import { baseView } from '../mock/session';
-import { showingAt } from '../src/routes/dossier/matter';
+import { showingAt } from '../src/features/recordings/playback/matter';
 import {
   countFound,
   groupsOf,
   headingDepths,
   piecesOf,
   rangesOf,
-} from '../src/routes/papers/outline';
-import { blockPlace, markedBlock, pagePlace, stepFrom } from '../src/routes/papers/places';
-import { contentOf } from '../src/routes/stage/content';
+} from '../src/features/documents/papers/outline';
+import {
+  blockPlace,
+  markedBlock,
+  pagePlace,
+  stepFrom,
+} from '../src/features/documents/papers/places';
+import { contentOf } from '../src/features/meeting/stage/content';
 
 const { blocks } = paperText();
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { getCredential } from '../src/lib/passkey';
-import { base64url, fromBase64url } from '../src/lib/session/canonical';
+import { getCredential } from '../src/lib/browser/passkey';
+import { base64url, fromBase64url } from '../src/lib/api/canonical';
 
 afterEach(() => vi.unstubAllGlobals());
 

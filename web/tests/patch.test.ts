@@ -1,8 +1,8 @@
 /** The same vectors as the server's tests: both clients must read a patch alike. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { statementHash, type Json } from '../src/lib/session/canonical';
-import { applyPatch } from '../src/lib/session/patch';
+import { statementHash, type Json } from '../src/lib/api/canonical';
+import { applyPatch } from '../src/features/session/protocol/patch';
 
 interface Vectors {
   cases: { name: string; old: Json; patch: Json; new: Json }[];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Recording } from '../src/lib/api/types';
-import { gridOf } from '../src/routes/dossier/grid';
-import { nextVote, attachmentsAt, voteAt } from '../src/routes/dossier/matter';
+import { gridOf } from '../src/features/recordings/playback/grid';
+import { nextVote, attachmentsAt, voteAt } from '../src/features/recordings/playback/matter';
 
 const mark = (kind: string, at_ms: number, end_ms: number | null, outcome = '') => ({
   kind,

@@ -2,8 +2,8 @@ import { expect, test, vi } from 'vitest';
 import { ApiError } from '../src/lib/api/client';
 import { checkFile } from '../src/lib/api/files';
 import type { Recording, TrackListed } from '../src/lib/api/types';
-import { Player } from '../src/routes/dossier/player.svelte';
-import { TrackPlayer } from '../src/routes/dossier/track-player';
+import { Player } from '../src/features/recordings/playback/player.svelte';
+import { TrackPlayer } from '../src/features/recordings/playback/track-player';
 
 let formats = 'probably';
 vi.stubGlobal('document', { createElement: () => ({ canPlayType: () => formats }) });

@@ -1,7 +1,7 @@
 /** The matter that the chair's dialog proposes at an agenda item. */
 import { expect, test } from 'vitest';
 import type { AgendaItem, MatterOffer } from '$lib/api/types';
-import { purposeOf } from '../src/routes/paper-ballot/purpose';
+import { purposeOf } from '../src/features/secret_ballots/paper/purpose';
 
 test.each([
   ['Bầu đại biểu dự hội nghị đảng bộ xã', '', [], 'delegates'],

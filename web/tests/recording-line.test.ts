@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Recording } from '../src/lib/api/types';
-import { nextTurn, personRows } from '../src/routes/dossier/timeline';
+import { nextTurn, personRows } from '../src/features/recordings/playback/timeline';
 
 const turn = (person: string, at_ms: number) => ({ kind: 'floor', person, at_ms, label: person });
 const recording = {

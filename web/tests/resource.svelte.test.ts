@@ -2,7 +2,7 @@
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { get } from '../src/lib/api/client';
-import { resource } from '../src/lib/resource.svelte';
+import { resource } from '../src/lib/state/resource.svelte';
 import { settle, stubServer, type Pending } from './server';
 
 let requests: Pending[];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reviewModes } from '../src/routes/review/review';
+import { reviewModes } from '../src/features/notebook/review/review';
 
 test.each([
   ['', '', '', ['in_room']],

@@ -7,7 +7,7 @@ import { matchesText } from '../src/lib/i18n/search';
 import { bytes, givenName, groups, initials } from '../src/lib/i18n/written';
 import { barsOf } from '../src/lib/media/check.svelte';
 import { isRoomDevice, personOf } from '../src/lib/media/identity';
-import { chromeIntent, inApp } from '../src/lib/media/in-app';
+import { chromeIntent, inApp } from '../src/lib/browser/in-app';
 import {
   rateConnection,
   megabytesPerHour,
@@ -19,9 +19,9 @@ import { deviceNames } from '../src/lib/media/device-names';
 import { rateProbe } from '../src/lib/media/probe';
 import { digitCells } from '../src/lib/ui/digits';
 import { tickLeft, voteRuns } from '../src/lib/ui/meters';
-import { moment } from '../src/routes/member/room/moment';
-import { order } from '../src/routes/member/sessions';
-import { until } from '../src/routes/member/session/until';
+import { moment } from '../src/features/meeting/room/moment';
+import { order } from '../src/features/session/sessions';
+import { until } from '../src/features/meeting/room/until';
 
 test('each digit gets a cell of its own, words do not', () => {
   expect(digitCells('Còn 1:05')).toEqual([

@@ -1,6 +1,6 @@
 /** Random bytes from a seed. */
 import { createHash } from 'node:crypto';
-import type { Random } from '$lib/secret/belenios/group';
+import type { Random } from '$features/secret_ballots/belenios/group';
 
 export function seeded(seed: string): Random {
   let drawn = 0;

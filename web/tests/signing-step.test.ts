@@ -1,7 +1,7 @@
 /** What the page of a closed session asks of its reader. */
 import { expect, test } from 'vitest';
 import { issued } from '../mock/issued';
-import { signingStep } from '../src/routes/after/signing-step';
+import { signingStep } from '../src/features/documents/issuing/signing-step';
 
 test('own signature, then writing, then waiting for others, then nothing', () => {
   const all = issued();

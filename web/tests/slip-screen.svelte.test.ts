@@ -6,21 +6,24 @@ import { installation } from '../mock/me';
 import { slipView } from '../mock/secret';
 import { ApiError } from '../src/lib/api/client';
 import type { Motion } from '../src/lib/api/types';
-import { self } from '../src/lib/me.svelte';
+import { self } from '../src/lib/state/me.svelte';
 import type { MediaRoom } from '../src/lib/media/room.svelte';
-import { checkElection, countedBallots } from '../src/lib/secret/check';
-import { makeBallot } from '../src/lib/secret/client';
-import { statementHash } from '../src/lib/session/canonical';
-import { makeKey, saveKey } from '../src/lib/session/keys';
-import { LiveSession } from '../src/lib/session/live.svelte';
-import { receiptOf, saveReceipt, settle } from '../src/lib/session/receipts';
-import { castBallot } from '../src/lib/session/signed-commands';
-import * as storage from '../src/lib/session/storage';
-import SecretVote from '../src/routes/secret/SecretVote.svelte';
-import type { Boxed } from '../src/routes/secret/voter.svelte';
+import { checkElection, countedBallots } from '../src/features/secret_ballots/protocol/check';
+import { makeBallot } from '../src/features/secret_ballots/protocol/client';
+import { statementHash } from '../src/lib/api/canonical';
+import { makeKey, saveKey } from '../src/features/session/protocol/keys';
+import { LiveSession } from '../src/features/session/protocol/live.svelte';
+import { receiptOf, saveReceipt, settle } from '../src/features/session/protocol/receipts';
+import { castBallot } from '../src/features/session/protocol/signed-commands';
+import * as storage from '../src/features/session/protocol/storage';
+import SecretVote from '../src/features/secret_ballots/SecretVote.svelte';
+import type { Boxed } from '../src/features/secret_ballots/voter.svelte';
 
-vi.mock('../src/lib/secret/check', () => ({ checkElection: vi.fn(), countedBallots: vi.fn() }));
-vi.mock('../src/lib/secret/client', () => ({ makeBallot: vi.fn() }));
+vi.mock('../src/features/secret_ballots/protocol/check', () => ({
+  checkElection: vi.fn(),
+  countedBallots: vi.fn(),
+}));
+vi.mock('../src/features/secret_ballots/protocol/client', () => ({ makeBallot: vi.fn() }));
 
 let live: LiveSession;
 let page: object;

@@ -1,8 +1,15 @@
 /** What may be marked on a secret slip, and what a phone concludes about its own ballot. */
 import { expect, test } from 'vitest';
-import { examine, kindOf, press, unmarked, type Marks, type Slip } from '../src/lib/secret/marks';
-import { ownBallot } from '../src/lib/secret/own-ballot';
-import type { Receipt } from '../src/lib/session/receipts';
+import {
+  examine,
+  kindOf,
+  press,
+  unmarked,
+  type Marks,
+  type Slip,
+} from '../src/features/secret_ballots/protocol/marks';
+import { ownBallot } from '../src/features/secret_ballots/protocol/own-ballot';
+import type { Receipt } from '../src/features/session/protocol/receipts';
 
 const names = ['a', 'b', 'c'];
 const question: Slip = { form: 'question', names: [], seats: 0 };

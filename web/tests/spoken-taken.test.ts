@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { words } from '../mock/transcription';
-import { Taken } from '../src/routes/transcription/taken';
+import { Taken } from '../src/features/recordings/transcription/taken';
 
 const heard = { ...words().lines[0]!, text: 'Dài hai trăm mét' };
 const corrected = (text: string) => ({ ...heard, text, heard: heard.text });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { taskOf } from '../src/routes/transcription/task';
+import { taskOf } from '../src/features/recordings/transcription/task';
 
 const NAMES = ['Cầm Bá Lợi', 'Hà Thị Mến', 'Lò Thị Hà', 'Vi Văn Sơn', 'Lò Văn Sơn'];
 const people = NAMES.map((name) => ({ id: name, name }));

@@ -4,8 +4,8 @@ import { baseView } from '../mock/session';
 import { votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
 import type { MediaParticipant } from '../src/lib/media/room.svelte';
-import { contentOf } from '../src/routes/stage/content';
-import { everybody, floorHolder, layout, standing } from '../src/routes/stage/layout';
+import { contentOf } from '../src/features/meeting/stage/content';
+import { everybody, floorHolder, layout, standing } from '../src/features/meeting/stage/layout';
 
 const seat = (person: string | null, more: Partial<MediaParticipant> = {}): MediaParticipant => ({
   identity: `${person ?? 'room'}.x`,

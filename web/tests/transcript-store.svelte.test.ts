@@ -2,7 +2,7 @@
 import { flushSync } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { words } from '../mock/transcription';
-import { TranscriptStore } from '../src/routes/transcription/store.svelte';
+import { TranscriptStore } from '../src/features/recordings/transcription/store.svelte';
 import { stubServer } from './server';
 
 const URL = '/api/sessions/s/heard';

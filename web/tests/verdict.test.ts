@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { brokenVerdict, openVerdict, verdict } from '../mock/verdicts';
 import type { Answer } from '../src/lib/api/types';
-import { concernsOf, nextStep, type Situation } from '../src/routes/dossier/verdict';
+import { concernsOf, nextStep, type Situation } from '../src/features/verify/verdict';
 
 const calm = {
   disputes: 0,

@@ -3,9 +3,9 @@ import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { draftVoteView } from '../mock/draft';
 import type { Motion, SessionView } from '../src/lib/api/types';
-import { showsVotedText, type Draft } from '../src/lib/session/draft';
-import type { LiveSession } from '../src/lib/session/live.svelte';
-import { castBallot } from '../src/lib/session/signed-commands';
+import { showsVotedText, type Draft } from '../src/features/session/protocol/draft';
+import type { LiveSession } from '../src/features/session/protocol/live.svelte';
+import { castBallot } from '../src/features/session/protocol/signed-commands';
 
 type Change = (draft: Draft, motion: Motion) => unknown;
 

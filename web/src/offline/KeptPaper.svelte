@@ -1,10 +1,10 @@
 <!-- A kept paper in the usual reader. -->
 <script lang="ts">
   import { ApiError } from '$lib/api/client';
-  import { keptPicture, keptText, type KeptSummons } from '$lib/app/kept';
+  import { keptPicture, keptText, type KeptSummons } from '$features/notebook/app/kept';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/offline';
-  import Reader from '../routes/papers/Reader.svelte';
+  import Reader from '$features/documents/papers/Reader.svelte';
 
   let { paper, onback }: { paper: KeptSummons['papers'][number]; onback: () => void } = $props();
 

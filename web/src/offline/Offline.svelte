@@ -1,8 +1,8 @@
 <!-- Shows what this device keeps, and gives way to the real page as soon as the server answers. -->
 <script lang="ts">
   import { request } from '$lib/api/client';
-  import { device } from '$lib/app/device.svelte';
-  import { readKept } from '$lib/app/kept';
+  import { device } from '$features/notebook/app/device.svelte';
+  import { readKept } from '$features/notebook/app/kept';
   import { clock, day } from '$lib/i18n/format';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';

@@ -1,7 +1,7 @@
 <!-- A kept summons with its agenda and papers. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
-  import type { KeptSummons } from '$lib/app/kept';
+  import type { KeptSummons } from '$features/notebook/app/kept';
   import { clock, day, weekday } from '$lib/i18n/format';
   import Card from '$lib/ui/Card.svelte';
   import { t } from '$texts/vi/offline';

@@ -6,4 +6,4 @@ import Offline from './Offline.svelte';
 
 const begin = () => mount(Offline, { target: document.getElementById('app')! });
 if ('toSorted' in []) begin();
-else void import('$lib/polyfills').then(begin);
+else void import('$lib/browser/polyfills').then(begin);

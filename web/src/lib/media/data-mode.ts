@@ -1,5 +1,5 @@
 /** How much of the others' video a device receives, and what an hour of that costs. */
-import { Remembered } from '$lib/remembered.svelte';
+import { Remembered } from '$lib/state/remembered.svelte';
 import { megabytesPerHour } from './connection-quality';
 import type { JoinOptions } from './join-options';
 

@@ -12,7 +12,7 @@ import {
 } from 'livekit-client';
 import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
-import { Backoff } from '$lib/backoff';
+import { Backoff } from '$lib/api/backoff';
 import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { blur, BlurFailed } from './blur/choice.svelte';
 import { Camera } from './camera';

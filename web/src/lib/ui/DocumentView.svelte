@@ -3,8 +3,8 @@
   import { untrack } from 'svelte';
   import { getText } from '$lib/api/files';
   import { texts } from '$lib/i18n';
-  import { resource } from '$lib/resource.svelte';
-  import { textSize } from '$lib/text-size.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import { textSize } from '$lib/browser/text-size.svelte';
   import { desk } from '$texts/vi/desk';
   import { sanitizeHtml } from './sanitize';
 

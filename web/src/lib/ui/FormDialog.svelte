@@ -1,7 +1,7 @@
 <!-- A dialog with a form that runs one action. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { Action } from '$lib/action.svelte';
+  import { Action } from '$lib/state/action.svelte';
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';
   import ErrorText from './ErrorText.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';
-  import { chromeIntent, inApp, safariAddress } from '$lib/media/in-app';
+  import { chromeIntent, inApp, safariAddress } from '$lib/browser/in-app';
   import { inAppTexts } from '$texts/vi/in-app';
   import Banner from './Banner.svelte';
   import Button from './Button.svelte';

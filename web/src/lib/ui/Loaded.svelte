@@ -2,7 +2,7 @@
 <script lang="ts" generics="T">
   import type { Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
-  import type { Resource } from '$lib/resource.svelte';
+  import type { Resource } from '$lib/state/resource.svelte';
   import { ui } from '$texts/vi/ui';
   import Banner from './Banner.svelte';
   import Button from './Button.svelte';

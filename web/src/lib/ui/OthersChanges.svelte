@@ -1,6 +1,6 @@
 <!-- What somebody else saved while this form was open: conflicts to settle, and what was merged. -->
 <script lang="ts">
-  import type { Edit } from '$lib/edit.svelte';
+  import type { Edit } from '$lib/state/edit.svelte';
   import { t } from '$texts/vi/edit';
   import Button from './Button.svelte';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import CircleOff from '@lucide/svelte/icons/circle-off';
   import { texts } from '$lib/i18n';
-  import { inRehearsal } from '$lib/router.svelte';
+  import { inRehearsal } from '$lib/browser/router.svelte';
   import { ui } from '$texts/vi/ui';
   import Digits from './Digits.svelte';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import ALargeSmall from '@lucide/svelte/icons/a-large-small';
   import { texts } from '$lib/i18n';
-  import { textSize } from '$lib/text-size.svelte';
+  import { textSize } from '$lib/browser/text-size.svelte';
   import { later } from '$texts/vi/ui-later';
   import ToolButton from './ToolButton.svelte';
 

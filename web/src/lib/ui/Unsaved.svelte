@@ -1,7 +1,7 @@
 <!-- Asks before something written is lost by a link, the back button, or closing what holds it. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
-  import { router } from '$lib/router.svelte';
+  import { router } from '$lib/browser/router.svelte';
   import { later } from '$texts/vi/ui-later';
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';

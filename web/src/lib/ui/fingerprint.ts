@@ -1,6 +1,6 @@
 /** Keys and hashes as people compare them: capital hex in groups of four, as the server writes it. */
 import { groups } from '$lib/i18n/written';
-import { fromBase64url, sha256 } from '$lib/session/canonical';
+import { fromBase64url, sha256 } from '$lib/api/canonical';
 
 /** An installation's key as people read it to each other: `server/base/fingerprints.py`. */
 export async function fingerprint(spki: string): Promise<string> {

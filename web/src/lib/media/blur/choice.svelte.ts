@@ -1,5 +1,5 @@
 /** Whether this device blurs its camera's background. The code for it is loaded on first use. */
-import { Remembered } from '$lib/remembered.svelte';
+import { Remembered } from '$lib/state/remembered.svelte';
 import type { Blurrer, Segmenter } from './blurrer';
 
 const KEY = 'blur';

@@ -1,0 +1,58 @@
+<!-- Phone and password, then the second factor. A reload in between comes back to the same step. -->
+<script lang="ts">
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import CodeStep from './CodeStep.svelte';
+  import EntryPage from './EntryPage.svelte';
+  import PasswordStep from './PasswordStep.svelte';
+  import type { FactorStep, Me } from '$lib/api/types';
+  import { self } from '$lib/state/me.svelte';
+  import { go, router } from '$lib/browser/router.svelte';
+
+  const KEPT = 'factor-step';
+  /** Has typed a code: perhaps there is something to offer before they go on. */
+  let entering = $state.raw<Me | null>(null);
+  let step = $state.raw<FactorStep | null>(recall());
+
+  function recall(): FactorStep | null {
+    try {
+      return JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as FactorStep | null;
+    } catch {
+      return null;
+    }
+  }
+
+  function keep(next: FactorStep | null) {
+    step = next;
+    if (next) sessionStorage.setItem(KEPT, JSON.stringify(next));
+    else sessionStorage.removeItem(KEPT);
+  }
+
+  function typed(me: Me) {
+    entering = me;
+    keep(null);
+  }
+
+  async function enter(me: Me) {
+    const wanted = new URLSearchParams(router.search).get('ve') ?? '/';
+    // Only ever a path of this site.
+    let path = /^\/(?!\/)/.test(wanted) ? wanted : '/';
+    if (path.startsWith('/phien/'))
+      path = await import('./onward').then((it) => it.onward(path)).catch(() => path);
+    keep(null);
+    entering = null;
+    self.take(me);
+    go(path, { replace: true });
+  }
+</script>
+
+<EntryPage>
+  <Lazy
+    of={() => import('./ExtraSteps.svelte')}
+    given={{ step, entering, onback: () => keep(null), onenter: enter }}
+  />
+  {#if !step && !entering}
+    <PasswordStep onstep={keep} />
+  {:else if step && !step.enrol}
+    <CodeStep {step} onback={() => keep(null)} onenter={typed} />
+  {/if}
+</EntryPage>

@@ -1,0 +1,327 @@
+<!-- The dialog that edits a member, and issues an invitation, a card of codes or a reset. -->
+<script lang="ts">
+  import CreditCard from '@lucide/svelte/icons/credit-card';
+  import KeyRound from '@lucide/svelte/icons/key-round';
+  import MailOpen from '@lucide/svelte/icons/mail-open';
+  import Trash from '@lucide/svelte/icons/trash-2';
+  import { untrack } from 'svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import { del, get, post, put } from '$lib/api/client';
+  import type { Card, Invitation, Member } from '$lib/api/types';
+  import { Edit } from '$lib/state/edit.svelte';
+  import { texts } from '$lib/i18n';
+  import { isGeneratedNumber } from '$lib/i18n/phone';
+  import { self } from '$lib/state/me.svelte';
+  import { go } from '$lib/browser/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Dialog from '$lib/ui/Dialog.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Unsaved from '$lib/ui/Unsaved.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
+  import { convene } from '$texts/vi/convene';
+  import { t as roster } from '$texts/vi/roster';
+  import StepUp from '../identity/StepUp.svelte';
+  import { dayInWords, localTime } from '$features/session/agenda';
+  import CardDialog from './CardDialog.svelte';
+  import InvitationLink from './InvitationLink.svelte';
+  import MemberEffects from './MemberEffects.svelte';
+  import { CHOICES, describeChange, memberBody, memberForm } from './member-form';
+  import { permissionsOver } from './permissions';
+
+  interface Props {
+    cell: string;
+    member: Member | null;
+    onclose: () => void;
+    onsaved: () => void;
+  }
+  let { cell, member, onclose, onsaved }: Props = $props();
+  const t = texts(convene);
+  // The dialog lives for one member.
+  const first = untrack(() => member);
+  const edit = new Edit(first, {
+    formOf: memberForm,
+    reload: async () =>
+      (await get(`/api/cells/${cell}/members`)).members.find(({ id }) => id === first?.id),
+    describe: describeChange,
+  });
+  const form = $derived(edit.form);
+  const powers = first && permissionsOver(first, self.me);
+  const action = new Action({ stepUp: true });
+
+  let card = $state.raw<Card | null>(null);
+  let invitation = $state.raw<Invitation | null>(null);
+  let resetting = $state(false);
+  let reason = $state('');
+  let announcement = $state('');
+
+  let number = $state(first?.phone ?? '');
+  const dirty = $derived(edit.dirty);
+  let unsaved = $state<Unsaved>();
+  let effects = $state<MemberEffects>();
+  let deleting = $state(false);
+
+  const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
+  /** A date that cannot be read would be saved as none. */
+  const unreadable = $state({ admitted: false, official: false, left: false });
+  const leavesLater = $derived(form.left_at > localTime(new Date()));
+
+  /** Saves and amends the summonses, unless a warning must be read first. */
+  async function saved(): Promise<boolean> {
+    if (
+      unreadable.admitted ||
+      unreadable.left ||
+      (unreadable.official && form.kind === 'official')
+    ) {
+      action.error = roster('unreadable');
+      return false;
+    }
+    if (!(await effects?.accepted())) return false;
+    await edit.save(async (sent, read) => {
+      const body = memberBody(sent);
+      if (!read) return void (await post(`/api/cells/${cell}/members`, body));
+      const stored = await put(`/api/members/${read.id}`, { ...body, revision: read.revision });
+      number = stored.phone;
+      return stored;
+    });
+    await effects?.amend();
+    return true;
+  }
+
+  const save = () =>
+    action.run(async () => {
+      if (!(await saved())) return;
+      if (!form.left_at || first?.id !== self.me?.member_id) return onsaved();
+      // The cell's pages are closed to somebody who has left it.
+      await self.load();
+      go('/', { replace: true });
+    });
+
+  /** Card, invitation and reset are for the member as written here. */
+  const issue = () =>
+    action.run(async () => {
+      if (dirty && !(await saved())) return;
+      card = await post(`/api/members/${member?.id}/card`);
+    });
+
+  const invite = () =>
+    action.run(async () => {
+      if (dirty && !(await saved())) return;
+      invitation = await post(`/api/members/${member?.id}/invitation`);
+    });
+
+  const requestAccount = () =>
+    action.run(async () => {
+      if (dirty && !(await saved())) return;
+      const asked = await post(`/api/members/${member?.id}/account-request`);
+      if (asked.account_waits || asked.control !== 'manages') go('/de-nghi');
+      else onsaved();
+    });
+
+  const reset = () =>
+    action.run(async () => {
+      if (reason.trim().length < 3) {
+        action.error = t('member.reset.missing');
+        return;
+      }
+      if (dirty && !(await saved())) return;
+      await post(`/api/members/${member?.id}/reset`, { reason: reason.trim() });
+      resetting = false;
+      announcement = t('member.reset.sent');
+    });
+
+  async function remove() {
+    await del(`/api/members/${member?.id}`);
+    onsaved();
+  }
+</script>
+
+{#if card}
+  <CardDialog {card} phone={number} onclose={onsaved} />
+{:else if invitation}
+  <InvitationLink {invitation} phone={number} onclose={onsaved} />
+{:else if deleting && member}
+  <FormDialog
+    title={t('member.delete.sure', { name: member.name })}
+    act={t('member.delete')}
+    cancel={t('cancel')}
+    onact={remove}
+    onclose={() => (deleting = false)}
+  >
+    <p>{t('member.delete.line')}</p>
+  </FormDialog>
+{:else}
+  <Dialog
+    wide
+    title={member ? t('member.title.edit', { name: member.name }) : t('member.title.new')}
+    onclose={() => unsaved?.before(onclose)}
+    onsubmit={save}
+  >
+    <div class="grid">
+      <Field label={t('member.name')} bind:value={form.name} autocomplete="off" required />
+      <CharacterNotice text={form.name} />
+      <Field
+        label={t('member.phone')}
+        hint={isGeneratedNumber(first?.phone ?? '')
+          ? t('member.phone.made', { number: first?.phone ?? '' })
+          : t('member.phone.hint')}
+        type="tel"
+        bind:value={form.phone}
+        autocomplete="off"
+      />
+      <Field
+        label={t('member.email')}
+        hint={t('member.email.hint')}
+        type="email"
+        bind:value={form.email}
+        autocomplete="off"
+      />
+      <Select label={t('member.kind')} bind:value={form.kind} options={CHOICES.kind} />
+      {#if leads}
+        <DateField
+          label={roster('admitted_on')}
+          bind:value={form.admitted_on}
+          bind:unreadable={unreadable.admitted}
+        />
+        {#if form.kind === 'official'}
+          <DateField
+            label={roster('official_on')}
+            bind:value={form.official_on}
+            bind:unreadable={unreadable.official}
+          />
+        {/if}
+      {/if}
+      <Select
+        label={t('member.temporary')}
+        bind:value={form.temporary}
+        options={CHOICES.temporary}
+      />
+      <Select
+        label={t('member.circumstance')}
+        bind:value={form.circumstance}
+        options={CHOICES.circumstance}
+      />
+      <!-- Two lines: a decoration's name is longer than a phone is wide. -->
+      <Field
+        label={t('member.honour')}
+        rows={2}
+        bind:value={form.honour}
+        placeholder={t('member.honour.hint')}
+      />
+      <DateField
+        label={t('member.left_at')}
+        hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
+        bind:value={form.left_at}
+        bind:unreadable={unreadable.left}
+        error={leavesLater ? t('member.left_at.later') : ''}
+      />
+      {#if form.left_at}
+        <Select
+          label={t('member.left_reason')}
+          options={CHOICES.left_reason}
+          bind:value={form.left_reason}
+        />
+        {#if leads && form.left_reason === 'transferred'}
+          <Field
+            label={roster('transferred_to')}
+            hint={roster('transferred_to.hint')}
+            bind:value={form.transferred_to}
+            maxlength={160}
+          />
+        {/if}
+      {/if}
+      <Checkboxes
+        label={t('member.standing')}
+        options={CHOICES.standing}
+        bind:chosen={form.standing}
+      />
+    </div>
+    {#if member && !member.left_at}
+      <div class="services">
+        {#if member.account_waits || member.control === 'shares'}
+          <Button small busy={action.busy} onclick={requestAccount}>{t('member.account')}</Button>
+        {/if}
+        {#if !member.has_factor && powers?.invite}
+          <Button small kind="quiet" busy={action.busy} onclick={invite}>
+            {#snippet icon()}<MailOpen size={20} />{/snippet}
+            {t('member.invite')}
+          </Button>
+        {/if}
+        {#if powers?.card}
+          <Button small kind="quiet" busy={action.busy} onclick={issue}>
+            {#snippet icon()}<CreditCard size={20} />{/snippet}
+            {t('member.card')}
+          </Button>
+        {/if}
+        {#if powers?.leads}
+          <Button small kind="quiet" onclick={() => (resetting = !resetting)}>
+            {#snippet icon()}<KeyRound size={20} />{/snippet}
+            {t('member.reset')}
+          </Button>
+        {/if}
+        {#if !member.roles.length}
+          <Button small kind="quiet" onclick={() => (deleting = true)}>
+            {#snippet icon()}<Trash size={20} />{/snippet}
+            {t('member.delete')}
+          </Button>
+        {/if}
+      </div>
+      {#if !powers?.card}
+        <p class="second">{t(powers?.leads ? 'member.card.above' : 'member.card.leaders')}</p>
+      {/if}
+      {#if resetting}
+        <div class="reset">
+          <Field
+            label={t('member.reset.reason')}
+            hint={t('member.reset.help')}
+            bind:value={reason}
+          />
+          <Button small busy={action.busy} onclick={reset}>{t('member.reset')}</Button>
+        </div>
+      {/if}
+    {/if}
+    {#if announcement}<p role="status"><b>{announcement}</b></p>{/if}
+    <OthersChanges {edit} />
+    <MemberEffects
+      bind:this={effects}
+      {cell}
+      memberId={member?.id ?? null}
+      change={{ member: memberBody(form) }}
+    />
+    <ErrorText text={action.error} />
+    {#snippet foot()}
+      <Button onclick={onclose}>{t('cancel')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}>{t('save')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
+<Unsaved bind:this={unsaved} when={() => dirty && !action.busy} />
+<StepUp {action} />
+
+<style>
+  .grid {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+    align-items: start;
+    gap: 16px;
+  }
+  .services {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .reset {
+    display: flex;
+    flex-direction: column;
+    align-items: flex-start;
+    gap: 10px;
+    padding: 16px;
+    border-radius: var(--r-control);
+    background: var(--sunken);
+  }
+</style>

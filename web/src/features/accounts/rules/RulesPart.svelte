@@ -1,0 +1,142 @@
+<!-- The rules in force, each with its source and how sure we are; the unsure ones first. An
+     administrator writes down what a body decided about them. -->
+<script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { get } from '$lib/api/client';
+  import type { RuleListed } from '$lib/api/types';
+  import BodyPicker from '../bodies/BodyPicker.svelte';
+  import { lookUp, texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
+  import { self } from '$lib/state/me.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import Rows from '$lib/ui/Rows.svelte';
+  import { admin } from '$texts/vi/admin';
+  import { t as inTree } from '$texts/vi/rulings';
+  import { matchesText } from '$lib/i18n/search';
+  import { isConfirmed } from './thresholds.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import RulingDialog, { type Paper } from './RulingDialog.svelte';
+  import { loadRules } from './ruling-routes';
+  import { BAR_RULES, METHOD_RULE } from './secret-ruling';
+
+  let { readonly = false }: { readonly?: boolean } = $props();
+
+  const t = texts(admin);
+  const choosing = $derived(!readonly && Boolean(self.me?.has_bodies));
+  const tree = resource(() => (choosing ? get('/api/admin/bodies') : null));
+  const bodies = $derived(tree.value?.bodies ?? []);
+  let bodyId = $derived(bodies[0]?.id ?? '');
+  const rules = resource(() => (choosing && !bodyId ? null : loadRules(bodyId)), { clear: true });
+  let wanted = $state('');
+  let deciding = $state.raw<RuleListed | null>(null);
+  let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
+  const all = $derived(rules.value?.rules ?? []);
+  const bars = $derived(
+    deciding?.key === METHOD_RULE ? all.filter((one) => BAR_RULES.includes(one.key)) : [],
+  );
+  /** Four rules make one kind of decision and share its note: which of the four this is. */
+  const aspect = (rule: RuleListed) =>
+    lookUp(admin, `rules.of.${/^decision\..*\.(\w+)$/.exec(rule.key)?.[1]}`) ?? '';
+  const shown = $derived(
+    all
+      .filter((one) => matchesText(`${one.note} ${one.words} ${one.source} ${one.key}`, wanted))
+      .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b))),
+  );
+</script>
+
+<ErrorText text={tree.error} />
+{#if bodies.length > 1}<BodyPicker label={inTree('body')} {bodies} bind:value={bodyId} />{/if}
+<Loaded of={rules}>
+  {#snippet children(value)}
+    <p>
+      <b>{t('rules.version', { version: value.version })}</b>.
+      {t('rules.to_confirm', { n: value.rules.filter((rule) => !isConfirmed(rule)).length })}.
+    </p>
+    <Field label={t('rules.filter')} type="search" bind:value={wanted} />
+    {#if !shown.length}
+      <p class="second" role="status">{t('rules.not_found', { text: wanted.trim() })}</p>
+    {/if}
+    <Rows>
+      {#each shown as rule (rule.key)}
+        <li>
+          <div>
+            <b>{rule.note}</b>
+            <span class="meta">
+              {t(rule.confidence === 'decided' ? 'rules.by' : 'rules.source', {
+                source: rule.source,
+              })}. {t('rules.since', { day: day(rule.effective_from) })}.
+              {#if rule.body_name}
+                {inTree(rule.binding ? 'from.binding' : 'from', { body: rule.body_name })}
+              {:else if rule.binding}
+                {inTree('binding')}
+              {/if}
+            </span>
+            {#each rule.rulings as ruling (ruling.id)}
+              {#if ruling.yields || ruling.coming}
+                <span class="meta">
+                  {#if ruling.yields}<b>{inTree('yields')}</b>{/if}
+                  {t('ruling.line', {
+                    value: ruling.words,
+                    day: day(ruling.effective_from),
+                    source: ruling.source,
+                  })}
+                </span>
+              {/if}
+            {/each}
+          </div>
+          <span class="value">
+            {#if aspect(rule)}<span class="meta">{aspect(rule)}</span>{/if}
+            {rule.words}
+          </span>
+          <Chip kind={isConfirmed(rule) ? 'quiet' : 'warn'}>
+            {#snippet icon()}{#if isConfirmed(rule)}<Check size={18} />{:else}<TriangleAlert
+                  size={18}
+                />{/if}{/snippet}
+            {lookUp(admin, `confidence.${rule.confidence}`)}
+          </Chip>
+          {#if rule.open_to && !readonly}
+            <Button small kind="quiet" onclick={() => (deciding = rule)}>
+              {t('ruling.title')}<span class="sr"> {rule.note} {aspect(rule)}</span>
+            </Button>
+          {/if}
+        </li>
+      {/each}
+    </Rows>
+  {/snippet}
+</Loaded>
+{#if deciding}
+  <RulingDialog
+    {bodyId}
+    bodyName={bodies.find((one) => one.id === bodyId)?.name ?? ''}
+    canBind={rules.value?.can_bind ?? false}
+    rule={deciding}
+    {bars}
+    unsure={all.filter(
+      (one) => !isConfirmed(one) && one.open_to && one !== deciding && !bars.includes(one),
+    )}
+    {aspect}
+    bind:paper
+    onruled={(answer) => {
+      rules.value = answer;
+      deciding = null;
+    }}
+    onclose={() => (deciding = null)}
+  />
+{/if}
+
+<style>
+  .value {
+    display: grid;
+    max-width: 280px;
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .value .meta {
+    font-weight: 400;
+  }
+</style>

@@ -1,0 +1,74 @@
+<!-- Signs in as a person of the demo. With `?tour=`, it then waits until that tour is ready. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import { saveJoinOptions } from '$lib/media/join-options';
+  import { resource } from '$lib/state/resource.svelte';
+  import { router } from '$lib/browser/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { START_PAGE, tour } from './current-tour';
+  import { language, pageOf, ROLES, t } from './tour';
+
+  let { phone }: { phone: string } = $props();
+  const query = new URLSearchParams(router.search);
+  const role = ROLES.find((role) => role === query.get('tour'));
+  const action = new Action();
+  let requestId = $state('');
+
+  const status = resource(() => (requestId ? get('/api/demo/tour') : null), { clear: true });
+  const problem = $derived.by(() => {
+    if (status.value && status.value.id !== requestId) return t('replaced');
+    if (status.value?.state === 'failed') return t('failed', { error: status.value.error ?? '' });
+    return action.error;
+  });
+  status.poll(() => !problem && 500, { whileHidden: true });
+
+  // `location.replace` loads the page anew, which forgets whoever was signed in here before.
+  const enter = () =>
+    action.run(async () => {
+      await post('/api/demo/sign-in', { phone });
+      if (role) requestId = (await post('/api/demo/tour', { role })).id;
+      else location.replace('/');
+    });
+
+  $effect(() => {
+    const ready = status.value;
+    if (ready?.state !== 'ready' || problem) return;
+    tour.value = ready;
+    // The visitor is recorded only after switching on camera or microphone.
+    saveJoinOptions(ready.session_id ?? '', { camera: false, microphone: false, pictures: true });
+    requestId = '';
+    location.replace(pageOf(ready));
+  });
+
+  onMount(() => {
+    language.value = query.get('lang') === 'vi' ? 'vi' : 'en';
+    tour.forget();
+    void enter();
+  });
+</script>
+
+<main class="page" lang={language.value}>
+  {#if problem}
+    <ErrorText text={problem} />
+    <Button kind="primary" busy={action.busy} onclick={enter}>{t('retry')}</Button>
+  {:else if role}
+    <h1>{t(role === 'officer' ? 'preparing.officer' : 'preparing')}</h1>
+    <progress aria-label={t('step.loading')}></progress>
+    <p class="second">{t('preparing.why')}</p>
+    <ErrorText text={status.error} />
+  {/if}
+  <a href={START_PAGE}>{t('startPage')}</a>
+</main>
+
+<style>
+  main {
+    justify-content: center;
+  }
+  progress {
+    width: 100%;
+    accent-color: var(--red);
+  }
+</style>

@@ -1,0 +1,224 @@
+<!-- Explains the current step of a tour, and names and rings the button to press. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import type { DemoTour, SessionView } from '$lib/api/types';
+  import { openSessions } from '$features/session/protocol/open-sessions';
+  import { resource } from '$lib/state/resource.svelte';
+  import { router } from '$lib/browser/router.svelte';
+  import { START_PAGE } from './current-tour';
+  import * as steps from './steps';
+  import { entryLink, language, pageOf, ROLES, t, type TextKey } from './tour';
+
+  const REFRESH_MS = 150;
+  /** Warnings that the demo itself causes, by the code of the verdict's ground. */
+  const NOTES: Partial<Record<string, TextKey>> = {
+    same_day: 'note.sameDay',
+    sample_camera: 'note.simulated',
+    sample_microphone: 'note.simulated',
+  };
+
+  let { tour, onend }: { tour: DemoTour; onend: () => void } = $props();
+  let step = $state.raw<steps.Step>({ name: 'loading', number: 0 });
+  let sentence = $state('');
+  let button = $state.raw<HTMLElement>();
+  let label = $state('');
+  let height = $state(0);
+  let strip: HTMLElement;
+  let furthest = 0;
+
+  const name = $derived(step.name);
+  const total = $derived(steps.STEP_COUNT[tour.role]);
+  const headingEnd = $derived(sentence.indexOf(':') + 1);
+  const demo = resource(() => get('/api/demo/people'));
+  const verdict = resource(() =>
+    tour.role === 'officer' ? get(`/api/officer/sessions/${tour.session_id}/verdict`) : null,
+  );
+  const notes = $derived.by(() => {
+    const answers = verdict.value?.answers;
+    if (!answers || name !== 'verdict') return [];
+    const warnings = [...answers.intact.grounds, ...answers.witnesses.grounds].filter(
+      ({ tone }) => tone !== 'good' && tone !== 'info',
+    );
+    const causes = new Set(warnings.flatMap(({ code }) => NOTES[code] ?? []));
+    const translated = (['lawful', 'intact', 'witnesses'] as const).map(
+      (question) => `${t(question)} ${t(`answer.${answers[question].tone}`)}`,
+    );
+    return [translated.join(' '), ...[...causes].map((cause) => t(cause))];
+  });
+
+  function currentStep(view?: SessionView | null): steps.Step {
+    if (router.path === `/phien/${tour.session_id}/ky`) return steps.signingStep();
+    if (router.path !== pageOf(tour).split('?')[0]) return { name: 'away', number: 0 };
+    if (tour.role === 'officer') return steps.officerStep(furthest);
+    if (!view) return { name: 'loading', number: 0 };
+    if (['abandoned', 'adjourned'].includes(view.stage)) return { name: 'stopped', number: 0 };
+    return tour.role === 'chair' ? steps.chairStep(view) : steps.memberStep(view);
+  }
+
+  // The screens know nothing of the tour, so the strip looks at them again and again.
+  $effect(() => {
+    let timer = setTimeout(function refresh() {
+      timer = setTimeout(refresh, REFRESH_MS);
+      if (steps.findVisible('.bar .busy')) return; // one press can give several commands
+      const view = [...openSessions].find((live) => live.session === tour.session_id)?.view;
+      step = steps.factorStep() ?? currentStep(view);
+      furthest = Math.max(furthest, step.number);
+      sentence = t(`step.${step.name}`, view ? steps.factsOf(view) : {});
+      button = step.button ? steps.findVisible(step.button) : undefined;
+      label = button && !button.ariaDisabled ? button.innerText.trim() : '';
+    });
+    return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    const ringed = button;
+    ringed?.setAttribute('data-tour-target', '');
+    return () => ringed?.removeAttribute('data-tour-target');
+  });
+
+  $effect(() => {
+    if (name === 'playback') steps.findVisible('.player')?.scrollIntoView({ block: 'center' });
+    // A button further away stays where it is, because what the step explains is above it.
+    else if (button && button.getBoundingClientRect().top < 1.25 * innerHeight)
+      button.scrollIntoView({ block: 'nearest' });
+  });
+
+  $effect(() => {
+    const root = document.documentElement;
+    root.classList.add('touring');
+    root.style.setProperty('--tour-height', `${height}px`);
+    return () => root.classList.remove('touring');
+  });
+
+  /** A modal dialog makes the strip inert, so a press on it reaches only the page's root. */
+  function pressBehindDialog({ target, clientX: x, clientY: y }: MouseEvent) {
+    if (target !== document.documentElement) return;
+    for (const control of strip.querySelectorAll<HTMLElement>('a, button')) {
+      const { left, right, top, bottom } = control.getBoundingClientRect();
+      if (left <= x && x < right && top <= y && y < bottom) control.click();
+    }
+  }
+</script>
+
+<svelte:window onclick={pressBehindDialog} />
+
+<aside
+  bind:this={strip}
+  aria-label="Demo"
+  lang={language.value}
+  data-step={name}
+  bind:offsetHeight={height}
+>
+  <a class="demo" href={START_PAGE} title={t('startPage')}>Demo</a>
+  <p role="status">
+    <b>
+      {#if step.number}{t('progress', { step: step.number, total })} ·{/if}
+      {sentence.slice(0, headingEnd)}
+    </b>
+    {sentence.slice(headingEnd)}
+    {#if label}
+      {t('press')} <button class="named" onclick={() => button?.click()}>{label}</button>.
+    {:else if name === 'away'}
+      <a href={pageOf(tour)}>{t('return')}</a>
+    {/if}
+    <span class="note">{notes.join(' ')}</span>
+  </p>
+  <nav aria-label={t('tours')}>
+    {#each ROLES as role (role)}
+      {@const person = demo.value?.people.find((person) => person.tour === role)}
+      {#if person}
+        <a href={entryLink(person, role)} aria-current={role === tour.role} data-tour-role={role}>
+          {t(role)}
+        </a>
+      {/if}
+    {/each}
+  </nav>
+  <button onclick={onend}>{t('hide')}</button>
+</aside>
+
+<style>
+  aside {
+    position: sticky;
+    top: 0;
+    z-index: 20;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 2px 16px;
+    min-height: 44px;
+    padding: 2px var(--side);
+    border-bottom: 2px solid var(--gold);
+    background: var(--sunken);
+    font-size: 0.9375rem;
+    line-height: 1.25;
+  }
+  p {
+    flex: 1;
+  }
+  .note {
+    display: block;
+    color: var(--ink-2);
+  }
+  .demo {
+    color: var(--gold-ink);
+    font-weight: 600;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink-2);
+    font: inherit;
+    cursor: pointer;
+  }
+  .named {
+    color: var(--red-ink);
+    text-decoration: underline;
+    font-weight: 600;
+  }
+  nav {
+    display: flex;
+    padding: 2px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-small);
+    background: var(--surface);
+  }
+  nav a {
+    padding: 5px 10px;
+    border-radius: var(--r-chip);
+    color: var(--ink-2);
+    text-decoration: none;
+  }
+  nav a[aria-current='true'] {
+    background: var(--ink);
+    color: var(--surface);
+  }
+  @media (max-width: 799px) {
+    aside {
+      flex-wrap: wrap;
+      column-gap: 4px;
+      padding: 4px 10px;
+      font-size: 0.875rem;
+    }
+    nav a {
+      padding-inline: 6px;
+    }
+    /* Room for three lines, so that the screen below does not move with each step. */
+    p {
+      order: 1;
+      flex-basis: 100%;
+      min-height: 3.75em;
+    }
+  }
+  :global(.touring [data-tour-target]) {
+    outline: 3px solid var(--gold);
+    outline-offset: 3px;
+    scroll-margin: 110px; /* clear of the strip and of the bottom bar */
+  }
+  /* A modal dialog is drawn above everything, so it has to leave the strip's place free. */
+  :global(.touring #app dialog),
+  :global(.touring #app dialog::backdrop) {
+    top: var(--tour-height);
+    max-height: calc(100% - var(--tour-height));
+  }
+</style>

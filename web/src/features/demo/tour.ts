@@ -1,0 +1,32 @@
+/** The visitor's language, and the addresses between the demo's host names. */
+import type { DemoPerson, DemoTour } from '$lib/api/types';
+import { interpolate, type Value } from '$lib/i18n';
+import { Remembered } from '$lib/state/remembered.svelte';
+import { demo as en } from '$texts/en/demo';
+import { demo as vi } from '$texts/vi/demo';
+import { START_PAGE } from './current-tour';
+
+export type Role = DemoTour['role'];
+export type TextKey = keyof typeof vi;
+export const ROLES: readonly Role[] = ['chair', 'member', 'officer'];
+
+export const language = new Remembered<'en' | 'vi'>(
+  'demo-language',
+  navigator.language.startsWith('vi') ? 'vi' : 'en',
+);
+
+export const t = (key: TextKey, params?: Record<string, Value>) =>
+  interpolate((language.value === 'vi' ? vi : en)[key], params);
+
+/** Each person has a host name of their own, so the link carries the language along. */
+export const entryLink = (person: DemoPerson, role?: Role) =>
+  new URL(
+    `${START_PAGE}/${person.phone}?lang=${language.value}${role ? `&tour=${role}` : ''}`,
+    person.url,
+  ).href;
+
+/** The page on which a tour takes place. */
+export function pageOf({ role, session_id, vote_at }: DemoTour): string {
+  if (role === 'officer') return `/ho-so/${session_id}?luc=${Date.parse(vote_at ?? '')}`;
+  return `/phien/${session_id}/${role === 'chair' ? 'chu-tri' : 'phong'}`;
+}

@@ -1,0 +1,45 @@
+<!-- The place "Văn bản": the signed documents that the reader may see, the newest first. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { cell } from '$lib/state/cell.svelte';
+  import { texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { cellPages } from '$texts/vi/cell-pages';
+  import { named } from './issuing/issued';
+  import CellPage from '$lib/ui/CellPage.svelte';
+  import LinkRows from '$lib/ui/LinkRows.svelte';
+  import { byYear } from '$features/session/years';
+
+  const t = texts(cellPages);
+  const signed = resource(() => get('/api/me/documents'));
+  const documents = $derived(
+    signed.value?.documents.filter((one) => cell.lists(one.cell_id)) ?? [],
+  );
+</script>
+
+<CellPage title={t('documents')}>
+  {#snippet acts()}
+    {#if cell.leads}<Button small href="/tong-ket">{t('review')}</Button>{/if}
+  {/snippet}
+  <Loaded of={signed}>
+    {#snippet children()}
+      {#each byYear(documents, (one) => one.held_at) as [year, rows] (year)}
+        <LinkRows
+          title={t('documents.year', { year })}
+          {rows}
+          href={(one) => `/phien/${one.session_id}/van-ban/${one.name}`}
+        >
+          {#snippet children(one)}
+            <b>{named(one)}</b>
+            <span class="meta">{one.session_title}, {day(one.held_at)}</span>
+          {/snippet}
+        </LinkRows>
+      {:else}
+        <p class="second">{t('documents.none')}</p>
+      {/each}
+    {/snippet}
+  </Loaded>
+</CellPage>

@@ -1,0 +1,48 @@
+<!-- The bar of a closed session's page: what is still to be written, signed or delivered. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import type { SessionView } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock, day } from '$lib/i18n/format';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import NextStepBar from '$lib/ui/NextStepBar.svelte';
+  import { desk } from '$texts/vi/desk';
+  import { signingStep } from '$features/documents/issuing/signing-step';
+
+  let { id, delivery }: { id: string; delivery: SessionView['delivery'] } = $props();
+  const t = texts(desk);
+  const issued = resource(() => get(`/api/sessions/${id}/issued`));
+  const owed = $derived(signingStep(issued.value));
+  issued.poll(() => (issued.value?.sealing ? 2000 : 10_000));
+  const list = $derived(`/phien/${id}/van-ban`);
+  const { title, detail, refused } = $derived.by(() => {
+    const plain = (title: string, detail: string) => ({ title, detail, refused: false });
+    const due = issued.value?.due_at;
+    if (delivery.review?.asks) return plain(t('after.step.correct'), t('after.step.correct.line'));
+    if (delivery.error && !delivery.receipt)
+      return { title: t('after.step.retry'), detail: t('after.receipt.none'), refused: true };
+    if (owed && owed.kind !== 'signed')
+      return plain(
+        t(`after.step.${owed.kind}`, { titles: owed.titles, name: owed.signer }),
+        due ? t('after.step.due', { time: clock(due), day: day(due) }) : '',
+      );
+    if (!delivery.receipt) return plain(t('after.step.wait'), t('after.step.wait.line'));
+    if (owed) return plain(t('after.step.signed'), t('after.step.done.line'));
+    return plain(t('after.step.done'), t('after.step.done.line'));
+  });
+</script>
+
+<NextStepBar label={t('after.step')} {title} {detail} {refused}>
+  {#snippet step()}
+    {#if delivery.review?.asks}
+      <!-- The answer is written on this page. -->
+    {:else if owed?.kind === 'sign'}
+      <Button kind="primary" href="/phien/{id}/ky">{t('after.sign.one')}</Button>
+    {:else if owed?.kind === 'write'}
+      <Button kind="primary" href="{list}/{owed.first}">{t('after.sign')}</Button>
+    {:else}
+      <Button href={list}>{t('after.signed')}</Button>
+    {/if}
+  {/snippet}
+</NextStepBar>

@@ -1,0 +1,175 @@
+<!-- The console of chair and secretary: its connection, what this device signs, and its dialogs. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { needsStepUp, ApiError, errorMessage } from '$lib/api/client';
+  import { self } from '$lib/state/me.svelte';
+  import { router } from '$lib/browser/router.svelte';
+  import { checkIn, LogNotLoaded } from '$features/session/protocol/signed-commands';
+  import { certifiedKey } from '$features/session/protocol/keys';
+  import { acquireSession } from '$features/session/protocol/connections.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import RecordingChip from '$lib/ui/RecordingChip.svelte';
+  import { t } from '$texts/vi/chair';
+  import ScoreDialog from '$features/notebook/score/ScoreDialog.svelte';
+  import { isOver } from '$features/session/sessions';
+  import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import VoteSheet from '$features/session/vote/VoteSheet.svelte';
+  import { beginEditing } from '../resolution/unsaved.svelte';
+  import MatterDialog from '$features/secret_ballots/paper/MatterDialog.svelte';
+  import AskDialog from './AskDialog.svelte';
+  import { ConsoleController } from '$features/session/console/controller.svelte';
+  import Frame from './Frame.svelte';
+  import LeaveDialog from './LeaveDialog.svelte';
+  import { joinMedia } from './media.svelte';
+  import PersonDialog from './PersonDialog.svelte';
+  import PresencePrompt from './PresencePrompt.svelte';
+  import StandingDialog from './StandingDialog.svelte';
+  import { thresholds } from '$features/accounts/rules/thresholds.svelte';
+
+  let { id, secretary = false }: { id: string; secretary?: boolean } = $props();
+
+  // The page is made anew for another session, so the first id is the one.
+  // svelte-ignore state_referenced_locally
+  const session = id;
+  const { live, leave } = acquireSession(session, self.me?.account_id ?? '');
+  const media = joinMedia(live);
+  const DIALOGS = {
+    matter: MatterDialog,
+    standing: StandingDialog,
+    person: PersonDialog,
+    score: ScoreDialog,
+  };
+
+  // Two acts are signed on this device, and one opens the editor, so they are not merely sent.
+  const controller = new ConsoleController(live, (act) => {
+    if (act.command === 'check-in') present();
+    else if (act.command === 'cast-ballot' || act.command === 'show-slip') casting = true;
+    else if (act.command === 'edit-draft') beginEditing(live, String(act.body.item));
+    else return false;
+    return true;
+  });
+  thresholds.load();
+
+  let leaving = $state(false);
+  const ended = $derived(!!live.view && isOver(live.view));
+  const asked = $derived(live.view?.chair_asked_until ?? null);
+
+  let casting = $state(false);
+  /** The chair has a vote to lead: the ballot closes as soon as the log has it. */
+  const ballot = $derived(live.view?.motion?.my_ballot_seq);
+  $effect(() => {
+    if (ballot && untrack(() => controller.chairs)) casting = false;
+  });
+
+  // Who has handed over the chair may go back to the room.
+  const holding = $derived(
+    !!live.view?.my_roles.some((one) => /^(chair|secretary)$/.test(one)) && !ended,
+  );
+  $effect(() => {
+    if (holding) return router.hold(() => (leaving = true));
+  });
+
+  // The device's key is made while waiting, so that the roll call is one tap.
+  let prepared = false;
+  $effect(() => {
+    if (prepared || !live.view?.me || live.view.device_certified || ended) return;
+    prepared = true;
+    untrack(() => {
+      certifiedKey(session, live.account, live.view?.my_keys).catch((error: unknown) => {
+        if (!(error instanceof ApiError)) controller.refused = errorMessage(error);
+      });
+    });
+  });
+  $effect(() => leave);
+
+  const onfactor = (then: () => void) => (controller.action.awaitingStepUp = then);
+
+  function present() {
+    if (controller.view.mode === 'in_room')
+      return controller.do('mark-in-room', { person: controller.view.me });
+    const sign = () =>
+      checkIn(live, self.installation?.id ?? '').catch((error: unknown) => {
+        if (needsStepUp(error)) throw error;
+        controller.refused =
+          error instanceof LogNotLoaded ? t('console.not_yet') : errorMessage(error);
+      });
+    if (self.fresh(live.now())) void controller.action.run(sign, 'check-in');
+    else controller.action.awaitingStepUp = present;
+  }
+</script>
+
+<svelte:head>
+  <title>{live.view ? `${live.view.cell_name}, ${live.view.title}` : t('console.loading')}</title>
+</svelte:head>
+
+{#snippet above()}
+  <div class="above">
+    {#if live.view && live.view.mode !== 'in_room'}
+      <RecordingChip state={live.view.recorder.state} plain />
+    {/if}
+    <span>{live.view?.cell_name ?? ''}</span>
+  </div>
+{/snippet}
+
+{#if live.refused}
+  <main class="page"><Banner urgent title={live.refused} /></main>
+{:else if !live.view}
+  <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
+{:else}
+  <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)}>
+    {#if live.view.motions.some((one) => one.box)}
+      {@const console = {
+        asked: casting && !!live.view.motion?.box,
+        onopened: () => (casting = false),
+      }}
+      <Lazy
+        of={() => import('$features/secret_ballots/Secret.svelte')}
+        given={{ live, media: media.room, above, onfactor, console }}
+      />
+    {/if}
+  </Frame>
+  {#if controller.asking}
+    {@const { kind } = controller.asking}
+    {@const Ask = kind in DIALOGS ? DIALOGS[kind as keyof typeof DIALOGS] : AskDialog}
+    {#key controller.asking}<Ask {controller} asking={controller.asking} />{/key}
+  {/if}
+  {#if controller.form}<controller.form.Form
+      {controller}
+      {...controller.form.given}
+      onclose={() => (controller.form = null)}
+    />{/if}
+  {#if asked && controller.chairs}
+    <PresencePrompt
+      until={asked}
+      seats={media.room?.seats ?? []}
+      onanswer={() => controller.do('answer')}
+    />
+  {/if}
+  {#if leaving}<LeaveDialog {controller} onclose={() => (leaving = false)} />{/if}
+  {#if casting && live.view.motion && !live.view.motion.box}
+    <!-- A vote that is repeated is another one. -->
+    {#key live.view.motion.id}
+      <VoteSheet
+        sought
+        {live}
+        motion={live.view.motion}
+        {above}
+        onclose={() => (casting = false)}
+        {onfactor}
+        onread={(document) => window.open(`/phien/${session}/tai-lieu/${document.id}`, '_blank')}
+      />
+    {/key}
+  {/if}
+  <StepUp action={controller.action} />
+{/if}
+
+<style>
+  .above {
+    display: flex;
+    align-items: center;
+    gap: 24px;
+    height: 100%;
+    padding: 0 var(--side);
+  }
+</style>

@@ -1,0 +1,99 @@
+<!-- The one panel that a rail has opened. -->
+<script lang="ts">
+  import X from '@lucide/svelte/icons/x';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { t } from '$texts/vi/chair';
+  import InConsole from '../followup/InConsole.svelte';
+  import PapersPanel from '$features/documents/papers/PapersPanel.svelte';
+  import AgendaColumn from './AgendaColumn.svelte';
+  import Chat from './Chat.svelte';
+  import type { ConsoleController, PanelName } from '$features/session/console/controller.svelte';
+  import FloorQueue from './FloorQueue.svelte';
+  import PeopleColumn from './PeopleColumn.svelte';
+  import Scroll from './Scroll.svelte';
+
+  interface Props {
+    controller: ConsoleController;
+    live: LiveSession;
+    name: PanelName;
+  }
+  let { controller, live, name }: Props = $props();
+  const close = () => (controller.panel = null);
+
+  /** The focus comes here, and goes back to the button that opened the panel. */
+  function focused(panel: HTMLElement) {
+    const before = document.activeElement;
+    panel.focus({ preventScroll: true });
+    return () => {
+      const lost = document.activeElement === document.body;
+      if (before instanceof HTMLElement && (lost || panel.contains(document.activeElement)))
+        before.focus({ preventScroll: true });
+    };
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  class={['panel', { left: name === 'agenda' }]}
+  tabindex="-1"
+  {@attach focused}
+  onkeydown={(event) => {
+    if (event.key === 'Escape' && !document.querySelector('dialog[open]')) close();
+  }}
+>
+  <header>
+    <h2>{t(`panel.${name}`)}</h2>
+    <button aria-label={t('panel.close')} onclick={close}><X size={24} /></button>
+  </header>
+  <Scroll label={t(`panel.${name}`)}>
+    {#if name === 'agenda'}<AgendaColumn {controller} />
+    {:else if name === 'people'}<PeopleColumn {controller} />
+    {:else if name === 'queue'}<FloorQueue {controller} />
+    {:else if name === 'papers'}<PapersPanel {live} onshown={close} />
+    {:else if name === 'tasks'}<InConsole {controller} steps />
+    {:else}<Chat {controller} />{/if}
+  </Scroll>
+</div>
+
+<style>
+  .panel {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    width: 23rem;
+    border-inline: 1px solid var(--line);
+    background: var(--surface);
+    outline: none;
+  }
+  .left {
+    order: -1;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0 4px 0 20px;
+    border-bottom: 1px solid var(--line);
+  }
+  h2 {
+    font-size: 1.125rem;
+  }
+  button {
+    flex: none;
+    display: grid;
+    place-items: center;
+    width: 48px;
+    height: 48px;
+    border: 0;
+    background: none;
+  }
+  button:focus-visible {
+    outline-offset: -3px;
+  }
+  @container console (max-width: 56rem) {
+    .panel {
+      width: 100%;
+      border: 0;
+    }
+  }
+</style>

@@ -1,0 +1,67 @@
+<!-- Tells the console that a speaker is or was not heard, and offers to give the floor again. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { clock } from '$lib/i18n/format';
+  import Notice from '$features/recordings/late-speech/Notice.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { lengthOf, t } from '$texts/vi/late-speech';
+  import { isOver } from '$features/session/sessions';
+  import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { lastUnheard, unsentSpeech } from './unheard';
+
+  let { controller }: { controller: ConsoleController } = $props();
+  const view = $derived(controller.view);
+  const session = $derived(view.id);
+  /** A drop is known some seconds later, and its speech may be sent later still. */
+  const lately = $derived(
+    view.contributions?.some(
+      ({ ended_at }) => !ended_at || controller.now - Date.parse(ended_at) < 20_000,
+    ),
+  );
+  const ended = $derived(isOver(view));
+  const late = resource(() => {
+    void ended; // the close sets the deadline
+    return get(`/api/sessions/${session}/late-speech`);
+  });
+  const unsent = $derived(late.value && unsentSpeech(late.value, view.me));
+  const read = $state<Record<string, number>>({});
+  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read));
+  late.poll(() => (lately || unsent ? 5000 : !!drop && 20_000));
+</script>
+
+{#if unsent && late.value?.deadline_ms}
+  {@const names = unsent.people.map((one) => controller.name(one)).join(', ')}
+  <Notice
+    title={t('chairUnsent', { names, length: lengthOf(unsent.ms) })}
+    text={t('chairUnsentWhy', { time: clock(late.value.deadline_ms) })}
+  />
+{:else if drop && view.motion?.state !== 'open'}
+  {@const { person, to, holdsFloor } = drop}
+  {@const name = controller.name(person)}
+  {@const row = controller.person(person)}
+  {@const sent = drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : ''}
+  {#if drop.lasts}
+    <Notice
+      urgent
+      title={t('chairNow', { name })}
+      text={t(drop.sendable ? 'chairNowWhy' : 'chairNowMuted')}
+    />
+  {:else}
+    {@const facts = { name, count: drop.count, length: lengthOf(drop.ms), time: clock(drop.from) }}
+    {@const notKept = drop.sendable ? '' : t('chairNotKept')}
+    <Notice
+      title={t(drop.count > 1 ? 'chairPastMany' : 'chairPast', facts)}
+      text="{sent} {notKept} {!row?.connected
+        ? t('chairOffline')
+        : holdsFloor
+          ? t('chairHolds')
+          : ''}"
+    >
+      {#if !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
+        <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>
+      {/if}
+      <Button small kind="quiet" onclick={() => (read[person] = to)}>{t('read')}</Button>
+    </Notice>
+  {/if}
+{/if}

@@ -1,0 +1,69 @@
+/** Chooses what the bar offers: one main act, and its alternatives in order of use. */
+import type { Act, SessionView } from '$lib/api/types';
+import { isSecret } from '$features/session/types';
+import { tooFewToOpen } from '$features/secret_ballots/box';
+
+export interface Bar {
+  main: Act | null;
+  blocked: SessionView['next']['blocked'];
+  others: Act[];
+}
+
+export function barOf(view: SessionView): Bar {
+  const { act, first, blocked, others } = view.next;
+  // Without a chair nothing goes on: taking it comes before all but being counted oneself.
+  const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
+  const main = vacant || first || act;
+  const step = act && main !== act && !blocked ? [act] : [];
+  const beside = others.filter((one) => one !== main && standsBeside(one, main, view));
+  return {
+    main,
+    blocked: main === act ? blocked : null,
+    others: [...step, ...beside, ...(main === act ? withConclusion(view) : [])],
+  };
+}
+
+/** Others are at work on the box as they should be: the step waits, and nothing is wrong. */
+export const isUnderWay = (blocked: Bar['blocked']) =>
+  /^box_(keying|not_opened|counting)$/.test(blocked?.code ?? '');
+
+/** What does not stand in the bar is among the other acts. */
+function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
+  switch (act.command) {
+    case 'give-floor':
+    case 'recess':
+      return false;
+    case 'put-draft':
+      return act.code !== 'secret_draft';
+    case 'end-floor':
+      return !main?.command.endsWith('-floor');
+    case 'postpone-item':
+    case 'adjourn':
+      return !!view.next.blocked && !view.next.first;
+    case 'void-vote':
+      if (view.motion?.box && tooFewToOpen(view.motion.box)) return true;
+      return view.motion?.state !== 'open' || view.next.blocked?.code === 'box_too_few';
+    case 'request-box':
+      return (
+        act.code !== 'rekey_box' ||
+        /^box_(key_holders_gone|parts_lost)$/.test(view.next.blocked?.code ?? '')
+      );
+    default:
+      return true;
+  }
+}
+
+/** A discussion often ends with the chair's conclusion. */
+function withConclusion(view: SessionView): Act[] {
+  const item = view.items.find((one) => one.item.id === view.current_item)?.item;
+  return item?.kind === 'discussion' && !view.floor ? concludeItem(view) : [];
+}
+
+/** Ending the item with a conclusion, where ending it is the next step. */
+export function concludeItem(view: SessionView): Act[] {
+  const { act } = view.next;
+  if (act?.command !== 'finish-item' || isSecret(view)) return [];
+  // The session's own conclusion has a dialog too, and a press opens only one.
+  const then = act.then?.some((one) => one.command === 'conclude') ? [] : act.then;
+  return [{ ...act, code: 'conclude_item', then }];
+}

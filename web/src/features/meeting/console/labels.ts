@@ -1,0 +1,129 @@
+/** The labels of a command: button, headline and description, filled in from the view. */
+import { interpolate } from '$lib/i18n';
+import { givenName } from '$lib/i18n/written';
+import type { Act, Motion, Person } from '$lib/api/types';
+import { t as box } from '$texts/vi/box';
+import { acts, t } from '$texts/vi/chair';
+import { yetToVote } from '$features/secret_ballots/box';
+import { codeOf } from '$features/session/console/acts';
+import { spent } from '$features/session/console/clock';
+import type { ConsoleController, Pressed } from '$features/session/console/controller.svelte';
+import { t as course } from '$texts/vi/course';
+
+export interface ActLabels {
+  button: string;
+  head: string;
+  line: string;
+}
+
+const text = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+/** More names than this are a list, not a sentence: the people column has them. */
+const MOST_NAMES = 6;
+
+/** The reader's own ballot, then whose are missing: by name while they are few. */
+function standing(late: readonly Person[], motion: Motion | null, me: string | null): string {
+  const others = late.filter((one) => one.id !== me);
+  const names = others.map((one) => `đồng chí ${givenName(one.name)}`).join(', ');
+  const say = motion?.box ? box : t;
+  const missing =
+    others.length > MOST_NAMES
+      ? say('step.not_voted.many', { n: others.length })
+      : names && say('step.not_voted', { names });
+  if (motion?.box)
+    return `${others.length < late.length ? box('mine.none') : ''} ${late.length ? missing : box('all')}`;
+  const uncounted =
+    others.some((one) => one.place === 'in_room') && !motion?.ballots.some((one) => one.by_hand);
+  const rest = uncounted ? `${missing} ${t('step.no_hands')}` : missing;
+  if (others.length < late.length) return `${t('vote.mine.none')} ${rest}`;
+  const own = motion?.my_choice ? `${t('vote.mine')} ${t(`vote.${motion.my_choice}`)}.` : '';
+  return `${own} ${rest || t('step.all_voted')}`;
+}
+
+/** Before the announcement the server judges nothing yet, so only the count is said. */
+const counted = (motion: Motion): string =>
+  t('step.counted', { approve: motion.approve ?? 0, base: motion.base, needed: motion.needed });
+
+/** Parameters come from the view; what the server names in the act wins. */
+function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Partial<Act>) {
+  const { view } = controller;
+  const motionId = text(act.body.motion);
+  const motion = view.motions.find((one) => one.id === motionId) ?? view.motion;
+  const item = controller.item(text(act.body.item) || motion?.item_id || view.current_item)?.item;
+  const person = controller.person(text(act.body.person));
+  const present = view.people.filter((one) => one.attendance === 'present');
+  const own: Record<string, string | number> = {
+    number: item?.number ?? '',
+    title: item?.title ?? '',
+    minutes: item?.minutes ?? '',
+    speaker: givenName(controller.name(view.floor?.person)),
+    items: view.items.length,
+    present: present.length,
+    absent: view.people.length - present.length,
+    name: person?.name ?? '',
+    given: person ? givenName(person.name) : '',
+    needed: view.quorum.needed_now,
+    base: view.quorum.base,
+    rule: motion?.rule ?? '',
+    arithmetic: motion ? motion.arithmetic || counted(motion) : '',
+    not_voted_line: standing(yetToVote(view, motion), motion, view.me),
+  };
+  for (const [key, value] of Object.entries(act.params ?? {})) {
+    if (value !== null) own[key] = value;
+  }
+  return own;
+}
+
+const tidy = (sentence: string) => {
+  const trimmed = sentence.replace(/\s+/g, ' ').trim();
+  return trimmed.charAt(0).toUpperCase() + trimmed.slice(1);
+};
+
+/** How the item at hand stands to its planned time. */
+function timeLeft(controller: ConsoleController): string {
+  const state = controller.item(controller.view.current_item);
+  if (!state) return '';
+  const { number, minutes } = state.item;
+  const left = Math.ceil(minutes - spent(state, controller.now) / 60);
+  if (left === 0) return t('step.time_up', { number });
+  return t(left > 0 ? 'step.time_left' : 'step.time_over', { number, n: Math.abs(left) });
+}
+
+/** A press that finishes an item is named after where it leads. */
+export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels {
+  const next = act.code === 'finish_item' ? act.then?.[0] : undefined;
+  if (next?.command === 'conclude') return ownLabels(controller, next);
+  if (next)
+    return { ...ownLabels(controller, { ...next, code: 'next_item' }), line: timeLeft(controller) };
+  const words = ownLabels(controller, act);
+  if (act.command !== 'give-floor' || !controller.view.floor) return words;
+  return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
+}
+
+/** The next step leads to a secret ballot on devices. */
+const onDevices = ({ view }: ConsoleController) => !!view.next.act?.code.endsWith('_box');
+
+function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
+  const code = codeOf(act);
+  const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
+  const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
+  const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);
+  const found = acts[choosing ? 'paper_instead' : wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const params = parameters(controller, act);
+  if (!found) return { button: t('step.unknown'), head: t('step.unknown'), line: act.command };
+  return {
+    button: tidy(interpolate(found.button, params)),
+    head: tidy(interpolate(found.head, params)),
+    line: tidy(
+      act.params?.recount
+        ? t('step.recount', params)
+        : act.params?.postponed
+          ? t('step.postponed', params)
+          : code === 'repeat_box' && act.params?.exposure
+            ? text(act.params.exposure)
+            : code === 'open' && controller.view.mode === 'in_room'
+              ? course('room.open')
+              : interpolate(found.line, params),
+    ),
+  };
+}

@@ -1,0 +1,49 @@
+/** A console's pictures and sound, from the waiting room to the end of the session. */
+import { untrack } from 'svelte';
+import { loadWithRetry } from '$lib/browser/lazy-load';
+import { keepChoices, loadJoinOptions, tokenSource } from '$lib/media/join-options';
+import type { MediaRoom } from '$lib/media/room.svelte';
+import type { LiveSession } from '$features/session/protocol/live.svelte';
+import { syncMedia } from '$features/session/sync-media.svelte';
+import { isOver } from '$features/session/sessions';
+
+/** Call it while a component is being made: the room is left when that component goes. */
+export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null } {
+  const { session } = live;
+  let media = $state.raw<MediaRoom | null>(null);
+  let joining = { camera: true, microphone: true, pictures: true };
+  const admitted = $derived(
+    !!live.view && !['draft', 'convened'].includes(live.view.stage) && !isOver(live.view),
+  );
+  const oneRoom = $derived(live.view?.mode === 'in_room');
+
+  $effect(() => {
+    if (!admitted || oneRoom) return;
+    let gone = false;
+    let own: MediaRoom | null = null;
+    const token = untrack(() => tokenSource(session));
+    // The console works before pictures and sound have arrived.
+    void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
+      if (gone) return;
+      own = new module.MediaRoom(token, session);
+      media = own;
+      joining = loadJoinOptions(session) ?? joining;
+      void own.join(joining);
+    });
+    return () => {
+      gone = true;
+      media = null;
+      void own?.leave();
+    };
+  });
+  syncMedia(live, () => media);
+  $effect(() => {
+    if (media) keepChoices(session, joining, media.wanted);
+  });
+
+  return {
+    get room() {
+      return media;
+    },
+  };
+}

@@ -1,0 +1,81 @@
+<!-- The kind of a session; for the cell's committee or a party group, who is of it. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/state/resource.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { t } from '$texts/vi/kinds';
+  import { t as years } from '$texts/vi/roster';
+  import { named } from '$features/notebook/roster/roster';
+  import { isUsual, KINDS, usualAgenda, type Draft } from '$features/session/agenda';
+
+  let { cell, draft = $bindable() }: { cell: string; draft: Draft } = $props();
+
+  const partial = $derived(draft.kind === 'committee' || draft.kind === 'group');
+  const roster = resource(() => (partial ? get(`/api/cells/${cell}/members`) : null));
+  const members = $derived(roster.value?.members.filter((one) => !one.left_at) ?? []);
+  const official = $derived(members.filter((one) => one.kind === 'official'));
+  const chair = $derived(draft.participants[0] ?? '');
+
+  /** Title and agenda follow the kind as long as nobody has written their own. */
+  function choose(kind: Draft['kind'] | '') {
+    if (!kind) return;
+    draft.title = draft.title.replace(t(draft.kind), t(kind));
+    if (isUsual(draft)) draft.lines = usualAgenda(kind);
+    draft.kind = kind;
+    draft.participants = [];
+  }
+  const group = (...ids: string[]) => (draft.participants = [...new Set(ids)].filter(Boolean));
+
+  const kept = resource(() => (draft.kind === 'group' ? get(`/api/cells/${cell}/groups`) : null));
+  const groups = $derived(kept.value?.groups.filter((one) => one.head_id) ?? []);
+  const chosen = $derived(
+    groups.find((one) => one.head_id === chair || one.member_ids.includes(chair)),
+  );
+  function fill(id: string) {
+    const one = groups.find((each) => each.id === id);
+    if (one) group(one.head_id, ...one.member_ids);
+  }
+</script>
+
+<Select
+  label={t('kind')}
+  options={KINDS.map((value) => ({ value, label: t(value) }))}
+  hint={t(`${draft.kind}.help`)}
+  bind:value={() => draft.kind, choose}
+/>
+{#if draft.kind === 'committee'}
+  <Checkboxes
+    label={t('committee.who')}
+    options={named(
+      official.filter(
+        (one) => !one.roles.some((role) => role === 'secretary' || role === 'deputy'),
+      ),
+    )}
+    bind:chosen={draft.participants}
+  />
+{:else if draft.kind === 'group'}
+  {#if groups.length}
+    <Select
+      label={years('groups')}
+      options={named(groups)}
+      empty={years('group.choose')}
+      bind:value={() => chosen?.id ?? '', fill}
+    />
+  {/if}
+  <Select
+    label={t('group.chair')}
+    options={named(official)}
+    empty={t('choose')}
+    bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
+  />
+  {#if chair}
+    <Checkboxes
+      label={t('group.who')}
+      options={named(members.filter((one) => one.id !== chair))}
+      bind:chosen={() => draft.participants.slice(1), (ids) => group(chair, ...ids)}
+    />
+  {/if}
+{/if}
+<ErrorText text={roster.error} />

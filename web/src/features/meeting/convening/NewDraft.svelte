@@ -1,0 +1,57 @@
+<!-- The page that creates a draft session. -->
+<script lang="ts">
+  import { get, post } from '$lib/api/client';
+  import type { SessionBody } from '$lib/api/types';
+  import { cell as own } from '$lib/state/cell.svelte';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/state/resource.svelte';
+  import { go } from '$lib/browser/router.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { convene } from '$texts/vi/convene';
+  import ForLeaders from '$lib/ui/ForLeaders.svelte';
+  import { localTime, usualAgenda, type Draft } from '$features/session/agenda';
+  import DraftForm from './DraftForm.svelte';
+
+  const cell = own.id;
+  const t = texts(convene);
+
+  const month = resource(() => (own.leads ? get(`/api/cells/${cell}/month`) : null));
+
+  function usualDraft(startsAt: string): Draft {
+    const starts = localTime(new Date(startsAt));
+    return {
+      title: t('draft.name.value', { month: Number(starts.slice(5, 7)), year: starts.slice(0, 4) }),
+      starts,
+      place: '',
+      mode: 'hybrid',
+      kind: 'monthly',
+      participants: [],
+      lines: usualAgenda(),
+    };
+  }
+
+  async function save(body: SessionBody) {
+    const made = await post(`/api/cells/${cell}/sessions`, body);
+    go(`/phien/${made.id}`, { replace: true });
+  }
+</script>
+
+<svelte:head><title>{t('draft.title.new')}</title></svelte:head>
+<main class="page">
+  <h1>{t('draft.title.new')}</h1>
+  <ForLeaders
+    ><Loaded of={month}
+      >{#snippet children({ next_starts_at })}<DraftForm
+          {cell}
+          from={usualDraft(next_starts_at)}
+          {save}
+        />{/snippet}</Loaded
+    ></ForLeaders
+  >
+</main>
+
+<style>
+  main {
+    max-width: 860px;
+  }
+</style>

@@ -1,0 +1,24 @@
+<!-- The projection on the hall device, which has a key in place of a sign-in. -->
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { post } from '$lib/api/client';
+  import type { RoomDevice } from '$lib/api/types';
+  import { providePapers } from '$features/documents/papers/source';
+  import { projected } from './projected.svelte';
+  import Projection from './Projection.svelte';
+
+  let { screen, face }: { screen: RoomDevice; face: Snippet } = $props();
+  const { key, session } = untrack(() => screen);
+  const { live } = projected(session, (known) =>
+    post('/api/room-device/projection', { key, known }),
+  );
+  providePapers((_, { id: document, name, pages }) => ({
+    name,
+    pages,
+    text: () => post('/api/room-device/paper/text', { key, document, page: 1 }),
+    picture: async (page) =>
+      (await post('/api/room-device/paper/page', { key, document, page })).url,
+  }));
+</script>
+
+{#if live.view}<Projection {live} view={live.view} {face} />{:else}{@render face()}{/if}

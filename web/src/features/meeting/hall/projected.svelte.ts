@@ -1,0 +1,22 @@
+/** A session as a projector sees it: polled, the same for everybody, and without commands. */
+import type { components } from '$lib/api/schema';
+import { resource } from '$lib/state/resource.svelte';
+import { LiveSession } from '$features/session/protocol/live.svelte';
+
+const POLL_MS = 1500;
+
+/** Call while a component is created. The session never connects, so it counts as nobody's device. */
+export function projected(
+  session: string,
+  load: (known: number | null) => Promise<components['schemas']['Projection']>,
+) {
+  const live = new LiveSession(session, '');
+  let known: number | null = null;
+  const polled = resource(() => load(known)).poll(POLL_MS, { whileHidden: true });
+  $effect(() => {
+    if (!polled.value?.view) return;
+    known = polled.value.seq;
+    live.view = polled.value.view;
+  });
+  return { live, polled };
+}

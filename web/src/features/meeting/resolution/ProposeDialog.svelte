@@ -1,0 +1,110 @@
+<!-- Proposes an amendment to one part: one's own, or one that a member has spoken. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import { Remembered } from '$lib/state/remembered.svelte';
+  import type { Amendment, Draft } from '$features/session/protocol/draft';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import { t } from '$texts/vi/draft-stage';
+  import PersonSelect from '$features/session/console/PersonSelect.svelte';
+  import { MOST } from '$features/session/draft/editing';
+
+  interface Props {
+    live: LiveSession;
+    draft: Draft;
+    part: string;
+    place: string;
+    onclose: () => void;
+  }
+  let { live, draft, part, place, onclose }: Props = $props();
+  const ACTIONS: Amendment['action'][] = ['change', 'add', 'delete'];
+  const name = $props.id();
+  const { stands, kept } = untrack(() => {
+    const text = draft.parts.find((one) => one.id === part)?.text ?? '';
+    const key = `amendment/${live.account}/${live.session}/${draft.id}/${part}`;
+    const blank = { action: ACTIONS[0]!, change: null as string | null, add: '' };
+    return { stands: text, kept: new Remembered(key, blank, 'tab') };
+  });
+  /** Shown above the field if it changes while the member types. */
+  const now = $derived(draft.parts.find((one) => one.id === part)?.text ?? '');
+  const action = $derived(kept.value.action);
+  const text = $derived(action === 'delete' ? '' : (kept.value[action] ?? stands));
+  const present = $derived(
+    live.view?.people.filter((one) => one.attendance === 'present' && one.id !== live.view?.me),
+  );
+  let person = $state('');
+  const sending = new Action();
+
+  async function send() {
+    const { id: item, version } = draft;
+    const body = { item, version, action, part, text, person: person || null };
+    await live.give('propose-amendment', body);
+    kept.forget();
+    onclose();
+  }
+</script>
+
+<FormDialog
+  title={t('proposeTitle', { place: place[0]!.toLowerCase() + place.slice(1) })}
+  act={t(sending.busy ? 'sending' : 'propose')}
+  cancel={t('cancel')}
+  action={sending}
+  onact={send}
+  {onclose}
+>
+  <div role="radiogroup" aria-label={t('how')}>
+    {#each ACTIONS as one (one)}
+      <label>
+        <input
+          type="radio"
+          {name}
+          checked={action === one}
+          onchange={() => (kept.value = { ...kept.value, action: one })}
+        />
+        {t(`how.${one}`)}
+      </label>
+    {/each}
+  </div>
+  {#if now !== stands}<p role="alert"><b>{t('changedMeanwhile')}</b> {now}</p>{/if}
+  {#if action === 'delete'}
+    <p><del>{now}</del></p>
+  {:else}
+    <Field
+      label={t(`words.${action}`)}
+      rows={5}
+      maxlength={MOST.part}
+      bind:value={() => text, (words) => (kept.value = { ...kept.value, [action]: words })}
+    />
+    <CharacterNotice {text} />
+  {/if}
+  {#if live.may('edit-draft') && present}
+    <PersonSelect people={present} label={t('proposer')} empty={t('myself')} bind:value={person} />
+  {/if}
+</FormDialog>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 20px;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 48px;
+  }
+  input {
+    width: 22px;
+    height: 22px;
+    margin: 0;
+    accent-color: var(--ink);
+  }
+  p {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,229 @@
+<!-- One draft resolution in the secretary's hands: started, edited beside its comments, saved. -->
+<script lang="ts">
+  import Trash from '@lucide/svelte/icons/trash-2';
+  import { onDestroy, tick, untrack } from 'svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import { del, get, put } from '$lib/api/client';
+  import { Edit } from '$lib/state/edit.svelte';
+  import { self } from '$lib/state/me.svelte';
+  import { Remembered } from '$lib/state/remembered.svelte';
+  import { go } from '$lib/browser/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import NextStepBar from '$lib/ui/NextStepBar.svelte';
+  import OthersChanges from '$lib/ui/OthersChanges.svelte';
+  import Unsaved from '$lib/ui/Unsaved.svelte';
+  import { t } from '$texts/vi/draft-before';
+  import { filled, type EditedText } from '$features/session/draft/editing';
+  import Editor from '../Editor.svelte';
+  import Comments from './Comments.svelte';
+  import { describeChange, edited, keyed, replacing, unplaced } from './drafts';
+  import type { PreparedDraft, PreparedDrafts } from './drafts';
+  import StartDraft, { type Start } from './StartDraft.svelte';
+
+  interface Props {
+    session: string;
+    /** Without it, the first item that decides a resolution; the server adds one if need be. */
+    item?: string;
+    convened: boolean;
+    listed: PreparedDrafts;
+    onchange: (answer: PreparedDrafts) => void;
+  }
+  let { session, item, convened, listed, onchange }: Props = $props();
+  type Stored = Pick<PreparedDraft, 'revision' | 'text'>;
+  type Origin = Omit<Start, 'text'>;
+
+  const url = $derived(`/api/sessions/${session}/drafts` as const);
+  const back = $derived(`/phien/${session}`);
+  const find = ({ drafts }: PreparedDrafts) => drafts.find((one) => !item || one.item_id === item);
+  /** The last one that `edit` was given, which is what the form was made from. */
+  let base: Stored;
+  function storedOf(answer: PreparedDrafts): Stored {
+    const { revision = '', text = null } = find(answer) ?? {};
+    onchange(answer);
+    return (base = { revision, text });
+  }
+
+  const typed = new Remembered<{ base: Stored; form: EditedText; origin: Origin } | null>(
+    untrack(() => `draft/${self.me?.account_id}/${session}/${item}`),
+    null,
+    'tab',
+  );
+  const restored = untrack(() => typed.value);
+  base = restored?.base ?? untrack(() => find(listed)) ?? { revision: '', text: null };
+  const edit = new Edit(base, {
+    formOf: (one) => keyed(edited(one.text)),
+    reload: async () => storedOf(await get(url)),
+    describe: describeChange,
+  });
+  if (restored) edit.form = keyed(restored.form);
+  let origin = $state.raw<Origin>(restored?.origin ?? {});
+  let starting = $state(!restored && !base.text);
+  let removing = $state(false);
+  let removed = $state(false);
+  const saving = new Action();
+  const draft = $derived(find(listed));
+  const comments = $derived(draft?.comments ?? []);
+  const loose = $derived(unplaced(comments, edit.form));
+
+  $effect(() => {
+    typed.value = edit.dirty ? { base, form: $state.snapshot(edit.form), origin } : null;
+  });
+  // A reload does not come here; leaving by a link was confirmed in <Unsaved>.
+  onDestroy(() => (typed.value = null));
+
+  function start({ text, ...from }: Start) {
+    edit.form = keyed(from.continues ? text : replacing(edit.form, text));
+    origin = from;
+    starting = false;
+    saving.error = '';
+  }
+
+  const save = () =>
+    saving.run(async () => {
+      await edit.save(async (form, { revision }) => {
+        const body = { text: filled(form), item_id: item, continues: origin.continues, revision };
+        return storedOf(await put(url, body));
+      });
+      origin = {};
+    });
+
+  async function remove() {
+    await del(`${url}/${draft?.item_id}`);
+    removed = true;
+    await tick();
+    go(back, { replace: true });
+  }
+</script>
+
+<Unsaved when={() => edit.dirty && !removed} />
+<main>
+  {#if starting}
+    <h2>{t('start.title')}</h2>
+    {#if edit.form.parts.length}<p>{t('start.replaces')}</p>{/if}
+    <StartDraft {session} onstart={start} />
+    {#if edit.form.parts.length}
+      <div><Button small onclick={() => (starting = false)}>{t('start.keep')}</Button></div>
+    {/if}
+  {:else}
+    {#if origin.notes?.length}
+      <section class="check">
+        <h2>{t('check')}</h2>
+        <ul>
+          {#each origin.notes as note, at (at)}<li>{note}</li>{/each}
+        </ul>
+      </section>
+    {/if}
+    {#if origin.leftOut?.length}
+      <section class="left-out">
+        <h2>{t('leftOut')}</h2>
+        <p>{t('leftOutWhy')}</p>
+        <p class="meta">{origin.leftOut.join('\n').replaceAll(/\s*[\n|][\s|]*/g, ' · ')}</p>
+      </section>
+    {/if}
+    <div class="paper">
+      <Editor
+        bind:value={() => edit.form, (text) => (edit.form = keyed(text))}
+        people={listed.people.filter((one) => one.summoned)}
+      >
+        {#snippet beside(row)}
+          <Comments comments={comments.filter((one) => one.part_id === row)} />
+        {/snippet}
+      </Editor>
+    </div>
+    {#if loose.length}
+      <section>
+        <h2>{t('comment.others')}</h2>
+        <Comments comments={loose.map((one) => (one.quote ? { ...one, since: 'deleted' } : one))} />
+      </section>
+    {/if}
+    <OthersChanges {edit} />
+    <div class="more">
+      <Button small kind="quiet" onclick={() => (starting = true)}>{t('start.again')}</Button>
+      {#if draft?.text}
+        <Button small kind="quiet" onclick={() => (removing = true)}>
+          {#snippet icon()}<Trash size={18} />{/snippet}
+          {t('remove')}
+        </Button>
+      {/if}
+    </div>
+  {/if}
+</main>
+{#if !starting}
+  <NextStepBar
+    title={saving.error || t(edit.dirty ? 'unsaved' : 'saved')}
+    detail={saving.error ? '' : t(convened ? 'line.convened' : 'line.before')}
+    refused={!!saving.error}
+    brief={edit.dirty && !saving.error}
+  >
+    {#snippet step()}
+      {#if edit.dirty}
+        <Button kind="primary" busy={saving.busy} onclick={save}>
+          {t(convened ? 'saveAndSend' : 'save')}
+        </Button>
+      {:else}
+        <Button href={back}>{t('back')}</Button>
+      {/if}
+    {/snippet}
+  </NextStepBar>
+{/if}
+{#if removing}
+  <FormDialog
+    title={t('remove.sure', { title: draft?.text?.title ?? '' })}
+    act={t('remove')}
+    cancel={t('cancel')}
+    onact={remove}
+    onclose={() => (removing = false)}
+  >
+    <p>{t(convened ? 'remove.convened' : 'remove.before')}</p>
+  </FormDialog>
+{/if}
+
+<style>
+  main {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: 16px;
+    width: 100%;
+    max-width: 900px;
+    margin: 0 auto;
+    padding: 20px var(--side) 40px;
+  }
+  .paper {
+    padding: 24px 32px;
+    border: 1px solid var(--line);
+    border-radius: var(--r-card);
+    background: var(--surface);
+  }
+  .check,
+  .left-out {
+    padding: 12px 18px;
+    border-radius: var(--r-card);
+    background: var(--sunken);
+    font-size: 1rem;
+    overflow-wrap: anywhere;
+  }
+  .check {
+    background: var(--warn-tint);
+  }
+  section h2 {
+    font-size: 1.125rem;
+  }
+  li {
+    padding-top: 4px;
+  }
+  .more {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 12px;
+  }
+  @media (max-width: 599px) {
+    .paper {
+      margin: 0 calc(-1 * var(--side));
+      padding: 12px;
+      border-width: 1px 0;
+      border-radius: 0;
+    }
+  }
+</style>

@@ -1,0 +1,103 @@
+<!-- What a draft resolution starts from: a Word file, pasted text, an earlier text or a template. -->
+<script lang="ts" module>
+  import type { EditedText } from '$features/session/draft/editing';
+
+  export interface Start {
+    text: EditedText;
+    notes?: string[];
+    leftOut?: string[];
+    /** The id of an unfinished draft, whose parts keep their ids and their comments. */
+    continues?: string;
+  }
+</script>
+
+<script lang="ts">
+  import ClipboardPaste from '@lucide/svelte/icons/clipboard-paste';
+  import FileUp from '@lucide/svelte/icons/file-up';
+  import { Action } from '$lib/state/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
+  import type { components } from '$lib/api/schema';
+  import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import { t } from '$texts/vi/draft-before';
+  import { newId } from '$features/session/draft/editing';
+  import { edited } from './drafts';
+
+  let { session, onstart }: { session: string; onstart: (start: Start) => void } = $props();
+  const earlier = resource(() => get(`/api/sessions/${session}/draft-sources`));
+  const reading = new Action();
+  let picker = $state<HTMLInputElement>();
+  let pasting = $state(false);
+  let pasted = $state('');
+
+  const take = ({ text, notes, letterhead, closing }: components['schemas']['ImportedDraft']) =>
+    onstart({ text: edited(text), notes, leftOut: [...letterhead, ...closing] });
+
+  function read(input: HTMLInputElement) {
+    const [file] = input.files ?? [];
+    if (!file) return;
+    const form = new FormData();
+    form.append('file', file);
+    void reading
+      .run(async () => take(await upload(`/api/sessions/${session}/draft-import/file`, form)))
+      .then(() => (input.value = ''));
+  }
+
+  const paste = async () =>
+    take(await post(`/api/sessions/${session}/draft-import/text`, { text: pasted }));
+  const blank = () =>
+    onstart({ text: { title: '', parts: [{ id: newId(), kind: 'point', text: '' }], tasks: [] } });
+</script>
+
+<input
+  bind:this={picker}
+  hidden
+  type="file"
+  accept=".docx,.doc,.odt,.rtf"
+  onchange={(event) => read(event.currentTarget)}
+/>
+<div class="ways">
+  <Button busy={reading.busy} onclick={() => picker?.click()}>
+    {#snippet icon()}<FileUp size={22} />{/snippet}
+    {t(reading.busy ? 'start.reading' : 'start.file')}
+  </Button>
+  <ErrorText text={reading.error} />
+  <Button onclick={() => (pasting = true)}>
+    {#snippet icon()}<ClipboardPaste size={22} />{/snippet}
+    {t('start.paste')}
+  </Button>
+  {#each earlier.value?.sources ?? [] as { id, kind, held_at, text, notes } (id)}
+    {@const continues = kind === 'unfinished' ? id : undefined}
+    <Button kind="quiet" onclick={() => onstart({ text: edited(text), notes, continues })}>
+      {t(`start.${kind}`, { day: held_at ? day(held_at) : '' })}
+    </Button>
+  {/each}
+  <ErrorText text={earlier.error} />
+  <Button kind="quiet" onclick={blank}>{t('start.blank')}</Button>
+</div>
+{#if pasting}
+  <FormDialog
+    wide
+    title={t('start.paste')}
+    act={t('start.take')}
+    cancel={t('cancel')}
+    onact={paste}
+    onclose={() => (pasting = false)}
+  >
+    <Field label={t('start.pasteLabel')} rows={10} bind:value={pasted} />
+  </FormDialog>
+{/if}
+
+<style>
+  .ways {
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+    max-width: 480px;
+  }
+</style>

@@ -1,0 +1,55 @@
+/** What chair or session secretary has typed into a draft and not saved. It outlasts a reload. */
+import { Remembered } from '$lib/state/remembered.svelte';
+import { draftOf, textOf, type Amendment } from '$features/session/protocol/draft';
+import type { LiveSession } from '$features/session/protocol/live.svelte';
+import type { EditedText } from '$features/session/draft/editing';
+
+export interface Read {
+  /** 0 while the item has no draft. */
+  version: number;
+  text: EditedText;
+}
+
+export interface Unsaved {
+  item: string;
+  /** The version that the typing changes. */
+  read: Read;
+  typed: EditedText;
+  askedBy: string;
+  /** The amendment that this wording takes in. */
+  amendment: string | null;
+}
+
+const bySession = new WeakMap<LiveSession, Remembered<Unsaved | null>>();
+
+export function unsavedOf(live: LiveSession): Remembered<Unsaved | null> {
+  const key = `draft/${live.account}/${live.session}`;
+  const kept = bySession.get(live) ?? new Remembered<Unsaved | null>(key, null, 'tab');
+  bySession.set(live, kept);
+  return kept;
+}
+
+export function readOf(view: LiveSession['view'], item: string): Read {
+  const draft = draftOf(view, item);
+  return draft
+    ? { version: draft.version, text: textOf(draft) }
+    : {
+        version: 0,
+        text: { title: '', parts: [{ id: 'p1', kind: 'point', text: '' }], tasks: [] },
+      };
+}
+
+/** Opens the editor on the stage, unless it is open. With an amendment, its words are filled in. */
+export function beginEditing(live: LiveSession, item: string, amendment?: Amendment) {
+  const read = readOf(live.view, item);
+  const parts = read.text.parts.map((part) =>
+    part.id === amendment?.part ? { ...part, text: amendment.text } : part,
+  );
+  unsavedOf(live).value ??= {
+    item,
+    read,
+    typed: { ...read.text, parts },
+    askedBy: amendment?.person ?? '',
+    amendment: amendment?.id ?? null,
+  };
+}

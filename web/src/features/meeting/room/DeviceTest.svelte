@@ -1,0 +1,344 @@
+<!-- The test of camera, microphone, speaker and connection before entering the room. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Mic from '@lucide/svelte/icons/mic';
+  import Play from '@lucide/svelte/icons/play';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import Users from '@lucide/svelte/icons/users-round';
+  import Volume from '@lucide/svelte/icons/volume-2';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import Header from '$lib/ui/Header.svelte';
+  import InApp from '$lib/ui/InApp.svelte';
+  import ConnectionBars, { type Quality } from '$lib/ui/ConnectionBars.svelte';
+  import Tile from '$lib/ui/Tile.svelte';
+  import GuideLink from '$features/guide/GuideLink.svelte';
+  import { texts } from '$lib/i18n';
+  import { number } from '$lib/i18n/written';
+  import { self } from '$lib/state/me.svelte';
+  import BlurFailure from '$lib/media/blur/BlurFailure.svelte';
+  import BlurSwitch from '$lib/media/blur/BlurSwitch.svelte';
+  import { blur } from '$lib/media/blur/choice.svelte';
+  import { DeviceCheck } from '$lib/media/check.svelte';
+  import DeviceChoice from '$lib/media/DeviceChoice.svelte';
+  import { devices, type Kind } from '$lib/media/devices.svelte';
+  import { inApp } from '$lib/browser/in-app';
+  import { saveJoinOptions } from '$lib/media/join-options';
+  import {
+    DATA_MODES,
+    hourlyCosts,
+    lastMode,
+    optionsOf,
+    type DataMode,
+  } from '$lib/media/data-mode';
+  import { probe, rateProbe } from '$lib/media/probe';
+  import { go, router } from '$lib/browser/router.svelte';
+  import { acquireSession } from '$features/session/protocol/connections.svelte';
+  import { reactiveNow } from '$lib/state/clock.svelte';
+  import { dataMode } from '$texts/vi/data-mode';
+  import { member } from '$texts/vi/member';
+  import { hour } from '$features/session/hour';
+  import { until } from './until';
+  import { ONE_ROOM } from '$features/session/sessions';
+
+  let { id }: { id: string } = $props();
+  const t = texts(member);
+  const m = texts(dataMode);
+  const check = new DeviceCheck();
+  // svelte-ignore state_referenced_locally
+  const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
+  const inside = inApp(navigator.userAgent);
+  let line = $state<Quality>('none');
+  const usual = lastMode.value;
+  let playing = $state(false);
+
+  $effect(() => {
+    if (untrack(() => router.search.includes(ONE_ROOM))) return;
+    untrack(() => void check.start()); // another device chosen is no reason to begin anew
+    probe()
+      .then(
+        (measured) => (line = rateProbe(measured)),
+        () => (line = 'poor'),
+      )
+      // What the room needs comes while one still looks at oneself, and after the measurement.
+      .then(() => Promise.all([import('$lib/media/room.svelte'), import('./RoomStage.svelte')]))
+      .catch(() => {}); // the room asks for it again
+    return () => check.stop();
+  });
+  $effect(() => leave);
+  $effect(() => blur.watch(check.preview));
+
+  const view = $derived(live.view);
+  const oneRoom = $derived(view?.mode === 'in_room');
+  const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
+  const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
+  const costs = $derived(hourlyCosts(self.installation?.compact_audio, line === 'good'));
+  const cost = $derived(number(costs.full));
+
+  function play() {
+    playing = true;
+    const sample = new Audio('/loa.mp3');
+    sample.onended = sample.onerror = () => (playing = false);
+    const speaker = devices.chosen('audiooutput');
+    // Where it cannot be had, the system's own does.
+    const ready = speaker ? sample.setSinkId(speaker).catch(() => {}) : Promise.resolve();
+    void ready.then(() => sample.play()).catch(() => (playing = false));
+  }
+
+  function choose(kind: Kind, device: string) {
+    devices.choose(kind, device);
+    if (kind !== 'audiooutput') void check.start();
+  }
+
+  /** Who presides has the work at the console, and is heard from the first word. */
+  const chairs = $derived(!!view?.me && view.me === view.chair);
+
+  // In one room there is no camera and no connection to look at.
+  $effect(() => {
+    if (oneRoom) untrack(() => join('listenOnly'));
+  });
+
+  function join(mode: DataMode) {
+    const { pictures, speaker } = optionsOf(mode);
+    if (!oneRoom) lastMode.value = mode;
+    saveJoinOptions(id, {
+      pictures,
+      speaker,
+      ...(oneRoom && { here: true }),
+      camera: pictures && check.camera && blur.state !== 'failed',
+      microphone: chairs && mode !== 'listenOnly' && check.microphone,
+    });
+    check.stop();
+    go(`/phien/${id}/${chairs ? 'chu-tri' : 'phong'}`, { replace: true });
+  }
+</script>
+
+{#if inside}
+  <InApp />
+{:else if check.asking}
+  <Banner kind="quiet" title={t('cameraAsk')}>{t('cameraAskWhy')}</Banner>
+{:else if check.trouble}
+  <Banner title={t(`${check.trouble}.title`)}>
+    {#snippet icon()}<TriangleAlert size={22} />{/snippet}
+    {t(`${check.trouble}.why`)}
+    {#snippet action()}<Button small onclick={() => check.start()}>{t('retry')}</Button>{/snippet}
+  </Banner>
+{/if}
+{#if live.refused}
+  <Lazy of={() => import('./Removed.svelte')} given={{ why: live.refused }} />
+{:else}
+  <main class="page">
+    <Header back="/phien/{id}">
+      {#snippet end()}
+        {#if view}
+          <Chip>
+            {#snippet icon()}<Users size={20} />{/snippet}
+            {t('herePeople', { count: here })}
+          </Chip>
+        {/if}
+      {/snippet}
+    </Header>
+    <div class="title">
+      <h1>{view?.title ?? t('checkTitle')}</h1>
+      {#if view}
+        <p class="second">
+          {#if view.opened_at}
+            <b>{t('since', { time: hour(view.opened_at) })}</b>
+          {:else}
+            {t('startsAt')} <b>{hour(view.starts_at)}</b>,
+            {#if left}{t('startsIn', { time: left })}{:else}{t('started')}{/if}
+          {/if}
+        </p>
+      {/if}
+    </div>
+    <div class="picture">
+      <Tile
+        name={self.me?.name ?? ''}
+        plate={check.camera ? '' : t('cameraOff')}
+        picture={check.picture}
+        speaker
+        mirrored
+      />
+      {#if check.camera}<div class="blur on-stage"><BlurSwitch /></div>{/if}
+    </div>
+    <BlurFailure />
+    <ul>
+      <li>
+        <ConnectionBars {line} size={24} />
+        <div role="status">
+          <b>{t(`line.${line}`)}</b>
+          <span>{line === 'none' ? t('line.noneWhy') : t(`line.${line}Why`, { mb: cost })}</span>
+        </div>
+      </li>
+      <li>
+        <Mic size={24} />
+        <div>
+          <b>
+            {#if !check.microphone}{t('soundNone')}{:else if check.heard}{t('soundGood')}{:else}{t(
+                'soundLow',
+              )}{/if}
+          </b>
+          <span>{t('soundTry')}</span>
+        </div>
+        <svg class="level" viewBox="0 0 88 28" aria-hidden="true">
+          {#each [8, 12, 24, 16, 28, 20, 12, 10, 8] as height, bar (bar)}
+            <rect
+              x={bar * 9.8}
+              y={14 - height / 2}
+              width="6"
+              {height}
+              rx="2"
+              class={{ lit: bar < check.bars }}
+            />
+          {/each}
+        </svg>
+      </li>
+      <li>
+        <Volume size={24} />
+        <div><b>{t('speaker')}</b><span>{t('speakerTry')}</span></div>
+        <Button kind="quiet" small onclick={play} busy={playing}>
+          {#snippet icon()}<Play size={20} />{/snippet}
+          {playing ? t('speakerPlaying') : t('speakerPlay')}
+        </Button>
+      </li>
+    </ul>
+    <DeviceChoice onchoose={choose} />
+    <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
+  </main>
+  <div class="foot">
+    <div>
+      <Button kind="primary" wide onclick={() => join(usual)}>
+        <span class="two">
+          {t('ready')}
+          {#if usual !== 'full'}<span>{m('asBefore', { mode: m(usual) })}</span>{/if}
+        </span>
+      </Button>
+      <div class="saving">
+        {#each DATA_MODES.filter((mode) => mode !== usual).reverse() as mode (mode)}
+          <Button kind="quiet" wide onclick={() => join(mode)}>
+            <span class="two"><b>{m(mode)}</b><span>{m('hourly', { mb: costs[mode] })}</span></span>
+          </Button>
+        {/each}
+      </div>
+      <p>{m('votes')}</p>
+    </div>
+  </div>
+{/if}
+
+<style>
+  .page {
+    padding-top: 8px;
+    gap: 12px;
+  }
+  .picture {
+    position: relative;
+    display: grid;
+    aspect-ratio: 350 / 244;
+    /* What the connection allows and costs stands below it and must be seen too. */
+    max-height: 20vh;
+  }
+  .picture > :global(.tile) {
+    border-radius: var(--r-card);
+  }
+  /* On the picture, so that the connection's line below stays in sight. */
+  .blur {
+    --ink: var(--on-stage);
+    --ink-3: var(--on-stage-2);
+    position: absolute;
+    inset: auto 0 0;
+    padding: 0 12px;
+    border-radius: 0 0 var(--r-card) var(--r-card);
+    background: var(--veil);
+    color: var(--on-stage);
+    line-height: 1.2;
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 12px;
+    min-height: 64px;
+    padding: 8px 0;
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  li div {
+    flex: 1;
+    min-width: 150px;
+    display: flex;
+    flex-direction: column;
+    line-height: 1.38;
+  }
+  li div span {
+    font-size: 1rem;
+    color: var(--ink-2);
+  }
+  .level {
+    width: 88px;
+    height: 28px;
+  }
+  @media (max-width: 379px) {
+    .level {
+      width: 56px;
+    }
+    li > :global(.button svg) {
+      display: none;
+    }
+  }
+  .level rect {
+    fill: var(--line);
+    transition: fill var(--fade);
+  }
+  .level .lit {
+    fill: var(--ok);
+  }
+  .foot {
+    position: sticky;
+    bottom: 0;
+    background: var(--surface);
+    border-top: 1px solid var(--line);
+  }
+  .foot > div {
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+    max-width: 560px;
+    margin: 0 auto;
+    padding: 12px var(--side) calc(12px + var(--safe-bottom));
+  }
+  /* With large letters the foot would leave no room for what is checked. */
+  @media (max-height: 34em) {
+    .foot {
+      position: static;
+    }
+  }
+  .saving {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
+    gap: 10px;
+  }
+  .saving > :global(.button) {
+    padding-inline: 4px;
+  }
+  .foot p {
+    margin-block: -4px;
+    text-align: center;
+    font-size: 1rem;
+    color: var(--ink-2);
+  }
+  .two {
+    display: flex;
+    flex-direction: column;
+    line-height: 1.35;
+  }
+  .two span {
+    font-size: 1rem;
+    font-weight: 400;
+  }
+  .saving .two span {
+    color: var(--ink-2);
+  }
+</style>

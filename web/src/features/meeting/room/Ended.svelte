@@ -1,0 +1,37 @@
+<!-- What a member sees once the session has ended: how, and what was decided. -->
+<script lang="ts">
+  import Button from '$lib/ui/Button.svelte';
+  import Header from '$lib/ui/Header.svelte';
+  import type { SessionView } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock, day, weekday } from '$lib/i18n/format';
+  import KeyChange from '$features/session/KeyChange.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { roomSheets } from '$texts/vi/room-sheets';
+  import Outcome from '../summons/Outcome.svelte';
+
+  let { view, live }: { view: SessionView; live: LiveSession } = $props();
+  const s = texts(roomSheets);
+  const how = $derived(
+    view.stage === 'adjourned' || view.stage === 'abandoned' ? view.stage : 'closed',
+  );
+</script>
+
+<main class="page">
+  <Header />
+  <h1>{s(`${how}Title`)}</h1>
+  <p class="second">{view.title}</p>
+  <p>{s(`${how}Why`)}</p>
+  {#if view.adjourned_until}
+    <p>
+      {s('adjournedUntil', {
+        time: clock(view.adjourned_until),
+        day: `${weekday(view.adjourned_until)} ${day(view.adjourned_until)}`,
+      })}
+    </p>
+  {/if}
+  {#if view.end_reason}<p>{s('endReason', { reason: view.end_reason })}</p>{/if}
+  <Outcome {view} />
+  <KeyChange {live} />
+  <Button kind="primary" wide href="/phien/{view.id}">{s('toSession')}</Button>
+</main>

@@ -1,0 +1,103 @@
+<!-- Prompts in the room: the way to a console for who is named to one or may take the chair,
+     and the change of place for who enters or leaves the meeting room. -->
+<script lang="ts">
+  import Guests from '../guest/Guests.svelte';
+  import { untrack } from 'svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import type { SessionView } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock } from '$lib/i18n/format';
+  import type { MediaParticipant } from '$lib/media/room.svelte';
+  import { roomSheets } from '$texts/vi/room-sheets';
+  import PresencePrompt from '../console/PresencePrompt.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import { t as course } from '$texts/vi/course';
+  import { isSecret } from '$features/session/types';
+
+  interface Props {
+    view: SessionView;
+    seats: MediaParticipant[];
+    /** This device came in as one that sits in the meeting room. */
+    here: boolean;
+    ongive: (name: string) => void;
+    oncheckin: () => void;
+    oncode: () => void;
+    onvote: () => void;
+  }
+  let { view, seats, here, ongive, oncheckin, oncode, onvote }: Props = $props();
+  const s = texts(roomSheets);
+  const me = $derived(view.people.find((person) => person.id === view.me));
+  /** The office that this member holds or may take, whose work is done at another page. */
+  const office = $derived(
+    view.next.others.some((one) => one.command === 'take-chair')
+      ? 'take'
+      : view.my_roles.find((role) => role === 'chair' || role === 'secretary'),
+  );
+  /** The device came in otherwise than its member is counted. */
+  const moved = $derived(
+    me?.checked_in &&
+      here === (me.place === 'remote') &&
+      view.may.includes(here ? 'check-in-by-code' : 'check-in'),
+  );
+
+  /** Whoever leads asks for this ballot: a sheet put aside comes back, a phone on the table is felt. */
+  const reminded = $derived(view.reminded_at);
+  $effect(() => {
+    if (!reminded || untrack(() => view.motion?.box?.my_slip_shown)) return;
+    navigator.vibrate?.(400);
+    untrack(onvote);
+  });
+</script>
+
+<Guests {view} />
+{#if isSecret(view)}
+  <Banner title={course('secret.title')}>{course('secret.help')}</Banner>
+{:else if view.work.step !== 'discussion'}
+  <!-- Its explanation gives way to whoever speaks. -->
+  <Banner kind="quiet" title="{course(`step.${view.work.step}`)}.">
+    {view.floor ? '' : course(`step.${view.work.step}.help`)}
+  </Banner>
+{/if}
+{#if moved}
+  <div>
+    <Button kind="quiet" small wide onclick={here ? oncode : oncheckin}>
+      {s(here ? 'cameToTheRoom' : 'leftTheRoom')}
+    </Button>
+  </div>
+{/if}
+{#if view.chair_asked_until && office === 'chair'}
+  <PresencePrompt until={view.chair_asked_until} {seats} onanswer={() => ongive('answer')} />
+{:else if view.chair_asked_until && office !== 'take'}
+  <div role="status"><p>{s('askedChair', { time: clock(view.chair_asked_until) })}</p></div>
+{/if}
+{#if office}
+  <div role="status">
+    {#if office === 'take'}
+      <p>{s('takeChairWhy')}</p>
+      <Button kind="primary" wide onclick={() => ongive('take-chair')}>{s('takeChair')}</Button>
+    {:else if office === 'chair'}
+      <p>{s('chairNow')}</p>
+      <Button
+        small
+        wide
+        kind={view.opened_at ? 'second' : 'primary'}
+        href="/phien/{view.id}/chu-tri">{s('openConsole')}</Button
+      >
+    {:else}
+      <p>{s('secretaryNow')}</p>
+      <Button small wide kind="quiet" href="/phien/{view.id}/thu-ky">{s('openMinutes')}</Button>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    padding: 10px 16px;
+  }
+  p {
+    font-weight: 600;
+  }
+</style>

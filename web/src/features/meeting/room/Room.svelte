@@ -1,0 +1,383 @@
+<!-- The member's room: what happens now, who speaks, and one main act. -->
+<script lang="ts">
+  import { Action } from '$lib/state/action.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import { untrack, type Component } from 'svelte';
+  import { loadWithRetry } from '$lib/browser/lazy-load';
+  import Header from '$lib/ui/Header.svelte';
+  import RecordingChip from '$lib/ui/RecordingChip.svelte';
+  import { ApiError, errorMessage } from '$lib/api/client';
+  import type { Document, Motion } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { self } from '$lib/state/me.svelte';
+  import {
+    saveJoinOptions,
+    keepChoices,
+    loadJoinOptions,
+    tokenSource,
+  } from '$lib/media/join-options';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import { go, router } from '$lib/browser/router.svelte';
+  import { checkIn, LogNotLoaded } from '$features/session/protocol/signed-commands';
+  import { certifiedKey } from '$features/session/protocol/keys';
+  import KeyChange from '$features/session/KeyChange.svelte';
+  import { acquireSession } from '$features/session/protocol/connections.svelte';
+  import { syncMedia } from '$features/session/sync-media.svelte';
+  import { keepAwake } from '$lib/browser/wake-lock';
+  import { room } from '$texts/vi/room';
+  import { vote } from '$texts/vi/vote';
+  import Foot from './Foot.svelte';
+  import { moment } from './moment';
+  import type { Notice } from './notice';
+  import RoomHead from './RoomHead.svelte';
+  import VoteSheet from '$features/session/vote/VoteSheet.svelte';
+
+  let { id }: { id: string } = $props();
+  const t = texts(room);
+  const v = texts(vote);
+  // svelte-ignore state_referenced_locally
+  const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
+  /** The code scanned from the meeting room's screen: who has it needs no camera. */
+  const scanned = new URLSearchParams(router.search).get('ma') ?? '';
+  if (scanned) {
+    // svelte-ignore state_referenced_locally
+    saveJoinOptions(id, { camera: false, microphone: false, pictures: false, here: true });
+  }
+  // svelte-ignore state_referenced_locally
+  const joining = loadJoinOptions(id);
+  const here = !!joining?.here;
+  let media = $state.raw<MediaRoom | null>(null);
+  let wrong = $state.raw<((media: MediaRoom, down: boolean) => Notice | null) | null>(null);
+  let sheet = $state<
+    '' | 'people' | 'documents' | 'chat' | 'result' | 'minutes' | 'leave' | 'code'
+  >(scanned ? 'code' : '');
+  let reading = $state.raw<Document | null>(null);
+  // A command can wait long in the outbox, and must not keep the member from giving another.
+  const action = new Action({
+    stepUp: true,
+    concurrent: true,
+    describe: (error) => (error instanceof LogNotLoaded ? v('notYet') : errorMessage(error)),
+  });
+  /** The vote shown, and the one put aside, each as motion and attempt. */
+  let voting = $state('');
+  let aside = $state('');
+
+  const view = $derived(live.view);
+  const now = $derived(view ? moment(view) : null);
+  /** Whoever reads the ballots by name goes on reading when the chair goes on. */
+  let read = $state.raw<Motion | null>(null);
+  const motionKey = $derived(view?.motion ? `${view.motion.id}/${view.motion.attempt}` : '');
+  const ended = $derived(now?.kind === 'over');
+
+  $effect(() => {
+    if (!joining) {
+      // Came by a link: the camera and the connection want a look first.
+      go(`/phien/${id}/vao`, { replace: true });
+      return;
+    }
+    const sleep = keepAwake();
+    let gone = false;
+    let own: MediaRoom | null = null;
+    if (here) return () => (sleep(), leave());
+    const token = untrack(() => tokenSource(id));
+    // Documents, roll call and votes work before this has arrived.
+    const code = () => Promise.all([import('$lib/media/room.svelte'), import('./media-notice')]);
+    void loadWithRetry(code).then(([module, { stageNotice }]) => {
+      if (gone) return;
+      wrong = stageNotice;
+      own = new module.MediaRoom(token, id);
+      media = own;
+      void own.join(joining);
+    });
+    return () => {
+      gone = true;
+      sleep();
+      void own?.leave();
+      leave();
+    };
+  });
+
+  syncMedia(live, () => media);
+  $effect(() => {
+    if (media && joining) keepChoices(id, joining, media.wanted);
+  });
+
+  $effect(() => {
+    if (now?.kind === 'vote' && motionKey !== aside) voting = motionKey;
+  });
+
+  $effect(() => {
+    const id = untrack(() => read?.id) ?? view?.motion?.id;
+    read = (sheet === 'result' && view?.motions.find((one) => one.id === id)) || null;
+    // Voided: these ballots count no more, and are cast anew.
+    if (read?.state === 'void') sheet = '';
+  });
+
+  $effect(() => {
+    if (ended) untrack(() => void media?.leave());
+  });
+
+  $effect(() => {
+    if (joining && !ended) return router.hold(() => (sheet = 'leave'));
+  });
+
+  // The device's key is made in the waiting room, so that the roll call is one tap.
+  let prepared = false;
+  $effect(() => {
+    if (prepared || !view?.me || view.device_certified) return;
+    prepared = true;
+    untrack(() => void prepare());
+  });
+
+  async function prepare() {
+    try {
+      await certifiedKey(id, live.account, live.view?.my_keys);
+    } catch (error) {
+      // Not yet: it is asked for again at the roll call.
+      if (!(error instanceof ApiError)) action.error = errorMessage(error);
+    }
+  }
+
+  function present() {
+    const run = () => void action.run(() => checkIn(live, self.installation?.id ?? ''));
+    if (self.fresh(live.now())) run();
+    else action.awaitingStepUp = run;
+  }
+
+  const give = (name: string) => void action.run(() => live.give(name));
+
+  const onfactor = (then: () => void) => (action.awaitingStepUp = then);
+
+  const walkOut = () =>
+    action.run(async () => {
+      await live.give('leave');
+      go(`/phien/${id}`, { replace: true });
+    });
+
+  function openVote() {
+    aside = '';
+    voting = motionKey;
+  }
+
+  function closeVote() {
+    aside = motionKey;
+    voting = '';
+  }
+
+  const sheets: Record<string, () => Promise<{ default: Component<any> }>> = {
+    people: () => import('./PeopleSheet.svelte'),
+    documents: () => import('./DocumentsSheet.svelte'),
+    chat: () => import('./ChatSheet.svelte'),
+    result: () => import('./ResultSheet.svelte'),
+    minutes: () => import('./MinutesSheet.svelte'),
+    leave: () => import('./LeaveSheet.svelte'),
+    code: () => import('./CodeSheet.svelte'),
+  };
+  const close = () => {
+    if (sheet === 'code' && scanned) go(router.path, { replace: true });
+    sheet = '';
+    reading = null;
+  };
+  const sheetProps = $derived({
+    live,
+    view,
+    above,
+    onclose: close,
+    busy: action.busy,
+    onleave: walkOut,
+    ongive: give,
+    motion: read ?? view?.motion,
+    text: view?.minutes_draft ?? '',
+    first: reading,
+    code: scanned,
+    onfactor,
+  });
+</script>
+
+{#snippet hearing()}
+  <span>{here ? '' : t(media?.hears ? 'stillListening' : 'notListening')}</span>
+{/snippet}
+
+{#snippet above()}
+  <div class="above">
+    {#if view && view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
+    <Lazy
+      of={() => import('./SpeakerStrip.svelte')}
+      given={{ view, media, hearing }}
+      children={hearing}
+    />
+  </div>
+{/snippet}
+
+{#if live.refused || media?.state === 'removed'}
+  <Lazy of={() => import('./Removed.svelte')} given={{ why: live.refused || media?.trouble }} />
+{:else if view && now?.kind === 'over'}
+  <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />
+{:else if view && now}
+  <main class="room">
+    <div class="head"><RoomHead {view} onleave={() => (sheet = 'leave')} /></div>
+    <div class="notices">
+      <KeyChange {live} />
+      <Lazy
+        of={() => import('./RoomBanner.svelte')}
+        given={{
+          live,
+          view,
+          above,
+          media: media && wrong && wrong(media, view.media_down),
+          trouble: action.error,
+          room: media,
+          onfactor,
+        }}
+      />
+      {#if view.chair_away_since && (view.opened_at || view.leaderless)}
+        <Lazy
+          of={() => import('./ChairAway.svelte')}
+          given={{ since: view.chair_away_since, leaderless: view.leaderless }}
+        />
+      {/if}
+      <Lazy
+        of={() => import('./RolePrompts.svelte')}
+        given={{
+          view,
+          seats: media?.seats ?? [],
+          here,
+          ongive: give,
+          oncheckin: present,
+          oncode: () => (sheet = 'code'),
+          onvote: openVote,
+        }}
+      />
+    </div>
+    <div class="stage">
+      <Lazy
+        of={() => import('./RoomStage.svelte')}
+        given={{
+          live,
+          media,
+          here,
+          above,
+          ongive: give,
+          onopen: (name: typeof sheet) => (sheet = name),
+        }}
+      />
+    </div>
+    <div class="foot">
+      <Foot
+        {live}
+        {view}
+        {now}
+        busy={action.busy}
+        {media}
+        {here}
+        oncheckin={present}
+        oncode={() => (sheet = 'code')}
+        onvote={openVote}
+        onresult={() => (sheet = 'result')}
+        onminutes={() => (sheet = 'minutes')}
+        ongive={give}
+      />
+    </div>
+  </main>
+
+  {#if action.awaitingStepUp}
+    <Lazy
+      of={() => import('$features/accounts/identity/FactorPrompt.svelte')}
+      given={{
+        above,
+        onclose: () => (action.awaitingStepUp = null),
+        onproven: () => action.resume(),
+      }}
+    />
+  {/if}
+  {#if voting && voting === motionKey && view.motion && !view.motion.paper}
+    {#key voting}
+      <VoteSheet
+        {live}
+        motion={view.motion}
+        {above}
+        onclose={closeVote}
+        {onfactor}
+        onread={(document) => {
+          reading = document;
+          sheet = 'documents';
+        }}
+      />
+    {/key}
+  {/if}
+  {#if sheet}
+    <Lazy of={sheets[sheet]!} given={sheetProps} />
+  {/if}
+{:else}
+  <main class="page">
+    <Header back="/phien/{id}" />
+    <p class="second" role="status">{t('entering')}</p>
+  </main>
+{/if}
+
+<style>
+  .room {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .notices :global(.banner) {
+    gap: 8px;
+    padding: 6px 14px;
+    font-size: 1rem;
+    line-height: 1.3;
+  }
+  .stage {
+    flex: 1;
+    display: flex;
+  }
+  .stage:empty {
+    min-height: 260px;
+    background: var(--stage);
+  }
+  .foot {
+    padding: 8px 14px calc(8px + var(--safe-bottom));
+    background: var(--surface);
+  }
+  /* A long notice pushes the pictures out of sight, not what there is to press. With the largest
+     letters there is no room for both. */
+  @media (min-height: 27em) {
+    .foot {
+      position: sticky;
+      bottom: 0;
+      z-index: 1;
+    }
+  }
+  .above {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    height: 72px;
+    padding: 8px 6px 8px 16px;
+    /* The strip is as high as it is, however large the letters. */
+    font-size: min(1rem, 19px);
+    line-height: 1.2;
+    color: var(--on-stage-2);
+  }
+  span {
+    flex: 1;
+  }
+  /* A phone on its side: the picture beside what there is to read and to press. */
+  @media (max-height: 30em) and (min-width: 35em) {
+    .room {
+      display: grid;
+      grid-template:
+        'stage head' auto
+        'stage notices' auto
+        'stage foot' 1fr
+        / minmax(0, 1fr) 19.5rem;
+    }
+    .stage {
+      grid-area: stage;
+    }
+    .foot {
+      align-self: end;
+    }
+  }
+</style>

@@ -1,0 +1,191 @@
+<!-- The stage of the member's room, and the ways to documents, people, chat and tasks: in a rail
+     on a laptop, among the stage's controls on a phone. -->
+<script lang="ts">
+  import Captions from '@lucide/svelte/icons/captions';
+  import ClipboardList from '@lucide/svelte/icons/clipboard-list';
+  import Files from '@lucide/svelte/icons/files';
+  import Flag from '@lucide/svelte/icons/flag';
+  import Hand from '@lucide/svelte/icons/hand';
+  import List from '@lucide/svelte/icons/list';
+  import ListChecks from '@lucide/svelte/icons/list-checks';
+  import ListOrdered from '@lucide/svelte/icons/list-ordered';
+  import MessageSquare from '@lucide/svelte/icons/message-square-text';
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { texts } from '$lib/i18n';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import { room } from '$texts/vi/room';
+  import { roomStage } from '$texts/vi/room-stage';
+  import { captions } from '$texts/vi/captions';
+  import { hasWork, outvoted } from '../followup/in-room';
+  import { contentOf } from '../stage/content';
+  import ControlButton from '../stage/ControlButton.svelte';
+  import type { Control } from '../stage/controls';
+  import { fullScreenControl } from '../stage/full-screen.svelte';
+  import { outcomeOf } from '../stage/outcome';
+  import Stage from '../stage/Stage.svelte';
+  import { availability } from '$features/recordings/transcription/availability.svelte';
+  import { moment } from './moment';
+
+  interface Props {
+    live: LiveSession;
+    media: MediaRoom | null;
+    /** In the meeting room: this device has no media of its own. */
+    here: boolean;
+    above: Snippet;
+    ongive: (command: string) => void;
+    onopen: (sheet: 'documents' | 'chat' | 'people' | 'result') => void;
+  }
+  let { live, media, here, above, ongive, onopen }: Props = $props();
+  const t = texts(roomStage);
+  const c = texts(captions);
+  const wide = new MediaQuery('(min-width: 68.75em) and (min-height: 34em)');
+  const view = $derived(live.view!);
+  let open = $state<'' | 'agenda' | 'work' | 'reserve'>('');
+  const onclose = () => (open = '');
+
+  // A turn that is over leaves no microphone open, whoever ended it.
+  let spoke = false;
+  $effect(() => {
+    const speaks = !!view.me && view.floor?.person === view.me && !live.outbox.has('leave-floor');
+    if (spoke && !speaks) void media?.setMicrophone(false);
+    spoke = speaks;
+  });
+
+  /** As the list that it opens counts them; before the roll call, who has come in. */
+  const people = $derived.by(() => {
+    const present = view.people.filter((one) => one.attendance === 'present').length;
+    if (present) return t('presentCount', { count: present });
+    return t('enteredCount', { count: view.people.filter((one) => one.connected).length });
+  });
+  const myTasks = $derived(view.work.tasks.filter((task) => task.name === live.me?.name).length);
+  let tasksSeen = $state(0);
+  const openWork = () => ([open, tasksSeen] = ['work', myTasks]);
+
+  /** A secret ballot has no names, and its own notice. */
+  const announced = $derived(
+    view.motion?.state === 'announced' && !view.motion.paper ? view.motion : null,
+  );
+
+  const offered: (Control | false | undefined)[] = $derived([
+    {
+      id: 'documents',
+      label: t('documents'),
+      state: t('documentCount', { count: view.documents.length }),
+      icon: Files,
+      press: () => onopen('documents'),
+    },
+    { id: 'people', label: t('people'), state: people, icon: List, press: () => onopen('people') },
+    view.chat_allowed && {
+      id: 'chat',
+      label: t('chat'),
+      state: t('chatCount', { count: view.chat.length }),
+      news: view.chat.length ? t('chatCount', { count: view.chat.length }) : undefined,
+      icon: MessageSquare,
+      press: () => onopen('chat'),
+    },
+    availability.of(view.id)?.captions && {
+      id: 'captions',
+      label: c('captions'),
+      state: c(availability.wanted ? 'on' : 'off'),
+      icon: Captions,
+      pressed: availability.wanted,
+      press: availability.toggle,
+    },
+    { id: 'agenda', label: t('agenda'), icon: ListOrdered, press: () => (open = 'agenda') },
+    !!announced && {
+      id: 'ballots',
+      label: t('ballots'),
+      icon: ListChecks,
+      press: () => onopen('result'),
+    },
+    hasWork(view) && { id: 'work', label: t('work'), icon: ClipboardList, press: openWork },
+    outvoted(view).length > 0 && {
+      id: 'reserve',
+      label: t('reserve'),
+      icon: Flag,
+      press: () => (open = 'reserve'),
+    },
+  ]);
+  const enlarge = $derived(fullScreenControl());
+  const controls = $derived(offered.filter((one) => !!one));
+  /** The footer has the button; this is its key. */
+  const hand = $derived.by((): Control[] => {
+    const { kind } = moment(view);
+    if (kind !== 'speak' && kind !== 'queued') return [];
+    const press = () => ongive(kind === 'speak' ? 'ask-floor' : 'withdraw-floor');
+    const label = texts(room)(kind === 'speak' ? 'speak' : 'withdraw');
+    return [{ id: 'hand', label, icon: Hand, letter: 'Y', press }];
+  });
+</script>
+
+{#snippet inHall()}<Lazy of={() => import('./Here.svelte')} given={{ view }} />{/snippet}
+{#snippet task()}
+  <div role="status">
+    <button class="task" onclick={openWork}><ClipboardList size={20} />{t('newTask')}</button>
+  </div>
+{/snippet}
+
+<Stage
+  {live}
+  {media}
+  faceless={here}
+  content={here && !contentOf(view) ? inHall : undefined}
+  controls={wide.current ? [] : controls}
+  shortcuts={hand}
+  note={myTasks > tasksSeen ? task : undefined}
+/>
+<p class="sr" role="status">
+  {#if announced}{outcomeOf(announced, view.people).words}: {announced.text}{/if}
+</p>
+{#if wide.current}
+  <nav>
+    {#each controls as control (control.id)}<ControlButton {control} stacked />{/each}
+    {#if enlarge}<div><ControlButton control={enlarge} stacked /></div>{/if}
+  </nav>
+{/if}
+{#if open === 'agenda'}
+  <Lazy of={() => import('./AgendaSheet.svelte')} given={{ view, above, onclose }} />
+{:else if open}
+  <Lazy
+    of={() => import('../followup/InRoom.svelte')}
+    given={{ live, view, above, open, onclose }}
+  />
+{/if}
+
+<style>
+  nav {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+    width: 7rem;
+    padding: 12px 4px;
+    overflow-y: auto;
+    contain: size;
+  }
+  nav > :global(button) {
+    flex: none;
+  }
+  nav > div {
+    display: grid;
+    margin-top: auto;
+  }
+  .task {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 44px;
+    padding: 2px 12px;
+    border: 0;
+    border-radius: var(--r-small);
+    background: var(--on-stage);
+    color: var(--stage);
+    font-size: min(1rem, 21px);
+    font-weight: 600;
+    line-height: 1.2;
+    text-align: left;
+  }
+</style>

@@ -1,0 +1,55 @@
+<!-- The minute-taker's page: notes, the draft resolution, and the minutes as they grow. -->
+<script lang="ts">
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import Tabs from '$lib/ui/Tabs.svelte';
+  import { t } from '$texts/vi/chair';
+  import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import Minutes from '../console/panels/Minutes.svelte';
+  import Scroll from '../console/Scroll.svelte';
+  import { unsavedOf } from '../resolution/unsaved.svelte';
+  import type { Notebook } from './notebook.svelte';
+  import Notes from './Notes.svelte';
+
+  interface Props {
+    controller: ConsoleController;
+    live: LiveSession;
+    notebook: Notebook;
+  }
+  let { controller, live, notebook }: Props = $props();
+  // After a reload, unsaved words of the draft are in sight again.
+  // svelte-ignore state_referenced_locally
+  let tab = $state<'notes' | 'draft' | 'minutes'>(unsavedOf(live).value ? 'draft' : 'notes');
+  const tabs = $derived(
+    (['notes', 'draft', 'minutes'] as const).map((value) => ({
+      value,
+      label: t(`writing.${value}`),
+    })),
+  );
+</script>
+
+<div class="page-of-writing">
+  <Tabs label={t('writing')} panel="writing" {tabs} bind:value={tab} />
+  <div role="tabpanel" id="writing-{tab}" aria-labelledby="writing-tab-{tab}">
+    {#if tab === 'notes'}
+      <Notes {controller} {notebook} />
+    {:else if tab === 'draft'}
+      <Lazy of={() => import('../resolution/DraftStage.svelte')} given={{ live }} />
+    {:else}
+      <Scroll label={t('writing.minutes')}><Minutes {controller} /></Scroll>
+    {/if}
+  </div>
+</div>
+
+<style>
+  div {
+    flex: 1;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+    background: var(--surface);
+  }
+  .page-of-writing {
+    container: writing / inline-size;
+  }
+</style>

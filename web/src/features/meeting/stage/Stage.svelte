@@ -1,0 +1,386 @@
+<!-- The stage of the member's room and of the consoles: the work at hand or the faces, and one row
+     of controls. It fills its parent. -->
+<script lang="ts">
+  import FileText from '@lucide/svelte/icons/file-text';
+  import Gauge from '@lucide/svelte/icons/gauge';
+  import Keyboard from '@lucide/svelte/icons/keyboard';
+  import PictureInPicture from '@lucide/svelte/icons/picture-in-picture-2';
+  import LayoutGrid from '@lucide/svelte/icons/layout-grid';
+  import Settings from '@lucide/svelte/icons/settings-2';
+  import Users from '@lucide/svelte/icons/users-round';
+  import VolumeX from '@lucide/svelte/icons/volume-x';
+  import type { Snippet } from 'svelte';
+  import { texts } from '$lib/i18n';
+  import BlurFailure from '$lib/media/blur/BlurFailure.svelte';
+  import DeviceChoice from '$lib/media/DeviceChoice.svelte';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { dataMode } from '$texts/vi/data-mode';
+  import { roomStage } from '$texts/vi/room-stage';
+  import { stageNotice } from '../room/media-notice';
+  import Content from './Content.svelte';
+  import { contentOf } from './content';
+  import type { Control } from './controls';
+  import Controls from './Controls.svelte';
+  import DataModeDialog from './DataModeDialog.svelte';
+  import Floating from './Floating.svelte';
+  import { fullScreenControl } from './full-screen.svelte';
+  import Gallery from './Gallery.svelte';
+  import { captureControls, shareControls } from './media-controls';
+  import Queue from './Queue.svelte';
+  import Shortcuts from './Shortcuts.svelte';
+  import { stripBeside } from './space';
+  import Speaker from './Speaker.svelte';
+  import Strip from './Strip.svelte';
+
+  interface Props {
+    live: LiveSession;
+    media: MediaRoom | null;
+    /** Takes the place of what content.ts chooses. */
+    content?: Snippet;
+    /** Names `content`: when it changes, the content comes to the front again. */
+    subject?: string;
+    /** Takes the place of the list of who waits for the floor. */
+    queue?: Snippet;
+    /** The page's own controls, after microphone and camera. */
+    controls?: readonly Control[];
+    /** Controls that the page shows elsewhere: only their shortcuts are taken. */
+    shortcuts?: readonly Control[];
+    /** A short notice that must not take space from the speaker. */
+    note?: Snippet;
+    /** This device has no media: its member sits in the meeting room. */
+    faceless?: boolean;
+    /** Say here what is wrong with picture and sound. */
+    warns?: boolean;
+    onmuteall?: () => void;
+  }
+  let {
+    live,
+    media,
+    content,
+    subject = '',
+    queue,
+    controls: own = [],
+    shortcuts = [],
+    note,
+    faceless = false,
+    warns = false,
+    onmuteall,
+  }: Props = $props();
+  const t = texts(roomStage);
+  const m = texts(dataMode);
+  const QUEUE_REM = 16;
+
+  const view = $derived(live.view!);
+  const seats = $derived(media?.seats ?? []);
+  const wrong = $derived(warns && media && stageNotice(media, view.media_down));
+
+  let [width, height, screen] = $state([0, 0, 0]);
+  const space = $derived.by(() => {
+    const rem = parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
+    return { width: width / rem, height: height / rem, screen: screen / rem };
+  });
+
+  const chosen = $derived(content ? { key: subject, front: true } : contentOf(view));
+  /** What the step wants in front. A shared screen is among the faces. */
+  const due = $derived(!!chosen?.front && !seats.some((seat) => seat.screen));
+  const step = $derived(`${chosen?.key} ${due}`);
+  /** One's own choice holds until the step changes. */
+  let reading = $derived((void step, due));
+  const front = $derived(!!chosen && (reading || faceless));
+  let gallery = $state(false);
+  /** The picture that was pressed to stay large. */
+  let pinned = $state('');
+  let [choosing, helping] = $state([false, false]);
+  let changingMode = $state(false);
+  /** The name of the data mode, unless it is the usual one. */
+  const saving = $derived(media && media.mode !== 'full' ? m(media.mode) : undefined);
+  const offline = $derived(live.link === 'lost' || !!media?.cutOff);
+  let floating = $state<'' | 'open' | 'refused'>('');
+  const listed = $derived(!front && !faceless && space.width >= 52 && view.queue.length > 0);
+  const faces = $derived({ ...space, width: space.width - (listed ? QUEUE_REM : 0) });
+
+  /** With large letters, the corners of the speaker's picture leave no room between them. */
+  const noteOnPicture = $derived(!front && !gallery && space.width >= 19);
+
+  let body = $state<HTMLElement>();
+  function showFaces(all: boolean, key = pinned) {
+    // The pressed tile is about to go: the focus stays on the stage.
+    if (body?.contains(document.activeElement)) body.focus({ preventScroll: true });
+    [reading, gallery, pinned] = [false, all, key];
+  }
+
+  const sides: Control[] = $derived(
+    chosen && !faceless
+      ? [
+          {
+            id: 'content',
+            label: t('content'),
+            icon: FileText,
+            pressed: front,
+            letter: 'N',
+            press: () => (reading = true),
+          },
+          {
+            id: 'faces',
+            label: t('everybody'),
+            icon: Users,
+            pressed: !front,
+            letter: 'M',
+            press: () => (reading = false),
+          },
+        ]
+      : [],
+  );
+  /** A phone's row has no width for long names. */
+  const narrow = $derived(space.width < 30);
+  const offered: (Control | false | undefined)[] = $derived([
+    ...(faceless ? [] : captureControls(media)),
+    ...own,
+    onmuteall &&
+      view.may.includes('mute-all') && {
+        id: 'mute-all',
+        label: t('muteAll'),
+        icon: VolumeX,
+        letter: 'T',
+        press: onmuteall,
+      },
+    ...shareControls(media),
+    !faceless && {
+      id: 'gallery',
+      label: t('gallery'),
+      icon: LayoutGrid,
+      pressed: gallery && !front,
+      letter: 'G',
+      rare: narrow,
+      press: () => showFaces(front || !gallery),
+    },
+    fullScreenControl(),
+    !faceless && {
+      id: 'devices',
+      label: t('devices'),
+      icon: Settings,
+      rare: narrow,
+      press: () => (choosing = true),
+    },
+    !!media && {
+      id: 'data-mode',
+      label: m('title'),
+      state: saving,
+      icon: Gauge,
+      rare: true,
+      press: () => (changingMode = true),
+    },
+    !faceless &&
+      document.pictureInPictureEnabled && {
+        id: 'floating',
+        label: t('floating'),
+        icon: PictureInPicture,
+        pressed: floating === 'open',
+        letter: 'P',
+        rare: narrow,
+        press: () => (floating = floating === 'open' ? '' : 'open'),
+      },
+    matchMedia('(any-hover: hover)').matches && {
+      id: 'shortcuts',
+      label: t('shortcuts'),
+      icon: Keyboard,
+      letter: 'K',
+      rare: true,
+      press: () => (helping = true),
+    },
+  ]);
+  const controls = $derived(offered.filter((one) => !!one));
+</script>
+
+<svelte:window bind:innerHeight={screen} />
+
+<section class={['stage', { roomy: space.width >= 48 }]} aria-label={t('title')}>
+  {#if note && !noteOnPicture}{@render note()}{/if}
+  <div class="space" bind:clientWidth={width} bind:clientHeight={height}>
+    <div
+      class={['body', { upright: front && !stripBeside(space).column }]}
+      tabindex="-1"
+      bind:this={body}
+    >
+      {#if chosen}
+        <!-- Hidden, not removed: a look at the faces keeps one's place in the text. -->
+        <div class="content" hidden={!front}>
+          {#if content}{@render content()}{:else}<Content {live} />{/if}
+        </div>
+      {/if}
+      {#if !faceless && width}
+        <div class={['faces', 'on-stage', { beside: front }]}>
+          {#if front}
+            <Strip
+              {view}
+              {seats}
+              {space}
+              {pinned}
+              onkeep={(key) => showFaces(false, key)}
+              ongallery={() => showFaces(true)}
+            />
+          {:else if gallery}
+            <Gallery
+              {view}
+              {seats}
+              width={faces.width}
+              height={faces.height}
+              onkeep={(key) => showFaces(false, key)}
+              onclose={() => showFaces(false)}
+            />
+          {:else}
+            <Speaker
+              {view}
+              {seats}
+              space={faces}
+              line={media?.state === 'on' && !offline ? media.quality : null}
+              {saving}
+              now={() => live.now()}
+              counts={!listed}
+              bind:pinned
+              ongallery={() => showFaces(true)}
+            />
+            {#if note && noteOnPicture}<div class="over">{@render note()}</div>{/if}
+          {/if}
+        </div>
+      {/if}
+      {#if listed}
+        <!-- A scrolling region must be reachable by keyboard. -->
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <div class="queue on-stage" tabindex="0" role="region" aria-label={t('queueTitle')}>
+          {#if queue}{@render queue()}{:else}<Queue {view} />{/if}
+        </div>
+      {/if}
+    </div>
+  </div>
+  {#if wrong}
+    <div class="wrong on-stage" role="alert">
+      <p><b>{wrong.title}</b> {wrong.text}</p>
+      {#if wrong.act}<button onclick={wrong.press}>{wrong.act}</button>{/if}
+    </div>
+  {/if}
+  {#if floating === 'refused'}<p class="wrong" role="alert">{t('floatingRefused')}</p>{/if}
+  {#if controls.some((one) => !one.rare)}<Controls
+      {controls}
+      {sides}
+      width={space.width + 0.75}
+    />{/if}
+</section>
+<Shortcuts controls={[...controls, ...sides, ...shortcuts]} bind:open={helping} />
+{#if media}<BlurFailure oncamera={() => void media.setCamera(true)} />{/if}
+{#if floating === 'open'}
+  <Floating
+    {view}
+    {seats}
+    {pinned}
+    lost={offline}
+    onclose={(refused) => (floating = refused ? 'refused' : '')}
+  />
+{/if}
+{#if changingMode && media}<DataModeDialog {media} onclose={() => (changingMode = false)} />{/if}
+{#if choosing}
+  <DeviceChoice
+    onchoose={(kind, id) => void media?.use(kind, id)}
+    onclose={() => (choosing = false)}
+  />
+{/if}
+
+<style>
+  .stage {
+    --gap: 6px;
+    flex: 1;
+    min-width: 0;
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+    padding: 6px 6px 2px;
+    background: var(--stage);
+  }
+  .roomy {
+    --gap: 8px;
+    gap: 6px;
+    padding: 12px 12px 6px;
+  }
+  /* What is shown fits the space and never enlarges it. */
+  .space {
+    flex: 1;
+    position: relative;
+    min-height: 10rem;
+  }
+  .body {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    gap: var(--gap);
+    outline: none;
+  }
+  .upright {
+    flex-direction: column-reverse;
+  }
+  .content,
+  .faces {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    display: flex;
+  }
+  .content {
+    flex-direction: column;
+    overflow: auto;
+    border-radius: var(--r-tile);
+    background: var(--surface);
+    color: var(--ink);
+  }
+  .content[hidden] {
+    display: none;
+  }
+  .faces,
+  .queue,
+  .wrong {
+    color: var(--on-stage);
+  }
+  .beside {
+    flex: none;
+  }
+  .upright .beside {
+    flex-direction: column;
+  }
+  .over {
+    position: absolute;
+    top: 8px;
+    left: 108px;
+    max-width: calc(100% - 212px);
+  }
+  .queue {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    width: 15.5rem;
+    overflow-y: auto;
+    border-radius: var(--r-tile);
+    background: var(--stage-2);
+  }
+  .wrong {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 16px;
+    padding: 0 10px;
+    font-size: 1rem;
+    line-height: 1.3;
+  }
+  .wrong p {
+    flex: 1 1 280px;
+  }
+  .wrong button {
+    min-height: 48px;
+    padding: 6px 14px;
+    border: 0;
+    border-radius: var(--r-small);
+    background: var(--on-stage);
+    color: var(--stage);
+    font-weight: 600;
+  }
+</style>

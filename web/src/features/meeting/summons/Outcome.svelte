@@ -1,0 +1,50 @@
+<!-- What a session that has ended decided, and the minutes that were read to the cell. -->
+<script lang="ts">
+  import type { SessionView } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { requestPersistence } from '$features/session/protocol/persistence';
+  import { t } from '$texts/vi/result';
+  import { roomSheets } from '$texts/vi/room-sheets';
+  import { outcomeOf } from '../stage/outcome';
+  import Verdict from '../stage/Verdict.svelte';
+
+  let { view }: { view: SessionView } = $props();
+  const s = texts(roomSheets);
+  const announced = $derived(view.motions.filter((one) => one.state === 'announced'));
+  const ended = $derived(['closed', 'adjourned', 'abandoned'].includes(view.stage));
+  $effect(() => {
+    if (ended) void requestPersistence();
+  });
+</script>
+
+{#each announced as motion (motion.id)}
+  <div class="outcome">
+    <p><Verdict outcome={outcomeOf(motion, view.people)} /></p>
+    <p>{motion.text}</p>
+    <p class="meta">
+      {motion.paper
+        ? motion.arithmetic
+        : t('approved', { n: motion.approve ?? 0, base: motion.base, needed: motion.needed })}
+    </p>
+  </div>
+{/each}
+{#if view.minutes_draft}
+  <details>
+    <summary>{s('minutesRead')}</summary>
+    <p>{view.minutes_draft}</p>
+  </details>
+{/if}
+
+<style>
+  .outcome {
+    overflow-wrap: anywhere;
+  }
+  summary {
+    padding: 12px 0;
+    font-weight: 600;
+  }
+  details p {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,20 @@
+<!-- The unread notices on a home page; nothing if there are none. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/state/resource.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import { notices as words } from '$texts/vi/notices';
+  import NoticeRows from './NoticeRows.svelte';
+
+  const SHOWN = 3;
+  const unread = resource(() => get('/api/me/notices')).poll(60_000);
+  const notices = $derived([...(unread.value?.notices ?? [])].reverse());
+</script>
+
+{#if unread.outage}<ErrorText text={unread.outage} />{/if}
+{#if notices.length}<NoticeRows notices={notices.slice(0, SHOWN)} onseen={unread.reload} />{/if}
+{#if notices.length > SHOWN}<Button small kind="quiet" href="/thong-bao"
+    >{texts(words)('more', { n: notices.length - SHOWN })}</Button
+  >{/if}

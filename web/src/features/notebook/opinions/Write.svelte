@@ -1,0 +1,54 @@
+<!-- A member's form for an opinion, and what they have sent. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import type { components } from '$lib/api/schema';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Card from '$lib/ui/Card.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import { opinions as words } from '$texts/vi/opinions';
+  import Exchange from './Exchange.svelte';
+
+  interface Props {
+    to: '' | 'committee.';
+    opinions: components['schemas']['Opinion'][];
+    onsend: (text: string) => Promise<unknown>;
+    /** Stands below the form. */
+    children: Snippet;
+  }
+  let { to, opinions, onsend, children }: Props = $props();
+  const t = texts(words);
+  const action = new Action();
+  let text = $state('');
+  let sent = $state(false);
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault();
+    sent = await action.run(() => onsend(text));
+    if (sent) text = '';
+  }
+</script>
+
+<form onsubmit={submit}>
+  <Field label={t(`${to}write`)} hint={t(`${to}who`)} rows={4} maxlength={2000} bind:value={text} />
+  <ErrorText text={action.error} />
+  <Button kind="primary" type="submit" wide busy={action.busy}>{t(`${to}send`)}</Button>
+  {#if sent && !text}<p role="status">{t('done')}</p>{/if}
+</form>
+{@render children()}
+{#if opinions.length}<h2>{t('own')}</h2>{/if}
+{#each opinions as opinion (opinion.id)}<Card><Exchange {opinion} /></Card>{/each}
+
+<style>
+  form {
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+  }
+  p {
+    color: var(--ok);
+    font-weight: 600;
+  }
+</style>

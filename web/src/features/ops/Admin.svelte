@@ -1,0 +1,121 @@
+<!-- The administrator's page, one part at a time. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { texts } from '$lib/i18n';
+  import { self } from '$lib/state/me.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import { go, router } from '$lib/browser/router.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Tabs from '$lib/ui/Tabs.svelte';
+  import { admin } from '$texts/vi/admin';
+  import StaffPart from '$features/accounts/bodies/StaffPart.svelte';
+  import InvitationsPart from './onboarding/InvitationsPart.svelte';
+  import ListPart from './onboarding/ListPart.svelte';
+  import RetentionPart from '$features/recordings/retention/RetentionPart.svelte';
+  import AlarmList from './AlarmList.svelte';
+  import AuditPart from './AuditPart.svelte';
+  import CellsPart from '$features/accounts/people/CellsPart.svelte';
+  import FollowersPart from '$features/accounts/access/FollowersPart.svelte';
+  import HealthPart from './HealthPart.svelte';
+  import Notices from '$features/accounts/identity/Notices.svelte';
+  import { addressOf, OF_INSTALLATION, partsAt, type Part } from './parts';
+  import PeersPart from '$features/federation/PeersPart.svelte';
+  import AccessAlertsPart from '$features/accounts/access/AccessAlertsPart.svelte';
+  import ResetsPart from '$features/accounts/identity/ResetsPart.svelte';
+  import RulesPart from '$features/accounts/rules/RulesPart.svelte';
+
+  const t = texts(admin);
+  const PARTS = {
+    cells: CellsPart,
+    staff: StaffPart,
+    list: ListPart,
+    invitations: InvitationsPart,
+    peers: PeersPart,
+    followers: FollowersPart,
+    resets: ResetsPart,
+    rules: RulesPart,
+    audit: AuditPart,
+    readings: AccessAlertsPart,
+    keeping: RetentionPart,
+    health: HealthPart,
+  };
+  // The page is made anew for each place.
+  const path = router.path;
+  const whole = !self.has('body_administrator') || self.has('administrator');
+  const allowed = partsAt(path).filter((one) => whole || !OF_INSTALLATION.includes(one));
+  const parts = allowed.length ? allowed : partsAt('/quan-tri');
+  // A committee has cells only if its officers were entered as the members of one.
+  const atCommittee = self.installation?.kind === 'committee' && parts.includes('cells');
+  const own = resource(() => (atCommittee ? get('/api/cells') : null));
+  const first = atCommittee ? 'staff' : parts[0]!;
+
+  /** Kept in the address, so that a reload stays and a link leads to it. */
+  let part = $state(first);
+  const open = (one: Part) =>
+    go(parts.includes(one) ? `${path}?phan=${one}` : addressOf(one)!, { replace: true });
+  $effect.pre(() => {
+    // While the next page is on its way this one still stands, under an address not its own.
+    if (router.path !== path) return;
+    const asked = new URLSearchParams(router.search).get('phan') as Part;
+    if (parts.includes(asked)) part = asked;
+    else if (addressOf(asked)) open(asked);
+    else part = first;
+  });
+  const tabs = $derived(
+    parts.filter((one) => !atCommittee || one !== 'cells' || one === part || own.value?.cells[0]),
+  );
+  const Shown = $derived(PARTS[part]);
+
+  const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
+  const found = $derived(alarms.value?.alarms ?? []);
+</script>
+
+<svelte:head><title>{t('title')}</title></svelte:head>
+
+<WorkHeader title={t('title')} detail={self.installation?.name ?? ''} />
+<Notices />
+<main>
+  <Tabs
+    label={t('sections')}
+    panel="part"
+    bind:value={() => part, open}
+    tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
+  />
+  <div class="panel" role="tabpanel" id="part-{part}" aria-labelledby="part-tab-{part}">
+    <h2 class="sr">{t(`tab.${part}`)}</h2>
+    <ErrorText text={alarms.error} />
+    {#if part === 'health'}
+      <AlarmList alarms={found} />
+    {:else if found.length}
+      <Banner title={t('alarms.count', { n: found.length })}>
+        {#snippet action()}
+          <Button small href={addressOf('health')}>{t('alarms.show')}</Button>
+        {/snippet}
+      </Banner>
+    {/if}
+    <Shown />
+  </div>
+</main>
+
+<style>
+  main {
+    flex: 1;
+    min-width: 0;
+  }
+  .panel {
+    display: flex;
+    flex-direction: column;
+    gap: 16px;
+    max-width: 1080px;
+    margin: 0 auto;
+    padding: 20px 24px 40px;
+  }
+  @media (max-width: 599px) {
+    .panel {
+      padding: 16px var(--side) 32px;
+    }
+  }
+</style>

@@ -1,0 +1,156 @@
+<!-- The import of an organisation's list. The worker checks it, and imports it once confirmed. -->
+<script lang="ts">
+  import { Action } from '$lib/state/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
+  import type { ListCounts, ListFinding } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock, day } from '$lib/i18n/format';
+  import { bytes, number } from '$lib/i18n/written';
+  import { self } from '$lib/state/me.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import FileButton from '$lib/ui/FileButton.svelte';
+  import Rows from '$lib/ui/Rows.svelte';
+  import { onboarding } from '$texts/vi/onboarding';
+  import { addressOf } from '../parts';
+  import { SPREADSHEETS } from '$features/accounts/people/spreadsheets';
+  import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import Counts from './Counts.svelte';
+
+  const t = texts(onboarding);
+  /** As the server takes it. */
+  const MOST = 30 * 1024 * 1024;
+
+  const list = resource(() => get('/api/admin/list'));
+  const latest = $derived(list.value?.latest);
+  const working = $derived(latest?.state === 'checking' || latest?.state === 'importing');
+  list.poll(() => working && 1500);
+  const summary = $derived(working ? null : latest?.summary);
+  const counts = $derived(
+    (Object.entries(summary?.counts ?? {}) as [keyof ListCounts, number][]).filter(([, n]) => n),
+  );
+  const changes = $derived(counts.some(([name]) => name !== 'unchanged' && name !== 'passed'));
+
+  const action = new Action({ stepUp: true });
+  let file = $state.raw<File | null>(null);
+  let sent = $state(0);
+
+  async function send(chosen: File, kind = '') {
+    if (chosen.size > MOST) {
+      action.error = t('list.too_large', { most: bytes(MOST) });
+      return;
+    }
+    file = chosen;
+    sent = 0;
+    const form = new FormData();
+    form.append('file', chosen);
+    form.append('kind', kind);
+    await action.run(async () => {
+      list.value = await upload('/api/admin/list', form, (part) => (sent = part));
+    }, 'send');
+  }
+
+  const confirm = (id: string) =>
+    action.run(async () => (list.value = await post('/api/admin/list/import', { id })));
+
+  const where = ({ sheet, line, name }: ListFinding) =>
+    [sheet, line && t('list.line', { line }), name].filter(Boolean).join(', ');
+</script>
+
+<p>{t(self.installation?.kind === 'committee' ? 'list.help.committee' : 'list.help')}</p>
+<div class="acts">
+  <FileButton
+    label={t(latest ? 'list.choose.other' : 'list.choose')}
+    accept={SPREADSHEETS}
+    disabled={action.busy}
+    onchoose={send}
+  />
+  <Button small kind="quiet" href="/api/admin/list/template" download="">
+    {t('list.template')}
+  </Button>
+</div>
+<ErrorText text={action.error || list.error} />
+
+{#if action.running === 'send'}
+  <Banner kind="quiet" title={t('list.sending', { percent: Math.round(sent * 100) })} />
+{:else if latest}
+  <h3>{latest.file_name}</h3>
+  {#if latest.state === 'checking' || latest.state === 'importing'}
+    <Banner kind="quiet" title={t(`list.${latest.state}`)}>{t('list.wait')}</Banner>
+  {:else if summary}
+    {#if summary.errors}
+      <Banner title={t('list.errors', { n: number(summary.errors) })}>
+        {t('list.errors.next')}
+      </Banner>
+    {:else if latest.state === 'imported'}
+      {@const at = latest.changed_at}
+      <Banner kind="ok" title={t('list.imported', { time: clock(at), day: day(at) })} />
+    {:else}
+      <Banner kind="quiet" title={t(changes ? 'list.checked' : 'list.same')} />
+    {/if}
+    {#if !summary.errors}
+      <Counts counts={counts.map(([name, n]) => ({ n, label: t(`count.${name}`) }))} />
+    {/if}
+    {#if summary.notes.length}
+      <ul class="notes">
+        {#each summary.notes as note, i (i)}<li>{note}</li>{/each}
+      </ul>
+    {/if}
+    <div class="acts">
+      {#if latest.state === 'imported'}
+        <Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button>
+      {:else if summary.asks_kind && file}
+        <Button onclick={() => file && send(file, 'official')}>{t('list.all_official')}</Button>
+      {:else if changes && !summary.errors}
+        <Button kind="primary" busy={action.busy} onclick={() => confirm(latest.id)}>
+          {t('list.import')}
+        </Button>
+      {/if}
+      {#if (summary.total_findings ?? 0) > 1}
+        <Button small kind="quiet" href="/api/admin/list/findings" download="">
+          {t('list.findings', { n: number(summary.total_findings ?? 0) })}
+        </Button>
+      {/if}
+    </div>
+    {#if summary.findings.length}
+      <Rows>
+        {#each summary.findings as one, i (i)}
+          <li>
+            <div>
+              <span class="meta">
+                <b class={one.severity}>{t(`severity.${one.severity}`)}</b>
+                {where(one)}
+              </span>
+              <span>{one.text}</span>
+            </div>
+          </li>
+        {/each}
+      </Rows>
+    {/if}
+  {/if}
+{/if}
+<StepUp {action} />
+
+<style>
+  h3 {
+    overflow-wrap: anywhere;
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 12px;
+  }
+  .notes {
+    display: grid;
+    gap: 4px;
+    padding-left: 1.2em;
+    list-style: disc;
+  }
+  .error {
+    color: var(--warn);
+  }
+</style>

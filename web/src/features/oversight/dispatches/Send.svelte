@@ -1,0 +1,170 @@
+<!-- The dialog that sends a notice, a document or an authorisation: `to` one cell, or to those
+     chosen. -->
+<script lang="ts">
+  import { Action } from '$lib/state/action.svelte';
+  import { ApiError, get, post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
+  import type { Addressee, Preview } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { resource } from '$lib/state/resource.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
+  import { dispatches } from '$texts/vi/dispatches';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import { ACCEPTED, needsPreview, uploadForm } from '$features/documents/papers/attachment-files';
+  import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import { addressed, choicesOf, countCells, onlyCells } from './addressees';
+
+  let { to, onsent }: { to?: Addressee; onsent?: () => void } = $props();
+  const t = texts(dispatches);
+  const KINDS = ['notice', 'paper', 'permit', 'reminder'] as const;
+  const BLANK = { title: '', text: '', number: '', until: '' };
+  const action = new Action({ stepUp: true });
+
+  let step = $state<'closed' | 'open' | 'sent'>('closed');
+  const known = resource(() => (step === 'open' && !to ? get('/api/officer/cells') : null));
+  let kind = $state<(typeof KINDS)[number] | 'revocation'>('notice');
+  const onPermit = $derived(kind === 'permit' || kind === 'revocation');
+  const offered = $derived(known.value && (onPermit ? onlyCells(known.value) : known.value));
+  /** A permit of one's own cell is revoked in its register. */
+  const kinds = $derived([...KINDS, ...(offered?.bodies?.length ? ['revocation' as const] : [])]);
+  let whom = $state<'all' | 'some'>('some');
+  let chosen = $state<string[]>([]);
+  let said = $state({ ...BLANK });
+  let files = $state.raw<FileList | null>(null);
+  let preview = $state.raw<Preview | null>(null);
+  /** The hash of the chosen files, once the server has them. */
+  let file = '';
+
+  async function enclose(form: FormData) {
+    file = (await upload('/api/officer/enclosures', form)).sha256;
+  }
+
+  async function confirm(id: string) {
+    await enclose(uploadForm([], { preview: id }));
+    preview = null;
+    void action.run(send);
+  }
+
+  async function send() {
+    const whither = to
+      ? { cells: [to], bodies: [] }
+      : offered && addressed(offered, whom === 'all' ? null : chosen);
+    if (!whither?.cells.length && !whither?.bodies.length)
+      throw new ApiError('nobody', t('send.nobody'));
+    const picked = file || kind === 'revocation' ? [] : Array.from(files ?? []);
+    if (await needsPreview(picked)) {
+      preview = await upload('/api/officer/previews', uploadForm(picked));
+      return;
+    }
+    if (picked.length) await enclose(uploadForm(picked));
+    const own = {
+      title: onPermit ? t(`kind.${kind}`) : said.title,
+      until: kind === 'permit' ? said.until : null,
+    };
+    await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind, file });
+    said = { ...BLANK };
+    step = 'sent';
+    onsent?.();
+  }
+
+  function open() {
+    files = null;
+    file = '';
+    action.error = '';
+    step = 'open';
+  }
+</script>
+
+<Button small onclick={open}>{t('send')}</Button>
+{#if step === 'sent'}<span role="status">{t('send.done')}</span>{/if}
+{#if step === 'open' && !action.awaitingStepUp}
+  <FormDialog
+    title={t('send')}
+    act={t('send.go')}
+    cancel={t('cancel')}
+    {action}
+    onact={send}
+    onclose={() => (step = 'closed')}
+  >
+    <Select
+      label={t('send.kind')}
+      options={kinds.map((value) => ({
+        value,
+        label: t(value === 'revocation' ? 'send.revoke' : `kind.${value}`),
+      }))}
+      bind:value={kind}
+    />
+    <Field label={t('send.number')} maxlength={160} required={onPermit} bind:value={said.number} />
+    {#if kind === 'permit'}
+      <Field type="date" label={t('send.until')} required bind:value={said.until} />
+    {:else if !onPermit}
+      <Field label={t('send.title')} maxlength={300} required bind:value={said.title} />
+    {/if}
+    <Field
+      label={t(kind === 'revocation' ? 'send.reason' : 'text')}
+      hint={t('final')}
+      rows={3}
+      maxlength={4000}
+      bind:value={said.text}
+    />
+    {#if kind !== 'revocation'}<label>
+        <b>{t('send.file')}</b>
+        <input type="file" accept={ACCEPTED} multiple bind:files onchange={() => (file = '')} />
+      </label>{/if}
+    {#if !to}
+      <Loaded of={known}>
+        {#snippet children(all)}
+          {@const list = offered ?? all}
+          {@const wide = list.bodies?.length || list.cells.some((one) => !one.cell_id)}
+          <Select
+            label={t('send.to')}
+            options={[
+              { value: 'some', label: t(wide ? 'send.some.wide' : 'send.some') },
+              {
+                value: 'all',
+                label:
+                  countCells(list) || !wide
+                    ? t(wide ? 'send.all.wide' : 'send.all', { n: countCells(list) })
+                    : t('send.all.committees'),
+              },
+            ]}
+            bind:value={whom}
+          />
+          {#if whom === 'some'}
+            <Checkboxes
+              label={t(wide ? 'send.places' : 'send.cells')}
+              options={choicesOf(list)}
+              bind:chosen
+            />
+          {/if}
+        {/snippet}
+      </Loaded>
+    {/if}
+  </FormDialog>
+{/if}
+{#if preview}
+  {@const { id } = preview}
+  <Lazy
+    of={() => import('$features/documents/papers/PaperPreview.svelte')}
+    given={{
+      preview,
+      act: t('send.go'),
+      onconfirm: () => confirm(id),
+      onclose: () => (preview = null),
+    }}
+  />
+{/if}
+<StepUp {action} />
+
+<style>
+  input {
+    width: 100%;
+    min-height: 48px;
+    padding-top: 8px;
+  }
+</style>

@@ -1,0 +1,133 @@
+<!-- The dialog that accepts or returns a dossier. What is typed is kept when it closes. -->
+<script lang="ts">
+  import { post } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { Answers, Dossier } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clock } from '$lib/i18n/format';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Unsaved from '$lib/ui/Unsaved.svelte';
+  import { answers as words } from '$texts/vi/answers';
+  import { desk } from '$texts/vi/desk';
+  import { joinSections, type Section } from '$features/documents/issuing/sections';
+  import Sections from '$features/documents/issuing/Sections.svelte';
+  import type { Player } from '$features/recordings/playback/player.svelte';
+  import { openDeadline } from '$features/recordings/playback/points';
+  import { concernsOf } from '$features/verify/verdict';
+
+  interface Props {
+    base: DossierUrl;
+    sha256: string;
+    reviewing: 'accept' | 'return' | null;
+    answers: Answers | null;
+    /** How many are open. */
+    disputes: number;
+    /** The signed documents that have not come, as a sentence. */
+    lacking: string;
+    player: Player | null;
+    /** A dispute may have come meanwhile. */
+    onrefused: () => void;
+    onreviewed: (dossier: Dossier) => void;
+  }
+  let {
+    base,
+    sha256,
+    reviewing = $bindable(),
+    answers,
+    disputes,
+    lacking,
+    onrefused,
+    player,
+    onreviewed,
+  }: Props = $props();
+  const t = texts(desk);
+  const say = texts(words);
+  let note = $state('');
+  let sections = $state<Section[]>([]);
+  /** Holds the number of disputes that the officer has ticked. */
+  let despite = $state<string[]>([]);
+  let missing = $state('');
+  const accept = $derived(reviewing === 'accept');
+  const verb = $derived(accept ? t('dossier.accept') : t('dossier.return'));
+  const concerns = $derived(accept ? concernsOf(answers) : []);
+  const lateUntil = $derived(accept && player && openDeadline(player.recording, Date.now()));
+
+  async function review() {
+    const written = joinSections(note, accept ? [] : sections);
+    missing = !accept && written.length < 3 ? t('dossier.note.missing') : '';
+    if (missing) return;
+    const open_disputes = despite.includes(`${disputes}`) ? disputes : 0;
+    try {
+      onreviewed(await post(`${base}/review`, { sha256, accept, note: written, open_disputes }));
+    } catch (error) {
+      onrefused();
+      throw error;
+    }
+    sections = [];
+    reviewing = null;
+    note = '';
+  }
+</script>
+
+<Unsaved when={() => !!joinSections(note, sections)} />
+
+{#if reviewing}
+  <FormDialog
+    title={verb}
+    act={concerns.length ? t('dossier.accept.still') : verb}
+    cancel={t('dossier.cancel')}
+    onact={review}
+    onclose={() => (reviewing = null)}
+  >
+    {#if answers && concerns.length}
+      <ul>
+        {#each concerns as question (question)}
+          <li>
+            <b>{say(`short.${question}`)}: {answers[question].headline}</b>
+            {answers[question].sentence}
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    {#if accept && disputes}
+      <Checkboxes
+        label={say('disputes.open', { n: disputes })}
+        options={[{ value: `${disputes}`, label: t('dossier.disputes.still') }]}
+        bind:chosen={despite}
+      />
+    {/if}
+    <Field
+      label={accept ? t('dossier.note.accept') : t('dossier.note')}
+      hint={t('dossier.note.help')}
+      bind:value={note}
+      rows={4}
+      maxlength={2000}
+      error={missing}
+    />
+    {#if player}
+      {@const time = clock(player.when(player.at))}
+      <Button small kind="quiet" onclick={() => (note = `${note}${note ? '\n' : ''}${time}: `)}>
+        {t('dossier.note.at', { time })}
+      </Button>
+    {/if}
+    {#if !accept}<Sections bind:sections />{:else if lacking}<Banner title={lacking} />{/if}
+    {#if lateUntil}<Banner title={t('dossier.points.late', { time: clock(lateUntil) })} />{/if}
+  </FormDialog>
+{/if}
+
+<style>
+  ul {
+    display: grid;
+    gap: 8px;
+    padding: 12px 16px;
+    border-left: 4px solid var(--warn);
+    background: var(--warn-tint);
+  }
+  b {
+    display: block;
+  }
+</style>

@@ -1,0 +1,24 @@
+<!-- The page on which a month's summary is written and signed. -->
+<script lang="ts">
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/state/resource.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { t } from '$texts/vi/monthly';
+  import OfficerPage from '../portal/OfficerPage.svelte';
+  import DraftForm from './DraftForm.svelte';
+  import { bodyPage, monthAtHand, monthUrl, written } from './month';
+
+  let { body }: { body: string } = $props();
+  const month = $derived(monthAtHand());
+  const found = resource(() => get(`${monthUrl(body, month)}/draft`), { clear: true });
+</script>
+
+<OfficerPage
+  title={t('summary', { month: written(month) })}
+  detail={found.value?.body_name}
+  back={bodyPage(body, month)}
+>
+  <Loaded of={found}>
+    {#snippet children(first)}<DraftForm {body} {month} {first} />{/snippet}
+  </Loaded>
+</OfficerPage>

@@ -1,0 +1,90 @@
+<!-- In the room and the consoles: that the own speech is kept, is not heard, or can be sent. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { clock } from '$lib/i18n/format';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { t } from '$texts/vi/late-speech';
+  import { keptSpeech } from './kept.svelte';
+  import Notice from './Notice.svelte';
+  import Offer from './Offer.svelte';
+  import { watchSpeaking } from './speaking.svelte';
+
+  interface Props {
+    live: LiveSession;
+    media: MediaRoom;
+  }
+  let props: Props = $props();
+  // Both stay the same for this component's life, and are still needed while it is destroyed.
+  const { live, media } = untrack(() => ({ ...props }));
+  const kept = untrack(() => keptSpeech(live.account, live.session));
+  const speaker = watchSpeaking(live, media, kept);
+  let listening = $state(false);
+  /** The turn and the orders to mute at the time when the microphone was closed for listening. */
+  let mutedAt = $state('');
+  const moment = () =>
+    [live.view?.floor?.since, live.view?.my_mutes?.microphone, live.view?.all_muted?.seq].join();
+
+  $effect(() => {
+    kept.inRoom = true;
+    return () => (kept.inRoom = false);
+  });
+  // The close sets a deadline, which a waiting offer must show at once.
+  const stage = $derived(live.view?.stage);
+  $effect(() => {
+    void stage;
+    return () => kept.alert();
+  });
+  $effect(() => {
+    if (media.cutOff) navigator.vibrate?.(400);
+  });
+
+  function closeMicrophone() {
+    if (!media.wanted.microphone) return;
+    mutedAt = moment();
+    void media.setMicrophone(false);
+  }
+
+  function reopenMicrophone() {
+    if (mutedAt === moment()) void media.setMicrophone(true);
+    mutedAt = '';
+  }
+
+  $effect(() => untrack(listening ? closeMicrophone : reopenMicrophone));
+  $effect(() => {
+    if (media.wanted.microphone) listening = false;
+  });
+</script>
+
+{#if media.cutOff}
+  <Notice urgent title={t('cutOff')} text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')} />
+{:else}
+  {#if live.view?.motion?.state !== 'open'}
+    {@const ended = speaker.endedUnnoticed}
+    {#if ended && !kept.offered.length}
+      <Notice title={t('ended', { time: clock(ended) })} text={t('endedWhy')}>
+        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
+      </Notice>
+    {/if}
+    {#if speaker.mustRepeat}
+      <Notice title={t('notKept')} text={t('notKeptWhy')}>
+        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
+      </Notice>
+    {/if}
+    <Offer {kept} bind:listening muted={!!mutedAt} />
+  {:else if kept.offered.length}
+    <p>{t('afterVote')}</p>
+  {/if}
+  {#if speaker.keeping}<p>{t('keeping')}</p>{/if}
+{/if}
+
+<style>
+  p {
+    padding: 1px 14px;
+    background: var(--sunken);
+    color: var(--ink-2);
+    font-size: min(1rem, 19px);
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,196 @@
+/** Queries on a recording: which segment plays at a moment, who speaks, what the scale shows. */
+import type { Recording, SegmentListed, TimelineMark, TrackListed } from '$lib/api/types';
+
+export interface Placed {
+  segment: SegmentListed;
+  index: number;
+  /** Seconds into the file. */
+  offset: number;
+}
+
+/** The segment that holds `ms`, or null in a gap. Segments are in order of time. */
+export function segmentAt(track: TrackListed, ms: number): Placed | null {
+  let low = 0;
+  let high = track.segments.length - 1;
+  while (low <= high) {
+    const index = (low + high) >> 1;
+    const segment = track.segments[index]!;
+    if (ms < segment.start_ms) high = index - 1;
+    else if (ms >= segment.start_ms + segment.duration_ms) low = index + 1;
+    else return { segment, index, offset: (ms - segment.start_ms) / 1000 };
+  }
+  return null;
+}
+
+/** When a track next has something, at or after `ms`. */
+export function nextStart(track: TrackListed, ms: number): number | null {
+  const next = track.segments.find((segment) => segment.start_ms + segment.duration_ms > ms);
+  return next ? Math.max(ms, next.start_ms) : null;
+}
+
+export function covers(mark: TimelineMark, ms: number): boolean {
+  return mark.at_ms <= ms && ms < (mark.end_ms ?? Number.POSITIVE_INFINITY);
+}
+
+/** What tells who speaks: who was heard, or, where that was not recorded, who had the floor. */
+export const speaking = (recording: Recording): 'speech' | 'floor' =>
+  recording.marks.some((mark) => mark.kind === 'speech') ? 'speech' : 'floor';
+
+/** A person's pseudonym, or the name of a place. */
+export const keyOf = (one: { person: string | null }, name: string): string =>
+  one.person ?? `place:${name}`;
+
+/** Who speaks at `ms`: whoever has the floor, as in the room, whatever another open microphone
+ * hears; else the latest person who began to be heard, and else the place that is heard. */
+export function speakerAt(recording: Recording, ms: number): string | null {
+  const latest = (kind: 'speech' | 'floor', placed = false) =>
+    recording.marks
+      .filter((mark) => mark.kind === kind && !mark.person === placed && covers(mark, ms))
+      .reduce<TimelineMark | null>((a, b) => (a && a.at_ms > b.at_ms ? a : b), null);
+  const mark = latest('floor') ?? latest('speech') ?? latest('speech', true);
+  return mark && keyOf(mark, mark.label);
+}
+
+export function itemAt(recording: Recording, ms: number): TimelineMark | null {
+  return recording.marks.findLast((mark) => mark.kind === 'item' && covers(mark, ms)) ?? null;
+}
+
+/** The picture to show large: what is chosen, else who speaks, else the last who did, unless only
+ * others can be seen now. */
+export function mainPerson(
+  recording: Recording,
+  ms: number,
+  chosen: string | null,
+  last: string | null,
+): string | null {
+  const now = chosen ?? speakerAt(recording, ms);
+  if (now) return now;
+  const seen = seenAt(recording, ms);
+  if (last && (seen.includes(last) || !seen.length)) return last;
+  const pictured = recording.tracks.find((track) => track.kind === 'video');
+  return seen[0] ?? (pictured ? trackKey(pictured) : null);
+}
+
+export const trackKey = (track: TrackListed): string => keyOf(track, track.name);
+export const rowKey = (row: Row): string => keyOf(row, row.name);
+
+export const nameOf = (recording: Recording, key: string): string =>
+  recording.tracks.find((track) => trackKey(track) === key)?.name ??
+  recording.marks.find((mark) => mark.person === key)?.label ??
+  '';
+
+/** Whose picture there is at `ms`, in an order that stays. */
+export function seenAt(recording: Recording, ms: number): string[] {
+  const pictures = recording.tracks.filter((track) => track.kind === 'video');
+  return [...new Set(pictures.filter((track) => segmentAt(track, ms)).map(trackKey))].sort();
+}
+
+export interface Row {
+  person: string | null;
+  name: string;
+  speaking: TimelineMark[];
+  /** Speech that this person sent later. */
+  late: TimelineMark[];
+  /** When this person was gone. */
+  away: TimelineMark[];
+}
+
+/** When somebody else than `now` next begins to speak; null when nobody does any more. */
+export function nextTurn(recording: Recording, ms: number, now: string | null): number | null {
+  const begins = recording.marks.filter(
+    (mark) =>
+      mark.at_ms > ms &&
+      (mark.kind === 'floor' ||
+        (mark.kind === 'speech' && (mark.end_ms ?? Infinity) - mark.at_ms >= MOMENT_MS)),
+  );
+  const another = begins
+    .toSorted((a, b) => a.at_ms - b.at_ms)
+    .find((mark) => ![null, now].includes(speakerAt(recording, mark.at_ms)));
+  return another?.at_ms ?? null;
+}
+
+/** One row for each voice or picture that was recorded or marked, who spoke first above. */
+export function personRows(recording: Recording): Row[] {
+  const rows = new Map<string, Row>();
+  const row = (person: string | null, name: string): Row => {
+    const key = keyOf({ person }, name);
+    const found = rows.get(key);
+    if (found) return found;
+    const made: Row = { person, name, speaking: [], late: [], away: [] };
+    rows.set(key, made);
+    return made;
+  };
+  const kind = speaking(recording);
+  for (const track of recording.tracks) row(track.person, track.name);
+  for (const mark of recording.marks) {
+    if (mark.kind === kind) row(mark.person, mark.label).speaking.push(mark);
+    if (mark.kind === 'late' && mark.person) rows.get(mark.person)?.late.push(mark);
+    if (mark.kind === 'presence' && mark.person) rows.get(mark.person)?.away.push(mark);
+  }
+  // A place has no roll that tells when it was there: its own pictures and sound do.
+  for (const one of rows.values()) {
+    if (one.person === null) one.away.push(...beyond(recording, one.name));
+  }
+  const began = (one: Row) => Math.min(...one.speaking.map((mark) => mark.at_ms), Infinity);
+  return [...rows.values()].sort((a, b) =>
+    began(a) > began(b) ? 1 : began(a) < began(b) ? -1 : 0,
+  );
+}
+
+/** Before a place was first recorded, and after it was last. */
+function beyond(recording: Recording, name: string): TimelineMark[] {
+  const segments = recording.tracks
+    .filter((track) => track.person === null && track.name === name)
+    .flatMap((track) => track.segments);
+  if (!segments.length) return [];
+  const first = Math.min(...segments.map((one) => one.start_ms));
+  const last = Math.max(...segments.map((one) => one.start_ms + one.duration_ms));
+  const gone = (at_ms: number, end_ms: number): TimelineMark => {
+    return { at_ms, end_ms, kind: 'presence', label: name, detail: '', person: null, outcome: '' };
+  };
+  return [gone(0, first), gone(last, recording.duration_ms)].filter(
+    (one) => one.end_ms! - one.at_ms > MOMENT_MS,
+  );
+}
+
+const MOMENT_MS = 5000;
+const STEPS_MINUTES = [1, 2, 5, 10, 15, 30, 60];
+
+/** Whole clock times for the scale, at most `most` of them. Milliseconds after the start. */
+export function ticks(startedAt: Date, durationMs: number, most = 8): number[] {
+  const step =
+    (STEPS_MINUTES.find((minutes) => durationMs / (minutes * 60_000) <= most) ?? 120) * 60_000;
+  const begin = startedAt.getTime();
+  const first = Math.ceil(begin / step) * step - begin;
+  const found: number[] = [];
+  for (let at = first; at <= durationMs; at += step) found.push(at);
+  return found;
+}
+
+/** Left edge and width in per cent of the scale. */
+export function place(
+  at: number,
+  end: number,
+  durationMs: number,
+): { left: number; width: number } {
+  const total = Math.max(durationMs, 1);
+  const left = Math.min(100, Math.max(0, (at / total) * 100));
+  const right = Math.min(100, Math.max(left, (end / total) * 100));
+  return { left, width: right - left };
+}
+
+/** Seconds. Further apart the ear hears two rooms, and so it jumps. */
+const APART = 0.25;
+/** Closing a distance begins at the one and ends at the other, so that none stays. */
+const UNEVEN = 0.03;
+const EVEN = 0.008;
+
+export const jumps = (late: number) => Math.abs(late) > APART;
+
+/** The rate at which an element, which now runs at `rate`, follows the common clock. Of sound a
+ * little speed goes unheard; pictures may hurry. */
+export function correction(late: number, speed: number, rate: number, kind: string): number {
+  if (Math.abs(late) < (rate === speed ? UNEVEN : EVEN)) return speed;
+  const more = kind === 'video' ? 0.3 : 0.05;
+  return speed * (late > 0 ? 1 + more : 1 - more);
+}

@@ -1,0 +1,40 @@
+<!-- The transcript under the player: the current utterance is marked, and each plays its
+     moment. -->
+<script lang="ts">
+  import { isOfficerUrl } from '$lib/api/routes';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
+  import { texts } from '$lib/i18n';
+  import Card from '$lib/ui/Card.svelte';
+  import { transcription } from '$texts/vi/transcription';
+  import type { Player } from '../playback/player.svelte';
+  import Utterances from './Utterances.svelte';
+  import { TranscriptStore } from './store.svelte';
+  import type { SpokenLine } from './types';
+
+  let { base, player }: { base: SessionUrl | DossierUrl; player: Player } = $props();
+  const t = texts(transcription);
+  const transcript = new TranscriptStore(() => `${base}/words`);
+  const began = $derived(Date.parse(player.recording.started_at));
+  const lines = $derived(transcript.words?.lines ?? []);
+  const current = $derived(lines.findLast((line) => line.from_ms <= began + player.at) ?? lines[0]);
+
+  function play(line: SpokenLine) {
+    player.seek(line.from_ms - began);
+    if (!player.playing) player.toggle();
+  }
+</script>
+
+{#if transcript.error || (transcript.words && transcript.words.stage !== 'none')}
+  <div>
+    <Card label={t('title')}>
+      <h2>{t('title')}</h2>
+      <Utterances {transcript} {current} mends={!isOfficerUrl(base)} onplay={play} />
+    </Card>
+  </div>
+{/if}
+
+<style>
+  div {
+    margin: 16px 0;
+  }
+</style>

@@ -1,0 +1,80 @@
+/** Who stands on the sheet of names, and what the marks on it would add to the log. */
+import type { Choice, Motion, Person, SessionView } from '$lib/api/types';
+
+export type Hand = Choice | 'none';
+export type Presence = 'in_room' | 'excused' | 'unseen';
+export type Marks<T> = Record<string, T | undefined>;
+
+/** Vietnamese lists go by the given name, which is the last word. */
+export function inRollOrder<Named extends { name: string }>(people: Named[]): Named[] {
+  const key = ({ name }: Named) =>
+    `${name
+      .replace(/ [A-Z]$/, '')
+      .split(' ')
+      .at(-1)} ${name}`;
+  return [...people].sort((a, b) => key(a).localeCompare(key(b), 'vi'));
+}
+
+const inRoom = (person: Person) => person.attendance === 'present' && person.place === 'in_room';
+
+/** A ballot from the member's own device cannot be changed on the sheet. */
+export const votedAlone = (motion: Motion, person: string) =>
+  motion.ballots.some((ballot) => ballot.person === person && !ballot.by_hand);
+
+export const votersInRoom = (view: SessionView): Person[] =>
+  inRollOrder(view.people.filter((person) => person.votes && inRoom(person)));
+
+export const loggedHand = (motion: Motion, person: string): Choice | undefined =>
+  motion.ballots.find((ballot) => ballot.person === person)?.choice;
+
+/** The marks that differ from the log. A `choice` of null strikes a hand. */
+export function newHands(view: SessionView, motion: Motion, marks: Marks<Hand>) {
+  return votersInRoom(view).flatMap(({ id }) => {
+    const mark = marks[id];
+    if (!mark || votedAlone(motion, id) || mark === (loggedHand(motion, id) ?? 'none')) return [];
+    return [{ person: id, choice: mark === 'none' ? null : mark }];
+  });
+}
+
+/** The whole cell's counts as they would be with these marks. */
+export function provisionalCounts(view: SessionView, motion: Motion, marks: Marks<Hand>) {
+  const choices = new Map<string, Choice | null>(motion.ballots.map((b) => [b.person, b.choice]));
+  for (const { person, choice } of newHands(view, motion, marks)) choices.set(person, choice);
+  const count = (wanted: Choice) => [...choices.values()].filter((one) => one === wanted).length;
+  const waiting = view.people.filter(
+    (person) => person.votes && person.attendance === 'present' && !choices.get(person.id),
+  );
+  return {
+    approve: count('approve'),
+    disapprove: count('disapprove'),
+    abstain: count('abstain'),
+    waiting: waiting.length,
+  };
+}
+
+/** Those of whom the roll knows nothing yet, or only that they are absent. */
+export const uncounted = (view: SessionView): Person[] =>
+  inRollOrder(
+    view.people.filter((one) => !one.barred && /^(expected|absent)/.test(one.attendance)),
+  );
+
+/** A device that is connected to a hybrid session may be anywhere. */
+export const mayBeRemote = (view: SessionView, person: Person) =>
+  view.mode !== 'in_room' && person.connected;
+
+export const loggedPresence = (person: Person): Presence | undefined =>
+  person.attendance === 'absent_reason' ? 'excused' : undefined;
+
+/** "All present" spares those who sent an excuse, were marked absent, or may be far away. */
+export function allPresent(view: SessionView): Marks<Presence> {
+  const expected = uncounted(view).filter(
+    (one) => one.attendance === 'expected' && !mayBeRemote(view, one),
+  );
+  return Object.fromEntries(expected.map((one) => [one.id, one.reason ? 'excused' : 'in_room']));
+}
+
+export function newPresence(view: SessionView, marks: Marks<Presence>) {
+  const marked = (wanted: Presence) =>
+    uncounted(view).filter((one) => marks[one.id] === wanted && loggedPresence(one) !== wanted);
+  return { present: marked('in_room'), excused: marked('excused') };
+}

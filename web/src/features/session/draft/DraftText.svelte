@@ -1,0 +1,121 @@
+<!-- A draft resolution to read, in large type, with its insertions and deletions. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { runsOf } from '../protocol/draft';
+  import { textSize } from '$lib/browser/text-size.svelte';
+  import { t } from '$texts/vi/draft-text';
+  import { changed, type Run, type ShownPart, type ShownTask } from './shown';
+  import TaskWords from './TaskWords.svelte';
+  import Words from './Words.svelte';
+
+  interface Props {
+    title?: string;
+    titleRuns?: readonly Run[];
+    parts: readonly ShownPart[];
+    tasks?: readonly ShownTask[];
+    /** Beside the title, such as the version's number. */
+    badge?: Snippet;
+    /** Between the title and the first part. */
+    first?: Snippet;
+    /** Under a part or task, by its id: who changed it, comments, buttons. */
+    beside?: Snippet<[string]>;
+    /** At the end of a part's words: a button, which a tap on the words presses too. */
+    handle?: Snippet<[ShownPart]>;
+  }
+  let { title = '', titleRuns, parts, tasks = [], badge, first, beside, handle }: Props = $props();
+
+  function tapped({ target, currentTarget }: MouseEvent) {
+    const button = (currentTarget as Element).querySelector('button');
+    if (!button?.contains(target as Node) && getSelection()?.isCollapsed) button?.click();
+  }
+</script>
+
+<article style:--size={textSize.rem}>
+  {#if title}
+    <header>
+      <h2><Words runs={runsOf({ text: title, runs: titleRuns })} /></h2>
+      {@render badge?.()}
+    </header>
+  {/if}
+  {@render first?.()}
+  {#each parts as part (part.id)}
+    <div class={['part', { changed: changed(part) }]} data-part={part.id}>
+      <!-- The keyboard has the button itself. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
+      <div class={['line', part.kind]} onclick={tapped}>
+        {#snippet words()}
+          {#if part.label}<b>{part.label}</b>{/if}
+          <Words runs={runsOf(part)} />
+        {/snippet}
+        {#if part.kind === 'section'}<h3 class="words">{@render words()}</h3>
+        {:else}<p class="words">{@render words()}</p>{/if}
+        {@render handle?.(part)}
+      </div>
+      {#if part.moved}<p class="meta">{t('moved')}</p>{/if}
+      {@render beside?.(part.id)}
+    </div>
+  {/each}
+  {#if tasks.length}
+    <h3 class="part">{t('tasks')}</h3>
+    {#each tasks as task (task.id)}
+      <div class={['part', { changed: changed(task) }]} data-part={task.id}>
+        <TaskWords {task} />
+        {@render beside?.(task.id)}
+      </div>
+    {/each}
+  {/if}
+</article>
+
+<style>
+  article {
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+    font-size: var(--size);
+    line-height: 1.45;
+    overflow-wrap: anywhere;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 16px;
+    padding: 0 10px 4px;
+  }
+  h2 {
+    font-size: 1.2em;
+    font-weight: 700;
+  }
+  h3 {
+    font-size: 1em;
+    font-weight: 700;
+  }
+  .part {
+    padding: 6px 10px;
+    border-radius: var(--r-control);
+  }
+  .changed {
+    background: var(--sunken);
+  }
+  .words {
+    display: inline;
+    white-space: pre-line;
+  }
+  b {
+    font-weight: 700;
+  }
+  /* Room for larger type, and for numbers that stand out of the text. */
+  @media (min-width: 62em) {
+    article {
+      font-size: calc(1.15 * var(--size));
+    }
+    .point {
+      position: relative;
+      padding-left: 1.7em;
+    }
+    .point b {
+      position: absolute;
+      left: 0;
+    }
+  }
+</style>

@@ -1,0 +1,49 @@
+/** A draft resolution as the view carries it, and the check that a ballot is about the text shown. */
+import type { components } from '$lib/api/schema';
+import type { Motion, SessionView } from '$lib/api/types';
+import { sha256, statementHash } from '$lib/api/canonical';
+
+type S = components['schemas'];
+export type Draft = S['DraftShown'];
+export type DraftVersion = S['DraftVersionShown'];
+export type VersionText = Pick<Draft, 'title' | 'title_runs' | 'parts' | 'tasks'>;
+export type Amendment = S['AmendmentShown'];
+export type Run = S['WordRun'];
+
+export const draftOf = (view: SessionView | null, item: string | null | undefined) =>
+  view?.drafts?.find((draft) => draft.id === item);
+
+/** What is drawn of a row. One without changes comes without runs. */
+export const runsOf = ({ text, runs }: { text: string; runs?: readonly Run[] }): readonly Run[] =>
+  runs?.length ? runs : [{ kind: 'kept', text }];
+
+const stands = ({ change }: { change: string }) => change !== 'deleted';
+
+/** The text itself, with the fields that its hash covers. */
+export const textOf = ({ title, parts, tasks }: VersionText) => ({
+  title,
+  parts: parts.filter(stands).map(({ id, kind, text }) => ({ id, kind, text })),
+  tasks: tasks.filter(stands).map(({ id, person, text, due }) => ({ id, person, text, due })),
+});
+
+/** The words that are not struck out. */
+const read = (runs: readonly Run[]) =>
+  runs.map((run) => (run.kind === 'deleted' ? '' : run.text)).join('');
+
+/**
+ * Whether the words that this device draws are those that a ballot on `motion` signs: the motion's
+ * hash covers the version's hash, that covers the text, and the marked changes spell the same text.
+ */
+export async function showsVotedText(view: SessionView, motion: Motion): Promise<boolean> {
+  const [asked, draft] = [motion.draft, draftOf(view, motion.item_id)];
+  if (!asked || draft?.version !== asked.version) return false;
+  const amendment = draft.amendments.find((one) => one.id === asked.amendment);
+  const rows = [...draft.parts, ...draft.tasks];
+  return (
+    (await sha256(new TextEncoder().encode(`${motion.text}\n${asked.hash}`))) === motion.hash &&
+    (await statementHash(textOf(draft))) === asked.hash &&
+    read(runsOf({ text: draft.title, runs: draft.title_runs })) === draft.title &&
+    rows.every((row) => read(runsOf(row)) === (stands(row) ? row.text : '')) &&
+    (!asked.amendment || (!!amendment && motion.text.endsWith(read(amendment.runs))))
+  );
+}

@@ -1,4 +1,0 @@
-/** The live sessions of this page, for code that must not load theirs to learn of them. */
-import type { LiveSession } from '$lib/session/live.svelte';
-
-export const openSessions = new Set<LiveSession>();

@@ -1,8 +1,0 @@
-<!-- The session secretary's console, which opens at the writing page. -->
-<script lang="ts">
-  import Console from '../chair/Console.svelte';
-
-  let { id }: { id: string } = $props();
-</script>
-
-<Console {id} secretary />
