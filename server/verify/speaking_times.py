@@ -29,7 +29,7 @@ def entry_ms(entry: VerifiedEntry) -> int:
 
 
 def speaking_times(log: Sequence[VerifiedEntry]) -> dict[str, list[Span]]:
-    """By person: when they had the floor, which is the chair's while nobody else has it.
+    """Returns each person's spans with the floor; it is the chair's while nobody else has it.
 
     A lost connection ends no turn. The log does not say when a microphone is opened again, so a
     mute lasts to the end of the turn. In a running session the last span has no end.
@@ -39,16 +39,16 @@ def speaking_times(log: Sequence[VerifiedEntry]) -> dict[str, list[Span]]:
     for (begin, person), (end, _) in pairwise(changes):
         if person:
             turns[person].append((begin, end))
-    found = {person: merge_spans(spans) for person, spans in turns.items()}
+    times = {person: merge_spans(spans) for person, spans in turns.items()}
     for by_person in slip_pauses(log, until=float("inf")).values():
-        for person in by_person.keys() & found.keys():
+        for person in by_person.keys() & times.keys():
             paused = ((round(a * 1000, 0), round(b * 1000, 0)) for a, b in by_person[person])
-            found[person] = subtract_spans(found[person], merge_spans(paused))
-    return found
+            times[person] = subtract_spans(times[person], merge_spans(paused))
+    return times
 
 
 def _speakers(log: Iterable[VerifiedEntry]) -> Iterator[tuple[float, str]]:
-    """Who may speak after each entry; empty for nobody."""
+    """Yields (time, person who may speak) after each log entry; "" means nobody."""
     chair = floor = muted = ""
     sitting, gone = False, set[str]()
     for entry in log:
@@ -82,24 +82,24 @@ def recorded_times(records: Iterable[Mapping[str, Any]], person: str) -> list[Sp
     Suppressed silence counts as recorded. Packets that were lost inside a segment do not.
     """
     tracks = defaultdict[str, list[Mapping[str, Any]]](list)
-    for one in records:
-        theirs = str(one.get("participant")).partition(".")[0] == person
-        if theirs and (one["type"], one.get("source")) in (
+    for record in records:
+        own = str(record.get("participant")).partition(".")[0] == person
+        if own and (record["type"], record.get("source")) in (
             ("segment", "microphone"),
             ("gap", None),
         ):
-            tracks[one["track"]].append(one)
+            tracks[record["track"]].append(record)
     return merge_spans(span for track in tracks.values() for span in _track_times(track))
 
 
 def _track_times(records: Sequence[Mapping[str, Any]]) -> list[Span]:
-    segments = sorted((one for one in records if one["type"] == "segment"), key=segment_times)
-    losses = (one for one in records if one["type"] == "gap" and one["reason"] == "loss")
-    lost = merge_spans((one["from_ms"] + PACKET_MS, one["to_ms"]) for one in losses)
-    spans = [segment_times(one) for one in segments]
-    for one, following in pairwise(segments):
-        end, begin = segment_times(one)[1], following["start_utc_ms"]
-        slipped = one.get("closed") == "cut" and 0 < begin - end <= LONGEST_SLIP_MS
+    segments = sorted((row for row in records if row["type"] == "segment"), key=segment_times)
+    losses = (row for row in records if row["type"] == "gap" and row["reason"] == "loss")
+    lost = merge_spans((gap["from_ms"] + PACKET_MS, gap["to_ms"]) for gap in losses)
+    spans = [segment_times(segment) for segment in segments]
+    for segment, following in pairwise(segments):
+        end, begin = segment_times(segment)[1], following["start_utc_ms"]
+        slipped = segment.get("closed") == "cut" and 0 < begin - end <= LONGEST_SLIP_MS
         if slipped and not clip_spans(lost, end, begin):
             spans.append((end, begin))
     filled = [(begin, end) for begin, end in lost if end - begin <= LONGEST_FILLED_MS]

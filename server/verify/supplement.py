@@ -52,30 +52,30 @@ _SENTENCES: Mapping[Fault, str] = {
 
 
 def piece_of(line: Mapping[str, Any]) -> Piece | None:
-    """None for a malformed line. Speaker, time and content come from the signed statement."""
+    """Converts a signed late-speech line to a recording segment; None if it is malformed."""
     if line["type"] != TYPE or shape_mismatch(line, _LINE) is not None:
         return None
-    said = line["statement"]
-    duration = said["to_ms"] - said["from_ms"]
+    signed = line["statement"]
+    duration = signed["to_ms"] - signed["from_ms"]
     if not (
         line["seq"] < MAX_PIECES
         and SHORTEST_MS <= duration <= LONGEST_MS
-        and 0 < said["from_ms"] < 10**13
+        and 0 < signed["from_ms"] < 10**13
         and 0 < line["bytes"] <= 2 * MAX_AUDIO_BYTES
-        and said["format"] in ("ogg", "wav")
+        and signed["format"] in ("ogg", "wav")
         and re.fullmatch("[0-9a-f]{64}", line["sha256"])
     ):
         return None
     return {
         **line,
-        "file": file_name(line["seq"], said["format"]),
-        "clear_sha256": said["sha256"],
-        "track": TRACK_PREFIX + said["person"],
+        "file": file_name(line["seq"], signed["format"]),
+        "clear_sha256": signed["sha256"],
+        "track": TRACK_PREFIX + signed["person"],
         "index": line["seq"],
-        "participant": f"{said['person']}.{said['device']}",
+        "participant": f"{signed['person']}.{signed['device']}",
         "kind": "audio",
         "source": "microphone",
-        "start_utc_ms": said["from_ms"],
+        "start_utc_ms": signed["from_ms"],
         "duration_ms": duration,
         "width": 0,
         "height": 0,
@@ -92,7 +92,7 @@ def is_late(record: Mapping[str, Any]) -> bool:
 
 def supplied_times(pieces: Sequence[Piece], person: str) -> list[Span]:
     return merge_spans(
-        times.segment_times(one) for one in pieces if one["statement"]["person"] == person
+        times.segment_times(row) for row in pieces if row["statement"]["person"] == person
     )
 
 
@@ -101,24 +101,24 @@ def late_segments(pieces: Sequence[Piece], manifest: Sequence[Mapping[str, Any]]
 
     Live sound wins even if it reached the recorder after the piece was accepted.
     """
-    speakers = {one["statement"]["person"] for one in pieces}
+    speakers = {piece["statement"]["person"] for piece in pieces}
     live = {person: times.recorded_times(manifest, person) for person in speakers}
-    found = []
+    segments = []
     for piece in pieces:
         begin, end = times.segment_times(piece)
         overlaps = clip_spans(live[piece["statement"]["person"]], begin, end)
         silenced = [(round(a - begin), round(b - begin)) for a, b in overlaps]
-        found.append({**piece, "silenced": silenced})
-    return found
+        segments.append({**piece, "silenced": silenced})
+    return segments
 
 
 def _device_of(line: Mapping[str, Any]) -> Device:
-    said = line["statement"]
-    return said["session"], said["person"], said["device"]
+    statement = line["statement"]
+    return statement["session"], statement["person"], statement["device"]
 
 
 class PieceRule:
-    """What a log allows. Only its entries of `ENTRY_TYPES` are needed."""
+    """Validates late-sent speech against a log, of which it needs only `ENTRY_TYPES`."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         self.allowed = times.speaking_times(log)
@@ -143,14 +143,14 @@ class PieceRule:
         return self.deadline_ms is not None and now_ms > self.deadline_ms
 
     def fault(self, line: Mapping[str, Any], earlier: Sequence[Piece]) -> Fault | None:
-        """Judges a line's `statement`, `signature` and `time_ms`."""
-        said = line["statement"]
-        begin, end = said["from_ms"], said["to_ms"]
+        """Returns a late-speech piece's fault (signature, deadline, turn, overlap), or None."""
+        statement = line["statement"]
+        begin, end = statement["from_ms"], statement["to_ms"]
         if not self._is_signed(line):
             return "late_signature"
         if self.is_closed(line["time_ms"]):
             return "late_closed"
-        outside = subtract_spans([(begin, end)], self.allowed.get(said["person"], ()))
+        outside = subtract_spans([(begin, end)], self.allowed.get(statement["person"], ()))
         if outside or end > line["time_ms"]:
             return "late_not_allowed"
         if any(a < end and begin < b for a, b in map(times.segment_times, earlier)):
@@ -173,11 +173,11 @@ class PieceRule:
         return self._certified[_device_of(piece)] > times.segment_times(piece)[1]
 
     def _is_signed(self, line: Mapping[str, Any]) -> bool:
-        said, device = line["statement"], _device_of(line)
+        signed, device = line["statement"], _device_of(line)
         revoked = self._revoked.get(device, float("inf")) < line["time_ms"]
-        if said["purpose"] == PURPOSE and device in self._keys and not revoked:
+        if signed["purpose"] == PURPOSE and device in self._keys and not revoked:
             with suppress(VotingError):
-                return PublicKey.from_text(self._keys[device]).verify(said, line["signature"])
+                return PublicKey.from_text(self._keys[device]).verify(signed, line["signature"])
         return False
 
 
@@ -206,12 +206,12 @@ def check_pieces(
         f"Lời do người nói gửi sau, không do máy ghi thu: {_describe(pieces, names)}. "
         "Không kiểm được có đoạn nào đã gửi mà bị bỏ đi hay không."
     )
-    if newer := [one for one in pieces if rule.has_newer_key(one)]:
+    if newer := [piece for piece in pieces if rule.has_newer_key(piece)]:
         findings.note(
             f"Lời gửi sau ký bằng khóa mới được đăng ký sau lúc nói: {_describe(newer, names)}. "
             "Có thể do người nói đổi máy; nên hỏi lại."
         )
-    if doubled := [one for one in late_segments(pieces, manifest) if _overlaps_live_sound(one)]:
+    if doubled := [late for late in late_segments(pieces, manifest) if _overlaps_live_sound(late)]:
         findings.note(
             f"Lời gửi sau có phần trùng lúc máy ghi đã thu được: {_describe(doubled, names)}. "
             "Ở phần đó chỉ tiếng do máy ghi thu có giá trị."
@@ -231,7 +231,7 @@ def _when(from_ms: float, to_ms: float) -> str:
 def _describe(pieces: Sequence[Piece], names: Mapping[str, str]) -> str:
     spans = [
         f"đồng chí {names.get(person, person)} {_when(a, b)}"
-        for person in dict.fromkeys(one["statement"]["person"] for one in pieces)
+        for person in dict.fromkeys(piece["statement"]["person"] for piece in pieces)
         for a, b in supplied_times(pieces, person)
     ]
     return abbreviate_list(spans)

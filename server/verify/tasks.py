@@ -23,7 +23,7 @@ Data = Mapping[str, Any]
 
 
 class WorkChecker:
-    """Follows every entry. `vacancy` has the hour and the rules as last appointed."""
+    """Checks tasks, petitions, note corrections and the score while following the log."""
 
     def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
         self.roll, self.vacancy = roll, vacancy
@@ -67,20 +67,22 @@ class WorkChecker:
     def _adds_up(self, line: VerifiedEntry, data: Data) -> bool:
         rules, claimed = self.vacancy.rules, {row["key"]: row["points"] for row in data["lines"]}
         lines = list(score_lines(rules, self._measures(line), claimed))
-        total = sum(one.points for one in lines)
-        ours = [{**asdict(one), "label": ""} for one in lines]  # another version has other words
+        total = sum(row.points for row in lines)
+        expected = [
+            {**asdict(row), "label": ""} for row in lines
+        ]  # another version has other words
         return (
-            ours == [{**row, "label": ""} for row in data["lines"]]
-            and all(0 <= one.points <= one.most for one in lines)
+            expected == [{**row, "label": ""} for row in data["lines"]]
+            and all(0 <= row.points <= row.most for row in lines)
             and (data["total"], data["grade"]) == (total, grade(total, rules))
         )
 
     def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
         rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
-        expected = [one for one in people.values() if not not_expected(one.standing)]
-        absentees = [one for one in expected if not one.attended]
-        unexcused = any(not (one.excused or one.removed) for one in absentees)
-        came = {name for name, one in people.items() if one.attended}
+        expected = [person for person in people.values() if not not_expected(person.standing)]
+        absentees = [person for person in expected if not person.attended]
+        unexcused = any(not (person.excused or person.removed) for person in absentees)
+        came = {name for name, person in people.items() if person.attended}
         latest = starts_at - timedelta(days=rules.number("materials.lead_days"))
         day = starts_at.astimezone(VIETNAM).date().isoformat()
         done = [task for task, outcome in self.outcomes.items() if outcome == "done"]

@@ -50,7 +50,7 @@ class ChairVacancyChecker:
             self.asked_at = None
 
     def _amended(self, data: Mapping[str, Any]) -> None:
-        """Whoever took the chair keeps it, unless they cannot or another chair is named."""
+        """Applies a roster amendment. The acting chair stays unless barred or replaced by it."""
         presiding = self.roll.people.get(self.chair)
         barred = presiding is None or barred_from_attending(presiding.standing, self.rules)
         if (barred or data["chair"] != self.convened) and data["chair"] != self.chair:
@@ -65,7 +65,7 @@ class ChairVacancyChecker:
         return self.asked_at + timedelta(seconds=self.rules.number(f"chair.answer_{pause}seconds"))
 
     def _away(self) -> datetime | None:
-        """Since when the chair's connection is lost."""
+        """Returns since when the chair has been disconnected, or None."""
         chair = self.roll.people[self.chair]
         if chair.connected or self.waiting_at is None:
             return None
@@ -73,14 +73,14 @@ class ChairVacancyChecker:
         return max(times or (self.waiting_at, self.starts_at))
 
     def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
-        """Whether somebody else might take the chair here."""
+        """Whether the chair had been away or unresponsive long enough for a takeover."""
         absent_since, unanswered = self._away(), self._unanswered(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
         times = (absent_since and absent_since + takeover, unanswered)
         return any(time is not None and time <= line.time for time in times)
 
     def leaderless_since(self, stage: str) -> datetime | None:
-        """Since when nobody entitled is here; None while somebody is."""
+        """Returns since when nobody entitled to chair has been present, or None."""
         names = {self.chair, self.convened, self.deputy} - {None}
         people = {n: p for n in names if not ((p := self.roll.people[n]).removed or p.barred)}
         idle = {name for name, person in people.items() if person.connected}
@@ -94,7 +94,7 @@ class ChairVacancyChecker:
         return max(time for time in times if time is not None)
 
     def may_end_session(self, line: VerifiedEntry, stage: str, secretary: str | None) -> bool:
-        """Whether the session secretary, or the application, might end the session here."""
+        """Whether this entry's author may end the session for having been leaderless too long."""
         since = self.leaderless_since(stage)
         if since is None:
             return False

@@ -35,7 +35,7 @@ class Cast:
 
 @dataclass(slots=True)
 class HeldVote:
-    """A vote from its opening. What it says of people holds for the moment when voting ended."""
+    """One vote as read from the log. Its sets of people are as of the end of voting."""
 
     proposal: Data
     opening: VerifiedEntry
@@ -72,7 +72,7 @@ class HeldVote:
 
     @property
     def secret_voters(self) -> frozenset[str]:
-        """Who put a ballot in the box. On paper, all who could."""
+        """The members who cast a secret ballot; on paper, all who were in the room."""
         if self.on_devices:
             return frozenset(self.box_voters)
         return self.in_room if self.secret else frozenset()
@@ -85,7 +85,7 @@ class HeldVote:
     def counted(self) -> dict[str, Cast]:
         """Each member's ballot that counts. A signed one outranks a hand."""
         return {
-            person: max(casts, key=lambda one: (bool(one.key), one.seq))
+            person: max(casts, key=lambda cast: (bool(cast.key), cast.seq))
             for person, casts in self.casts.items()
             if casts and person in self.base.members
         }
@@ -96,23 +96,23 @@ class HeldVote:
 
         A member who corrects their entered hand on a device that they had before is not among them.
         """
-        found = {}
+        overridden = {}
         for person, final in self.counted.items():
             casts = self.casts[person]
-            earlier = [one for one in casts if one.key == casts[0].key][-1]
+            earlier = [cast for cast in casts if cast.key == casts[0].key][-1]
             if earlier.choice is not final.choice and (earlier.key or final.new_key):
-                found[person] = earlier
-        return found
+                overridden[person] = earlier
+        return overridden
 
     @property
     def only_from_new_key(self) -> set[str]:
         """Who voted only with keys that were certified after the vote opened."""
-        return {who for who in self.counted if all(one.new_key for one in self.casts[who])}
+        return {who for who in self.counted if all(cast.new_key for cast in self.casts[who])}
 
     def could_change(self, people: Collection[str]) -> bool:
-        """Whether the announced result could be the other one, had they been counted and voted."""
+        """Whether the announced result could differ if these people had been counted and voted."""
         in_favour = self.secret_in_favour if self.secret else self.result["approve"]
-        outside = sum(one not in self.base.members or one in self.base.if_voting for one in people)
+        outside = sum(who not in self.base.members or who in self.base.if_voting for who in people)
         needed = self.threshold.needed(self.result["base"] + outside)
         if in_favour is None:
             return not self._seats_are_safe(needed, len(people))
@@ -121,7 +121,7 @@ class HeldVote:
         return bool(in_favour + len(people) >= needed)
 
     def _seats_are_safe(self, needed: int, more: int) -> bool:
-        """Whether the same names win with `more` papers. A grading can always turn on one."""
+        """Whether `more` ballots could not change who is elected. False for a classification."""
         seats = int((self.opening.data or {})["slip"].get("seats", 0))
         elected, others = self.for_names[:seats], self.for_names[seats:]
         if not elected or elected[-1] < needed:
@@ -131,13 +131,13 @@ class HeldVote:
     def count(self, instead: Mapping[str, Cast] | None = None) -> Tally:
         """The tally, with the ballots `instead` in place of those members' own."""
         casts = {**self.counted, **(instead or {})}
-        votes = (Vote(who, one.choice, Origin.DEVICE, one.seq) for who, one in casts.items())
+        votes = (Vote(who, cast.choice, Origin.DEVICE, cast.seq) for who, cast in casts.items())
         return tally(self.base, votes, self.threshold)
 
 
 @dataclass(slots=True)
 class History:
-    """The session as far as the three answers need it."""
+    """A session's attendance and votes as read from the log, for computing the verdict."""
 
     log: Sequence[VerifiedEntry]
     roll: AttendanceChecker
@@ -147,7 +147,7 @@ class History:
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
 
     def first(self, *types: str) -> VerifiedEntry | None:
-        return next((one for one in self.log if one.type in types), None)
+        return next((entry for entry in self.log if entry.type in types), None)
 
     @property
     def end(self) -> VerifiedEntry | None:
@@ -155,26 +155,29 @@ class History:
 
     @property
     def announced(self) -> list[HeldVote]:
-        return [one for one in self.votes.values() if one.state == "announced"]
+        return [vote for vote in self.votes.values() if vote.state == "announced"]
 
     @property
     def attended(self) -> list[str]:
         return [name for name, person in self.roll.people.items() if person.attended]
 
     def could_vote(self, vote: HeldVote, person: str) -> bool:
-        """By their standing in the summons, had they been there."""
-        one = self.roll.convened[person]
-        aside = one.suspended or one.prosecuted or one.temporary_here or one.temporary_elsewhere
-        stayed_away = one.exempt and not self.roll.people[person].attended
-        return person in vote.base.members or (one.official and not aside and not stayed_away)
+        """Whether the person's status in the summons entitled them to take part in this vote."""
+        who = self.roll.convened[person]
+        aside = who.suspended or who.prosecuted or who.temporary_here or who.temporary_elsewhere
+        stayed_away = who.exempt and not self.roll.people[person].attended
+        return person in vote.base.members or (who.official and not aside and not stayed_away)
 
     def names(self, people: Sequence[str]) -> str:
         known = self.roll.former | self.roll.people
-        return ", ".join(known[one].name for one in people)
+        return ", ".join(known[person].name for person in people)
 
 
 def read_history(log: Sequence[VerifiedEntry]) -> History:
-    """Raises LookupError, TypeError, ValueError or VotingError if an entry is malformed."""
+    """Reads attendance and votes from a log, without checking them.
+
+    Raises LookupError, TypeError, ValueError or VotingError if an entry is malformed.
+    """
     first = log[0].data or {}
     history = History(log, AttendanceChecker(first), dict(first))
     heads = [entry.hash for entry in log]
@@ -224,7 +227,7 @@ def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History
             cast = Cast(Choice(data["choice"]), entry.seq)
             vote.casts.setdefault(data["person"], []).append(cast)
         case "hand-struck":
-            vote.casts[data["person"]] = [one for one in vote.casts[data["person"]] if one.key]
+            vote.casts[data["person"]] = [old for old in vote.casts[data["person"]] if old.key]
         case "box-share" if data["trustee"] in history.roll.people:
             vote.opened_by.append(data["trustee"])
         case "count-entered" | "box-counted":

@@ -21,7 +21,7 @@ class WeighedVote:
 def weigh_vote(
     history: History, vote: HeldVote, recorded: Recorded, direct: Collection[str]
 ) -> WeighedVote:
-    """`direct`: who confirmed on an enrolled device."""
+    """Assesses whether a result stands on the ballots of `direct`, who confirmed by device."""
     ballots = _Ballots(history, vote, recorded, set(direct))
     grounds = tuple(ballots.grounds())
     confirmed, wanted = ballots.confirmations()
@@ -32,7 +32,7 @@ def weigh_vote(
         label = "Đủ xác nhận"
     if missing:
         label = f"Còn thiếu {missing}"
-    if any(one.tone == "doubt" for one in grounds):
+    if any(ground.tone == "doubt" for ground in grounds):
         tone = "doubt"
     in_favour = ballots.in_favour
     figures = VoteWitnesses(
@@ -60,9 +60,9 @@ def weigh_vote(
 
 
 def _choice_shown(history: History, vote: HeldVote) -> bool:
-    put = vote.proposal
-    declared = {one["id"]: one.get("contents", ()) for one in history.terms["items"]}
-    about = bool(put.get("matter")), put["decision"], declared.get(put["item"], ())
+    proposal = vote.proposal
+    declared = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
+    about = bool(proposal.get("matter")), proposal["decision"], declared.get(proposal["item"], ())
     return choice_is_shown(vote.secret, *about)
 
 
@@ -77,13 +77,13 @@ class _Ballots:
         self.choice_shown = _choice_shown(history, vote)
         # Whoever was not shown their choice again has not vouched for it.
         self.changed = {
-            who: one
-            for who, one in vote.replaced.items()
+            who: cast
+            for who, cast in vote.replaced.items()
             if not (self.choice_shown and who in direct)
         }
         counted = vote.counted
-        self.in_favour = {who for who, one in counted.items() if one.choice is Choice.APPROVE}
-        self.hands = {who for who, one in counted.items() if not one.key}
+        self.in_favour = {who for who, cast in counted.items() if cast.choice is Choice.APPROVE}
+        self.hands = {who for who, cast in counted.items() if not cast.key}
         self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
         self.room_unknown = not recorded.known and not self.one_room
         covered = vote.in_room | self.hands if self.room_recorded else frozenset()
@@ -96,7 +96,7 @@ class _Ballots:
         self.doubtful = unvouched | self.new_keys | self.changed.keys()
 
     def decided_by(self, people: set[str]) -> bool:
-        """Whether the result could be the other one if their ballots were false."""
+        """Whether the result could flip if these people's ballots were forged."""
         if self.vote.secret:
             return False
         if self.passed:
@@ -104,14 +104,14 @@ class _Ballots:
         return len(self.in_favour | people) >= self.needed
 
     def confirmations(self) -> tuple[int, int]:
-        """How many direct witnesses carry the result, and how many it needs."""
+        """Returns how many members' direct confirmations support the result, and how many must."""
         if self.vote.secret:  # nobody's choice is known, so a majority must vouch for the count
             voters = self.vote.secret_voters & set(self.vote.base.members)
             majority = Threshold.MORE_THAN_HALF.needed(self.base)
             return len(voters & self.direct), max(1, min(majority, len(voters)))
         if self.passed:
             return len(self.in_favour & self.direct), self.needed
-        others = {one.member for one in self.vote.count().by_member} - self.in_favour
+        others = {vote.member for vote in self.vote.count().by_member} - self.in_favour
         return len(others & self.direct), self.base - self.needed + 1
 
     def grounds(self) -> Iterator[Ground]:
@@ -160,7 +160,7 @@ class _Ballots:
             sentence = f"{len(vote.replaced)} phiếu được chọn lại từ máy khác; {why}."
             return self._ground("info", "replaced", sentence)
         counted = [vote.counted[who] for who in unconfirmed]
-        new = all(one.new_key for one in counted)
+        new = all(cast.new_key for cast in counted)
         sentence = (
             f"{'khóa máy tạo trong lúc biểu quyết' if new else 'một máy khác'} đã đảo phiếu của "
             f"đồng chí {self.history.names(sorted(unconfirmed))} và làm đổi kết quả. "

@@ -47,7 +47,7 @@ class MotionState:
 
 @dataclass(slots=True)
 class RecountLedger:
-    """What `voting.ballot.accept` asks; filled entry by entry."""
+    """The index of ballots and log heads that `voting.ballot.accept` queries in a recount."""
 
     heads: list[str]
     known: dict[str, Ballot] = field(default_factory=dict)
@@ -124,10 +124,10 @@ class VoteChecker:
             )
 
     def end(self) -> None:
-        """Once all is read: does every member's chain of ballots hold?"""
-        for found in chain_breaks(self.ledger.known.values()):
-            name = self.roll.people[found.member].name
-            self.faults.append(f"Chuỗi phiếu của đồng chí {name} bị đứt tại phiếu {found.at[:16]}.")
+        """Checks, after the last entry, that each member's chain of ballots is unbroken."""
+        for link in chain_breaks(self.ledger.known.values()):
+            name = self.roll.people[link.member].name
+            self.faults.append(f"Chuỗi phiếu của đồng chí {name} bị đứt tại phiếu {link.at[:16]}.")
 
     def _proposed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         covered = f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]

@@ -1,4 +1,4 @@
-"""The third answer: who bears witness that the session happened as it is written."""
+"""The verdict's third answer: which members confirm that the session happened as logged."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -37,19 +37,19 @@ _INDIRECT: Mapping[str, str] = {
 def witnesses_answer(
     history: History, recorded: Recorded, outside: Outside | None, more: Sequence[Ground]
 ) -> tuple[Answer, tuple[VoteWitnesses, ...]]:
-    """`outside` is None where the committee's knowledge is not at hand."""
+    """Returns the answer to "who confirms it?", and each vote's figures of confirmation."""
     statements = outside.statements if outside else {}
     direct = {
         person
-        for person, one in statements.items()
-        if (one.answer, one.way) == ("confirmed", "device")
+        for person, statement in statements.items()
+        if (statement.answer, statement.way) == ("confirmed", "device")
     }
-    weighed = [weigh_vote(history, one, recorded, direct) for one in history.announced]
-    votes = tuple(one.figures for one in weighed)
+    weighed = [weigh_vote(history, vote, recorded, direct) for vote in history.announced]
+    votes = tuple(vote.figures for vote in weighed)
     attended = history.attended
     confirmed = len(direct.intersection(attended))
     if votes:
-        missing = max(one.missing for one in votes)
+        missing = max(vote.missing for vote in votes)
     else:  # a majority of those who attended must vouch that it was held
         missing = max(0, len(attended) // 2 + 1 - confirmed)
     state = _state(outside, votes, missing)
@@ -57,7 +57,7 @@ def witnesses_answer(
         [
             *disputes(outside),
             *_presence(history, recorded, direct),
-            *(ground for one in weighed for ground in one.grounds),
+            *(ground for vote in weighed for ground in vote.grounds),
             *pause_grounds(history),
             *more,
             state,
@@ -68,24 +68,24 @@ def witnesses_answer(
         return alarmed(grounds), votes
     headline = f"{confirmed}/{len(attended)} người dự họp" if confirmed else NOT_CONFIRMED
     sentence = state.sentence
-    if state.tone == "open" and any((one.code, one.tone) == ("unseen", "open") for one in grounds):
-        shown = sum(recorded.shows(one) for one in attended)
+    if state.tone == "open" and any((row.code, row.tone) == ("unseen", "open") for row in grounds):
+        shown = sum(recorded.shows(person) for person in attended)
         sentence += f" Bản ghi chỉ có hình hoặc tiếng của {shown}/{len(attended)} người."
     sentence = " ".join([sentence, *_limits(state, grounds)])
     return Answer(state.tone, headline, sentence, grounds), votes
 
 
 def _limits(state: Ground, grounds: Sequence[Ground]) -> Iterator[str]:
-    """What a reader who unfolds nothing must know besides."""
+    """Yields the caveats that belong in the answer's summary, not only in its details."""
     for code in _UNFOLDED[state.tone]:
-        yield from [one.sentence for one in grounds if one.code == code][:1]
-    count = sum(one.code in ("result_only", "secret") for one in grounds)
+        yield from [ground.sentence for ground in grounds if ground.code == code][:1]
+    count = sum(ground.code in ("result_only", "secret") for ground in grounds)
     if count and state.tone == "good":
         yield f"Ở {count} nội dung, họ chỉ xác nhận kết quả đã công bố, không xác nhận từng phiếu."
 
 
 def alarmed(grounds: tuple[Ground, ...]) -> Answer:
-    """The answer whose first ground is a dispute or a doubt."""
+    """Builds the "who confirms it?" answer when its worst ground is a dispute or a doubt."""
     first = grounds[0]
     usual = "Có người báo sai" if first.tone == "bad" else "Cần hỏi lại"
     return Answer(first.tone, _DOUBT_HEADLINES.get(first.code, usual), first.sentence, grounds)
@@ -93,7 +93,7 @@ def alarmed(grounds: tuple[Ground, ...]) -> Answer:
 
 def disputes(outside: Outside | None) -> Iterator[Ground]:
     statements = outside.statements.values() if outside else ()
-    if count := sum(one.answer == "disputed" for one in statements):
+    if count := sum(statement.answer == "disputed" for statement in statements):
         yield Ground(
             "bad", "disputed", f"{count} đồng chí báo với cấp trên là hồ sơ ghi không đúng."
         )
@@ -111,7 +111,7 @@ def _state(outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int
         return Ground("good", "confirmed", sentence)
     if not outside.asked and not outside.statements:
         return Ground("open", "not_asked", _NOT_ASKED)
-    waiting = sum(not one.stands_on_confirmed for one in votes)
+    waiting = sum(not vote.stands_on_confirmed for vote in votes)
     what = f"{waiting} kết quả còn chờ" if votes else "còn chờ"
     calm = "" if any(disputes(outside)) else "Chưa ai báo sai; "
     sentence = f"{calm}{what} thêm {missing} đồng chí xác nhận trực tiếp."
@@ -120,7 +120,7 @@ def _state(outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int
 
 def _indirect(outside: Outside | None) -> Iterator[Ground]:
     statements = outside.statements.values() if outside else ()
-    ways = Counter[str](one.way for one in statements if one.answer == "confirmed")
+    ways = Counter[str](reply.way for reply in statements if reply.answer == "confirmed")
     for way, words in _INDIRECT.items():
         if count := ways[way]:
             sentence = f"{count} đồng chí xác nhận {words}; chưa tính là xác nhận trực tiếp."
@@ -128,18 +128,18 @@ def _indirect(outside: Outside | None) -> Iterator[Ground]:
 
 
 def _presence(history: History, recorded: Recorded, direct: set[str]) -> Iterator[Ground]:
-    """Cameras may be off and listeners silent. But one voice is all that an operator needs."""
+    """Reports how many attendees are seen or heard; a doubt if one could have faked it all."""
     attended = history.attended
     if history.terms["mode"] == ONE_ROOM or not attended:
         return
     if not recorded.known:
         yield Ground("info", "no_recording", "Ở đây chưa có bản ghi để biết ai có hình, có tiếng.")
         return
-    seen, heard = (len(one.intersection(attended)) for one in (recorded.seen, recorded.heard))
+    seen, heard = (len(who.intersection(attended)) for who in (recorded.seen, recorded.heard))
     sentence = f"{seen}/{len(attended)} người có hình, {heard}/{len(attended)} có tiếng"
     if recorded.shows(ROOM):
         sentence += ", chưa kể máy phòng họp"
-    witnesses = {one for one in attended if recorded.shows(one) or one in direct}
+    witnesses = {who for who in attended if recorded.shows(who) or who in direct}
     alone = len(witnesses) <= 1 < len(attended) and not recorded.shows(ROOM)
     if not direct:
         sentence += "; mọi khóa máy chỉ do chi bộ chứng nhận"
