@@ -1,4 +1,4 @@
-"""A secret vote on devices: an honest one verifies, and each way to falsify it is named."""
+"""Tests that an honest secret vote on devices verifies and each forgery is detected."""
 
 import json
 from collections.abc import Callable
@@ -40,23 +40,23 @@ from voting.signing import PrivateKey, statement_hash
 Data = dict[str, Any]
 
 
-def told(findings: Findings, level: str = "broken") -> str:
-    return " ".join(one.sentence for one in findings.found if one.level == level)
+def reported(findings: Findings, level: str = "broken") -> str:
+    return " ".join(finding.sentence for finding in findings.found if finding.level == level)
 
 
 def answers(m: BoxHall, outside: Outside | None = None) -> Answers:
     data = lines(m.entries)
-    found = [*checked(m).found, *replay_findings(data)]
-    return answer(read_log(data.splitlines(), Findings()), found, outside)
+    checks = [*checked(m).found, *replay_findings(data)]
+    return answer(read_log(data.splitlines(), Findings()), checks, outside)
 
 
 def ballot_of(m: BoxHall, person: str) -> str:
-    (box,) = (one.box for one in m.state.motions.values() if one.box)
+    (box,) = (motion.box for motion in m.state.motions.values() if motion.box)
     return box.ballots[person].ballot
 
 
 def smuggle(m: BoxHall, person: str, text: str, credential: str = "", **change: Any) -> BoxHall:
-    """A ballot that the server should have refused."""
+    """Appends an encrypted ballot to the log, bypassing the server's checks."""
     signed = m.ballot(person, text_digest(text), m.motion.id, **change)
     credential = credential or belenios.credential_of(text)
     fields = signed["ballot"], signed["signature"], statement_hash(signed["ballot"]), credential
@@ -68,33 +68,33 @@ def smuggle(m: BoxHall, person: str, text: str, credential: str = "", **change: 
 def test_an_honest_election_verifies_and_is_recounted(tmp_path: Path, capsys) -> None:
     path = exported(tmp_path, elected(), counted_ballots(elected()))
     assert main([str(path)], replay_findings) == 0
-    said = capsys.readouterr().out
-    assert "cả 4 phiếu đều đúng mẫu; cộng lại thì khớp" in said
-    assert "cần 3/5 phiếu; bỏ phiếu kín trên máy, 4 phiếu." in said
-    assert "không thuộc bản xuất" not in said
+    output = capsys.readouterr().out
+    assert "cả 4 phiếu đều đúng mẫu; cộng lại thì khớp" in output
+    assert "cần 3/5 phiếu; bỏ phiếu kín trên máy, 4 phiếu." in output
+    assert "không thuộc bản xuất" not in output
     assert recount.main(path) == 0
-    said = capsys.readouterr().out
-    assert "Đảng viên 01: 3 phiếu, trúng cử" in said
-    assert "cả 4 phiếu đều đúng mẫu" in said
+    output = capsys.readouterr().out
+    assert "Đảng viên 01: 3 phiếu, trúng cử" in output
+    assert "cả 4 phiếu đều đúng mẫu" in output
 
 
-def test_the_officer_is_told_method_turnout_result_and_checks() -> None:
-    found = answers(elected())
-    assert (found.lawful.tone, found.intact.tone) == ("good", "good")
-    box = found.votes[-1].box
+def test_verdict_shows_secret_votes_turnout_result_and_checks() -> None:
+    verdict = answers(elected())
+    assert (verdict.lawful.tone, verdict.intact.tone) == ("good", "good")
+    box = verdict.votes[-1].box
     assert box
     assert (box.voted, box.invalid, box.opened_by) == (4, 1, "Đảng viên 04, Đảng viên 05")
     assert [row.figures for row in box.rows] == [
         *["3 phiếu: trúng cử"] * 2,
         "0 phiếu: không trúng cử",
     ]
-    assert [(one.tone, one.sentence[:10]) for one in box.checks] == [("good", "Cả 4 phiếu")]
-    assert found.votes[0].box is None
-    (caveat,) = (one for one in found.lawful.grounds if one.code == "one_operator")
+    assert [(c.tone, c.sentence[:10]) for c in box.checks] == [("good", "Cả 4 phiếu")]
+    assert verdict.votes[0].box is None
+    (caveat,) = (ground for ground in verdict.lawful.grounds if ground.code == "one_operator")
     assert "có thể bị lộ, dù ban kiểm phiếu làm đúng" in caveat.sentence
 
 
-def test_namesakes_are_told_apart_for_the_officer_and_in_a_recount(tmp_path: Path, capsys) -> None:
+def test_namesakes_are_distinguished_in_verdict_and_recount(tmp_path: Path, capsys) -> None:
     m = online("elect_committee", 5, names={2: "Lò Văn An", 3: "Lò Văn An"})
     m.propose("delegates", "p01", "p02", "p03", seats=2).board("p04", "p05")
     m.opened().marked(*[KEPT] * 4).press().counted().press().closed()
@@ -105,13 +105,15 @@ def test_namesakes_are_told_apart_for_the_officer_and_in_a_recount(tmp_path: Pat
     assert "Lò Văn An (số 3): 0 phiếu" in capsys.readouterr().out
 
 
-def test_a_question_about_a_namesake_says_who_is_meant() -> None:
+def test_motion_about_namesake_includes_roster_number() -> None:
     m = online("discipline", 5, names={2: "Lò Văn An", 3: "Lò Văn An"}).propose("reprimand", "p03")
     assert "Lò Văn An (số 3)" in m.state.motions["m1"].text
-    assert not [one for one in replay_findings(lines(m.entries)) if one.level == "broken"]
+    assert not [
+        finding for finding in replay_findings(lines(m.entries)) if finding.level == "broken"
+    ]
 
 
-def test_only_those_who_voted_can_vouch_for_the_count() -> None:
+def test_only_voters_confirmations_count_for_secret_vote() -> None:
     def missing(*who: str) -> int:
         statements = dict.fromkeys(who, Statement("confirmed", "device"))
         return answers(elected(), Outside(statements=statements)).votes[-1].missing
@@ -128,7 +130,7 @@ def test_only_those_who_voted_can_vouch_for_the_count() -> None:
         (lambda _: b"\xff\xfe", "phiếu của đồng chí Đảng viên 02 khác với"),
     ],
 )
-def test_a_dropped_or_changed_file_is_named_by_its_voter(
+def test_missing_or_altered_ballot_file_is_reported_with_voter(
     tmp_path: Path, capsys, change: Callable[[bytes], bytes | None], says: str
 ) -> None:
     m = elected()
@@ -136,33 +138,33 @@ def test_a_dropped_or_changed_file_is_named_by_its_voter(
     other = change(file.read_bytes())
     file.unlink() if other is None else file.write_bytes(other)
     findings = verify(tmp_path)
-    assert says in told(findings)
-    assert "đều đúng mẫu" not in told(findings, "ok")
+    assert says in reported(findings)
+    assert "đều đúng mẫu" not in reported(findings, "ok")
     assert recount.main(tmp_path) == 1
     assert says in capsys.readouterr().out
 
 
-def test_without_ballots_it_says_what_was_not_checked(tmp_path: Path) -> None:
+def test_absent_ballots_are_reported_unchecked_or_erased_by_age(tmp_path: Path) -> None:
     m = elected()
     lacking = "không kiểm lại được từng phiếu"
     kept = checked(m, ballots={}, now=m.now + timedelta(days=364))
-    assert lacking in told(kept, "unchecked")
+    assert lacking in reported(kept, "unchecked")
     gone = checked(m, ballots={}, now=m.now + timedelta(days=367))
-    assert lacking in told(gone, "erased")
-    assert not told(gone, "unchecked")
+    assert lacking in reported(gone, "erased")
+    assert not reported(gone, "unchecked")
     log = read_log(lines(m.entries).splitlines(), Findings())
     assert answer(log, gone.found).intact.headline == "Đã hủy một phần"
     assert recount.main(exported(tmp_path, m, {})) == 2
 
 
-def test_a_file_that_is_not_checked_is_said_to_be_so(tmp_path: Path) -> None:
-    assert "không thuộc bản xuất" in told(
+def test_uncounted_ballot_file_is_noted_as_not_checked(tmp_path: Path) -> None:
+    assert "không thuộc bản xuất" in reported(
         verify(exported(tmp_path, elected(), elected().stored)), "note"
     )
 
 
 def changing(kind: str, change: Callable[[Data], object], **only: str) -> list[Entry]:
-    """The election's log with its first such entry changed, or dropped if `change` gives False."""
+    """Returns the election's log with the first entry of that kind changed or dropped."""
     done = []
 
     def apply(old: Entry, data: Data) -> bool:
@@ -234,110 +236,114 @@ FORGERIES: list[tuple[str, Callable[[Data], object], dict[str, str], str]] = [
 
 
 @pytest.mark.parametrize(
-    ("kind", "change", "only", "says"), FORGERIES, ids=[one[0] for one in FORGERIES]
+    ("kind", "change", "only", "says"), FORGERIES, ids=[case[0] for case in FORGERIES]
 )
-def test_a_log_rewritten_with_a_new_chain_is_named(
+def test_forged_ballot_box_entry_is_detected_despite_valid_chain(
     kind: str, change: Callable[[Data], object], only: dict[str, str], says: str
 ) -> None:
-    assert says in told(checked(elected(), changing(kind, change, **only)))
+    assert says in reported(checked(elected(), changing(kind, change, **only)))
 
 
-def test_a_sum_of_other_ballots_is_named_though_every_trustee_opened_it(tmp_path: Path) -> None:
+def test_tally_of_substituted_ballots_is_detected_despite_valid_shares(tmp_path: Path) -> None:
     m = at_election().opened().marked(KEPT, KEPT, KEPT).press()
     texts = [m.encrypted([None, None, 0]) for _ in range(3)]
     m.sum = lambda: belenios.add_up(m.key.public, texts)
     m.counted().press()
     for on_arrival in (False, True):
-        found = told(checked(m, proved_on_arrival=on_arrival))
-        assert found.endswith("tổng đã mở không phải tổng của các phiếu trong hòm.")
+        faults = reported(checked(m, proved_on_arrival=on_arrival))
+        assert faults.endswith("tổng đã mở không phải tổng của các phiếu trong hòm.")
     assert recount.main(exported(tmp_path, m, m.stored)) == 1
 
 
-def test_a_ballot_whose_proofs_fail_is_named_though_its_voter_signed_it() -> None:
+def test_signed_ballot_with_invalid_proofs_is_detected() -> None:
     m = at_election().opened().marked(KEPT, KEPT, KEPT)
     stolen = json.loads(m.stored[ballot_of(m, "p01")])["answers"]
     smuggle(m, "p04", sign_ballot(m.key.public, stolen, 7, m.random)).press()
     m.counted().press()
-    assert not told(checked(m, proved_on_arrival=True)), "a server's own check leaves proofs out"
-    assert "phiếu của đồng chí Đảng viên 04 không đúng mẫu" in told(checked(m))
+    assert not reported(checked(m, proved_on_arrival=True)), (
+        "a server's own check leaves proofs out"
+    )
+    assert "phiếu của đồng chí Đảng viên 04 không đúng mẫu" in reported(checked(m))
 
 
-def test_a_copy_of_a_replaced_ballot_is_named_under_any_credential() -> None:
+def test_copy_of_superseded_ballot_is_detected_under_any_credential() -> None:
     def copied(credential: str) -> str:
         m = at_election().opened().mark("p01", KEPT)
         text = m.stored[ballot_of(m, "p01")]
         smuggle(m.marked(KEPT, KEPT), "p04", text, credential).press()
-        return told(checked(m.counted()))
+        return reported(checked(m.counted()))
 
     assert "Đảng viên 04 chép từ phiếu của đồng chí Đảng viên 01" in copied("")
     assert "Đảng viên 04 mang mã khác" in copied("1" * 64)
 
 
-def test_a_secret_ballot_continues_the_chain_of_open_ones() -> None:
+def test_secret_ballot_must_link_to_voters_previous_open_ballot() -> None:
     m = at_election().opened()
     smuggle(m, "p02", m.encrypted(KEPT), previous=None)
-    assert "Đảng viên 02 ở dòng" in told(checked(m))
+    assert "Đảng viên 02 ở dòng" in reported(checked(m))
 
 
-def test_a_ballot_of_a_member_without_a_vote_is_named() -> None:
+def test_ballot_from_non_voting_member_is_detected() -> None:
     m = at_election().opened()
     smuggle(m, "p06", m.encrypted(KEPT))
-    assert "không thuộc diện biểu quyết" in told(checked(m))
+    assert "không thuộc diện biểu quyết" in reported(checked(m))
 
 
-def test_no_check_looks_good_under_a_vote_of_an_altered_log() -> None:
+def test_altered_log_marks_ballot_checks_as_inconclusive() -> None:
     entries = changing("count-announced", lambda d: d["verdicts"].reverse())
     log = read_log(lines(entries).splitlines(), Findings())
     box = answer(log, checked(elected(), entries).found).votes[-1].box
     assert box
-    assert [one.tone for one in box.checks] == ["open"]
+    assert [check.tone for check in box.checks] == ["open"]
 
 
-def test_a_box_opened_below_the_minimum_is_named() -> None:
+def test_decrypting_fewer_than_minimum_ballots_is_detected() -> None:
     m = at_election().opened().marked(KEPT, KEPT)
     closing = [e.VoteClosed(m.motion.id, ()), e.BoxClosed(m.motion.id, m.box.id, m.box.counted)]
     m.append(closing, "p01")
     m.append([m.share_of("cell")], e.SYSTEM)
-    assert "mở hòm phiếu khi chỉ có 2 phiếu" in told(checked(m))
+    assert "mở hòm phiếu khi chỉ có 2 phiếu" in reported(checked(m))
 
 
-def test_a_vote_that_no_ruling_allows_is_named() -> None:
+def test_device_ballot_without_permitting_ruling_is_detected() -> None:
     m = elected()
     barred = Meeting(convened(mode="online"))
     rules = json.loads(barred.entries[0].body)["data"]
     entries = changing(
         "convened", lambda d: d.update({n: rules[n] for n in ("rules", "rule_version")})
     )
-    assert "cấp trên chưa cho phép bỏ phiếu kín trên máy" in told(checked(m, entries))
+    assert "cấp trên chưa cho phép bỏ phiếu kín trên máy" in reported(checked(m, entries))
 
 
-def test_the_committees_part_must_be_signed_by_the_committee() -> None:
+def test_committees_key_share_must_be_signed_by_committee() -> None:
     other = [PrivateKey.generate().public]
-    assert "ghi là của máy chủ cấp trên" in told(checked(elected(), committee=other), "unchecked")
+    assert "ghi là của máy chủ cấp trên" in reported(
+        checked(elected(), committee=other), "unchecked"
+    )
     m = at_election()
     m.committee_key = m.cell_key
-    assert "do chính máy chủ chi bộ giữ" in told(checked(m.opened()))
+    assert "do chính máy chủ chi bộ giữ" in reported(checked(m.opened()))
 
 
-def test_a_result_that_was_voided_is_a_doubt_and_its_repeat_opens_by_itself() -> None:
+def test_voiding_decrypted_secret_vote_is_flagged_with_its_counts() -> None:
     m = at_election().opened().marked(KEPT, KEPT, KEPT).press().counted()
     m.give("p01", "void-vote", motion="m1", reason="Nhầm").give("p01", "repeat-vote", motion="m1")
     m.on_devices(*[[None, 0, 0]] * 3)
-    found = answers(m.closed())
-    assert (found.intact.tone, found.lawful.tone) == ("good", "doubt")
-    assert "Khi hủy, hòm phiếu đã mở" in found.lawful.sentence
-    assert sum("bị hủy" in one.sentence for one in found.lawful.grounds) == 1
-    assert "Đảng viên 02: 3 phiếu; Đảng viên 03: 0 phiếu" in found.lawful.sentence
+    verdict = answers(m.closed())
+    assert (verdict.intact.tone, verdict.lawful.tone) == ("good", "doubt")
+    assert "Khi hủy, hòm phiếu đã mở" in verdict.lawful.sentence
+    assert sum("bị hủy" in ground.sentence for ground in verdict.lawful.grounds) == 1
+    assert "Đảng viên 02: 3 phiếu; Đảng viên 03: 0 phiếu" in verdict.lawful.sentence
 
 
-def test_the_application_opens_no_vote_unless_the_chair_ordered_it() -> None:
+def test_vote_opened_by_server_without_chairs_order_is_detected() -> None:
     m = elected()
     entries = [replace(x, actor="system") if x.type == "vote-opened" else x for x in m.entries]
-    found = told(checked(m, forged(entries, lambda *_: True)))
-    assert found.count("(vote-opened) không do người có quyền ghi") == 2
+    faults = reported(checked(m, forged(entries, lambda *_: True)))
+    assert faults.count("(vote-opened) không do người có quyền ghi") == 2
 
 
-def test_a_pause_for_the_slip_is_no_gap_and_ends_with_its_vote() -> None:
+def test_ballot_marking_pause_is_no_recording_gap_until_vote_ends() -> None:
     def held(after: int) -> tuple[BoxHall, str]:
         m = at_election().opened().marked(KEPT, KEPT, KEPT)
         began = m.state.opened_at.timestamp()
@@ -350,12 +356,12 @@ def test_a_pause_for_the_slip_is_no_gap_and_ends_with_its_vote() -> None:
         records = [
             {"type": "segment", "track": "a", "kind": "audio", "participant": "p01.1", **heard}
         ]
-        found = interruption_findings(session, records)
-        return m, " ".join(one.sentence for one in found)
+        findings = interruption_findings(session, records)
+        return m, " ".join(finding.sentence for finding in findings)
 
-    m, found = held(0)
-    assert "không có hình, tiếng" not in found
+    m, gaps = held(0)
+    assert "không có hình, tiếng" not in gaps
     assert "không có hình, tiếng" in held(100)[1]
-    (pause,) = (one for one in answers(m).witnesses.grounds if one.code == "slip_pause")
+    (pause,) = (ground for ground in answers(m).witnesses.grounds if ground.code == "slip_pause")
     assert pause.tone == "info"
     assert "4 đồng chí tạm dừng trong lúc mở phiếu kín, lâu nhất 4 phút" in pause.sentence

@@ -1,4 +1,4 @@
-"""Minutes and report that say something else than the log, under a true seal."""
+"""Tests validly sealed minutes and reports whose text differs from the log."""
 
 from pathlib import Path
 
@@ -41,32 +41,32 @@ def abandoned() -> Meeting:
 
 
 @pytest.mark.parametrize("session", [closed, adjourned, abandoned])
-def test_what_follows_from_the_log_is_found(session: object, tmp_path: Path) -> None:
+def test_documents_matching_log_pass_verification(session: object, tmp_path: Path) -> None:
     assert callable(session)
     path = tmp_path / "report.zip"
     path.write_bytes(
         pack_report(build_signed_report("s1", session().entries, SEAL), SEAL.public.spki)
     )
-    told = verify(path)
-    assert told.first_break is None
-    assert any(one.sentence.startswith(HELD) for one in told.found)
+    findings = verify(path)
+    assert findings.first_break is None
+    assert any(finding.sentence.startswith(HELD) for finding in findings.found)
 
 
 @pytest.mark.parametrize("ending", [".json", ".html"])
-def test_another_conclusion(tmp_path: Path, ending: str) -> None:
+def test_resealed_report_with_altered_conclusion_is_detected(tmp_path: Path, ending: str) -> None:
     m = closed()
     package = build_signed_report("s1", m.entries, SEAL)
-    made = resealed(package, reworded(ending)(package.files), SEAL)
+    forgery = resealed(package, reworded(ending)(package.files), SEAL)
     path = tmp_path / "report.zip"
-    path.write_bytes(pack_report(made, SEAL.public.spki))
+    path.write_bytes(pack_report(forgery, SEAL.public.spki))
     assert unpack_report(path.read_bytes()).files != package.files
-    line = next(one.seq for one in m.entries if one.type == e.ItemFinished.TYPE)
+    line = next(entry.seq for entry in m.entries if entry.type == e.ItemFinished.TYPE)
     fault = verify(path).first_break
     assert fault is not None
     assert f"không có kết luận ghi ở dòng {line} của nhật ký: “Nhất trí." in fault.sentence
 
 
-def test_minutes_that_are_not_the_agreed_ones(tmp_path: Path) -> None:
+def test_minutes_differing_from_agreed_text_are_detected(tmp_path: Path) -> None:
     m = closed()
     package = build_signed_report("s1", m.entries, SEAL)
     agreed = "Chương trình được thông qua lúc".encode()
@@ -78,5 +78,5 @@ def test_minutes_that_are_not_the_agreed_ones(tmp_path: Path) -> None:
     path.write_bytes(pack_report(resealed(package, files, SEAL), SEAL.public.spki))
     fault = verify(path).first_break
     assert fault is not None
-    line = next(one.seq for one in m.entries if one.type == e.MinutesRead.TYPE)
+    line = next(entry.seq for entry in m.entries if entry.type == e.MinutesRead.TYPE)
     assert f"Biên bản không có đoạn đã đọc ghi ở dòng {line} của nhật ký" in fault.sentence

@@ -1,4 +1,4 @@
-"""A changed server cannot adopt another text than the one that the ballots signed."""
+"""Tests that a modified server cannot adopt a text other than the one the ballots signed."""
 
 import io
 import zipfile
@@ -31,7 +31,7 @@ def revised(m: Meeting, cause: e.RevisionCause = "edited", command: str | None =
 
 
 def announced_with(m: Meeting, *following: e.Event) -> Meeting:
-    """The open vote passes, and these entries follow in place of the lawful ones."""
+    """Passes the open vote and appends these events instead of the lawful consequences."""
     for person in ("p01", "p02", "p03"):
         m.cast(person, "approve")
     m.give("p01", "close-vote", motion="m1")
@@ -50,7 +50,7 @@ def appended(m: Meeting, event: e.Event) -> Meeting:
 
 
 def opened_on(m: Meeting) -> Meeting:
-    """The vote on version 1 opens whatever has happened since it was proposed."""
+    """Forges the opening of the vote on draft version 1, ignoring any later changes."""
     return appended(m, in_vote().entries[-1].logged().event)
 
 
@@ -85,33 +85,33 @@ FORGERIES: dict[str, tuple[Callable[[], Meeting], str]] = {
 
 
 @pytest.mark.parametrize("name", FORGERIES)
-def test_verifier_and_replay_each_name_the_forgery(name: str) -> None:
+def test_verifier_and_replay_both_detect_draft_forgery(name: str) -> None:
     forge, why = FORGERIES[name]
     m = forge()
     assert any(why in fault for fault in faults(m.entries)), faults(m.entries)
     assert list(find_breaches("s1", [entry.logged() for entry in m.entries]))
 
 
-def test_the_verifier_puts_the_adopted_text_together_by_itself() -> None:
+def test_verifier_reconstructs_adopted_text_independently() -> None:
     m = debated()
-    [found] = adoptions(read_log(lines(m.entries).splitlines(), Findings()))
-    assert (found.version.number, found.version.hash) == (6, text_hash(current(m)))
-    assert [one["text"] for one in found.version.text["parts"]] == [
+    [adoption] = adoptions(read_log(lines(m.entries).splitlines(), Findings()))
+    assert (adoption.version.number, adoption.version.hash) == (6, text_hash(current(m)))
+    assert [row["text"] for row in adoption.version.text["parts"]] == [
         part.text for part in current(m).parts
     ]
 
 
-def test_a_report_that_quotes_another_text_than_the_adopted_one_is_named() -> None:
+def test_report_misquoting_adopted_text_is_detected() -> None:
     m = debated().to_close()
     _, files = report_contents("s1", m.entries)
     log = read_log(lines(m.entries).splitlines(), Findings())
 
-    def found(changed: dict[str, bytes]) -> list[str]:
+    def faults_with(changed: dict[str, bytes]) -> list[str]:
         with zipfile.ZipFile(io.BytesIO(), "w") as package:
             for name, data in (files | changed).items():
                 package.writestr(name, data)
             return wording_faults(ZipSource(package), log, m.state.minutes_hash)
 
-    assert found({}) == []
-    [fault] = found({"report.html": files["report.html"].replace(b"400 m", b"40 m")})
+    assert faults_with({}) == []
+    [fault] = faults_with({"report.html": files["report.html"].replace(b"400 m", b"40 m")})
     assert "“Lắp xong 400 m ống nước cho khu Nà Lúa.”" in fault

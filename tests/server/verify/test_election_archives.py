@@ -1,4 +1,4 @@
-"""`chibo export-election`, from a session's evidence to what Belenios's tool accepts."""
+"""Tests that `chibo export-election` writes archives that belenios-tool accepts."""
 
 import os
 import re
@@ -31,7 +31,7 @@ def export(path: Path, folder: Path) -> int:
     return main(["export-election", str(path), str(folder)])
 
 
-def test_it_writes_the_counted_ballots_and_their_result(evidence, tmp_path, monkeypatch, capsys):
+def test_election_export_writes_counted_ballots_and_result(evidence, tmp_path, monkeypatch, capsys):
     packed = shutil.make_archive(str(tmp_path / "bản xuất"), "zip", evidence)
     monkeypatch.chdir(tmp_path)
     assert main(["export-election", packed]) == 0
@@ -43,7 +43,7 @@ def test_it_writes_the_counted_ballots_and_their_result(evidence, tmp_path, monk
 
 
 @pytest.mark.needs("belenios-tool")
-def test_the_documented_commands_check_it_with_the_tool(evidence, tmp_path):
+def test_documented_belenios_commands_verify_exported_election(evidence, tmp_path):
     assert export(evidence, tmp_path / "votes") == 0
     (file,) = tmp_path.glob("votes/*/*.bel")
     assert belenios_tool.check(file.read_bytes()) == [[1, 3, 3, 0]]
@@ -66,18 +66,20 @@ def test_the_documented_commands_check_it_with_the_tool(evidence, tmp_path):
     [
         (lambda files: files[0].unlink(), "thiếu phiếu của đồng chí"),
         (lambda files: shutil.copy(*files[:2]), "khác với phiếu mà máy đã ký"),
-        (lambda files: [one.unlink() for one in files], "không kiểm lại được từng phiếu"),
+        (lambda files: [file.unlink() for file in files], "không kiểm lại được từng phiếu"),
     ],
     ids=["one is missing", "one is changed", "all are gone"],
 )
-def test_a_vote_without_its_ballots_is_not_written(evidence, tmp_path, capsys, spoil, told):
+def test_election_with_missing_or_altered_ballots_is_not_exported(
+    evidence, tmp_path, capsys, spoil, told
+):
     spoil(sorted(evidence.glob("ballots/*")))
     assert export(evidence, tmp_path / "votes") == 1
     assert told in capsys.readouterr().out
     assert not (tmp_path / "votes").exists()
 
 
-def test_it_says_why_there_is_nothing_to_write(evidence, tmp_path, capsys):
+def test_election_export_explains_why_it_wrote_nothing(evidence, tmp_path, capsys):
     uncounted = exported(tmp_path / "open", at_election().opened(), {})
     changed = shutil.copytree(evidence, tmp_path / "changed") / "log.jsonl"
     changed.write_bytes(changed.read_bytes().replace(b"belenios/1", b"belenios/2"))

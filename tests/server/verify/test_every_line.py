@@ -1,4 +1,4 @@
-"""Whatever can stand in a log, the verifier has a rule for it, and the rule bites."""
+"""Tests that the verifier has an effective rule for every type of log entry."""
 
 import json
 from dataclasses import replace
@@ -28,7 +28,7 @@ LATER = "2026-12-31T12:00:00.000Z"
 
 
 def begun() -> Meeting:
-    """Put off, papers changed, opened, everybody here but p06; p05 vouched for."""
+    """Returns a rescheduled, amended session after a roll call with vouching and an absence."""
     first = convened(official=7)
     m = Meeting(first)
     moved = e.Rescheduled(to_text(m.state.starts_at), "Nhà văn hóa", "Mưa", first.authorisation)
@@ -111,7 +111,7 @@ def voted_secretly() -> Meeting:
 
 @cache
 def sessions() -> tuple[tuple[Entry, ...], ...]:
-    """Logs that have every kind of line between them."""
+    """Returns session logs that together contain every type of entry."""
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
     held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
@@ -122,18 +122,18 @@ def with_kind(kind: str) -> list[Entry]:
     return list(next(log for log in sessions() if any(line.type == kind for line in log)))
 
 
-def test_the_verifier_knows_every_kind_of_line_and_no_others() -> None:
+def test_verifier_knows_exactly_the_existing_event_types() -> None:
     assert set(AUTHORS) == set(e.BY_TYPE)
     assert set(e.BY_TYPE) > UNCOUNTED
     assert {line.type for log in sessions() for line in log} == set(e.BY_TYPE)
 
 
-def test_lawful_sessions_are_without_fault() -> None:
+def test_lawful_sessions_pass_verification() -> None:
     assert [faults(list(log)) for log in sessions()] == [[]] * len(sessions())
 
 
 def leaderless(by: str, minutes: float, voting: bool = True) -> list[Entry]:
-    """While a vote is open or somebody speaks, chair and deputy are cut off; it is ended."""
+    """Returns the log of a session that `by` ends after its leaders were offline `minutes`."""
     m, ending = at_vote(), list[e.Event]()
     if voting:
         m.open_vote()
@@ -150,39 +150,39 @@ def leaderless(by: str, minutes: float, voting: bool = True) -> list[Entry]:
 
 @pytest.mark.parametrize("voting", [True, False])
 @pytest.mark.parametrize(("by", "minutes"), [("p03", 15), ("system", 120)])
-def test_a_session_without_a_chair_is_ended_by_the_secretary_or_the_application(
+def test_leaderless_session_may_be_ended_only_after_timeout(
     by: str, minutes: float, voting: bool
 ) -> None:
     assert faults(leaderless(by, minutes, voting)) == []
     early = faults(leaderless(by, minutes - 1, voting))
     for kind in ("vote-voided" if voting else "floor-ended", "abandoned"):
-        assert any(f"({kind}) không do người" in one for one in early), early
-    assert any("không do người" in one for one in faults(leaderless("p05", minutes, voting)))
+        assert any(f"({kind}) không do người" in fault for fault in early), early
+    assert any("không do người" in fault for fault in faults(leaderless("p05", minutes, voting)))
 
 
-def test_a_chair_taken_from_somebody_who_is_there_is_named() -> None:
+def test_takeover_from_connected_chair_is_detected() -> None:
     entries = at_vote().drop("p01").wait(61).give("p02", "take-chair").entries
     assert faults(entries) == []
     stayed = forged(entries, lambda old, data: old.type != "disconnected")
-    assert any("thay chủ trì khi chủ trì còn đó" in one for one in faults(stayed))
+    assert any("thay chủ trì khi chủ trì còn đó" in fault for fault in faults(stayed))
 
 
-def test_who_ends_it_without_a_chair_does_nothing_else_and_tells_since_when() -> None:
+def test_leaderless_ending_with_extra_entry_or_false_time_is_detected() -> None:
     entries = leaderless("p03", 15)
     done = [*entries[:-1], replace(entries[-1], type="note-added")]
-    told = faults(forged(done, _as_note))
-    assert any("chen vào giữa lúc kết thúc" in one for one in told), told
+    problems = faults(forged(done, _as_note))
+    assert any("chen vào giữa lúc kết thúc" in fault for fault in problems), problems
 
     def untrue(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "abandoned":
             data["leaderless_since"] = to_text(START)
         return True
 
-    assert any("nêu sai việc không còn ai" in one for one in faults(forged(entries, untrue)))
+    assert any("nêu sai việc không còn ai" in fault for fault in faults(forged(entries, untrue)))
 
 
 def moved_to_other_rules() -> Meeting:
-    """Convened when all had to be there; on the new day a half is enough, and four vote."""
+    """Returns a session rescheduled to a day with a lower quorum, voting with four of five."""
     m = Meeting(convened(rules={"quorum.attendance_floor": "1"}))
     of_the_day = convened()
     moved = e.Rescheduled(
@@ -200,7 +200,7 @@ def moved_to_other_rules() -> Meeting:
     return m.voted(p01="approve", p02="approve", p03="approve")
 
 
-def test_a_moved_session_is_recounted_by_the_rules_that_came_with_the_new_day() -> None:
+def test_rescheduled_session_is_verified_under_new_days_rules() -> None:
     entries = moved_to_other_rules().entries
     assert faults(entries) == []
 
@@ -209,14 +209,14 @@ def test_a_moved_session_is_recounted_by_the_rules_that_came_with_the_new_day() 
             data.update(rules=None, rule_version="")
         return True
 
-    assert any("chưa đủ người" in one for one in faults(forged(entries, kept)))
+    assert any("chưa đủ người" in fault for fault in faults(forged(entries, kept)))
 
     def misnamed(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "rescheduled":
             data["rule_version"] = "vn-000000000000"
         return True
 
-    assert any("không đúng phiên bản" in one for one in faults(forged(entries, misnamed)))
+    assert any("không đúng phiên bản" in fault for fault in faults(forged(entries, misnamed)))
 
 
 def _as_note(old: Entry, data: dict[str, Any]) -> bool:
@@ -227,12 +227,12 @@ def _as_note(old: Entry, data: dict[str, Any]) -> bool:
 
 
 @pytest.mark.parametrize("kind", sorted(e.BY_TYPE))
-def test_a_line_of_any_kind_by_somebody_else_is_named(kind: str) -> None:
+def test_entry_by_unauthorised_actor_is_detected(kind: str) -> None:
     entries = with_kind(kind)
     place = next(n for n, line in enumerate(entries) if line.type == kind)
     entries[place] = replace(entries[place], actor="p09")
-    told = faults(forged(entries, lambda *_: True))
-    assert any(f"Dòng {place + 1} ({kind}) không do người" in one for one in told), told
+    errors = faults(forged(entries, lambda *_: True))
+    assert any(f"Dòng {place + 1} ({kind}) không do người" in fault for fault in errors), errors
 
 
 # What else is read of a line, changed to something that the lines before it contradict.
@@ -288,9 +288,7 @@ UNTRUE: list[tuple[str, dict[str, Any]]] = [
 
 
 @pytest.mark.parametrize(("kind", "change"), UNTRUE, ids=lambda part: json.dumps(part))
-def test_a_line_that_contradicts_the_lines_before_it_is_named(
-    kind: str, change: dict[str, Any]
-) -> None:
+def test_entry_contradicting_earlier_entries_is_detected(kind: str, change: dict[str, Any]) -> None:
     done: list[int] = []
 
     def untrue(old: Entry, data: dict[str, Any]) -> bool:
@@ -300,8 +298,8 @@ def test_a_line_that_contradicts_the_lines_before_it_is_named(
                 data[name] = {**data[name], **value} if isinstance(value, dict) else value
         return True
 
-    told = faults(forged(with_kind(kind), untrue))
-    assert any(one.startswith(f"Dòng {done[0]} ({kind})") for one in told), told
+    errors = faults(forged(with_kind(kind), untrue))
+    assert any(fault.startswith(f"Dòng {done[0]} ({kind})") for fault in errors), errors
 
 
 @pytest.mark.parametrize(
@@ -320,17 +318,17 @@ def test_a_line_that_contradicts_the_lines_before_it_is_named(
         "item-started",
     ],
 )
-def test_a_step_left_out_shows_in_what_follows(kind: str) -> None:
+def test_omitted_session_step_is_detected(kind: str) -> None:
     kept = forged(with_kind(kind), lambda old, _: old.type != kind)
-    assert any(") không" in one or ") có" in one or ") kết" in one for one in faults(kept))
+    assert any(") không" in fault or ") có" in fault or ") kết" in fault for fault in faults(kept))
 
 
-def test_a_close_on_minutes_that_were_not_agreed_is_named() -> None:
+def test_close_without_agreed_minutes_is_detected() -> None:
     kept = forged(with_kind("closed"), lambda old, _: old.type != "minutes-agreed")
     assert "Bế mạc khi biên bản đọc lần cuối chưa được thông qua." in faults(kept)
 
 
-def test_a_waiting_room_without_a_chair_is_ended_by_the_application_after_half_a_day() -> None:
+def test_server_may_end_chairless_waiting_room_after_twelve_hours() -> None:
     def ended_after(minutes: float) -> list[Entry]:
         m = Meeting(convened()).alive("p03")
         m.wait(610 + minutes * 60)  # gathered ten minutes before the hour
@@ -340,4 +338,4 @@ def test_a_waiting_room_without_a_chair_is_ended_by_the_application_after_half_a
         return m.entries
 
     assert faults(ended_after(720)) == []
-    assert any("(abandoned) không do người" in one for one in faults(ended_after(700)))
+    assert any("(abandoned) không do người" in fault for fault in faults(ended_after(700)))

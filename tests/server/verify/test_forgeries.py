@@ -1,4 +1,4 @@
-"""Forgeries that leave every hash right: what the verifier must not call intact."""
+"""Tests forgeries that keep every hash valid, which the verifier must still detect."""
 
 import io
 import zipfile
@@ -17,8 +17,7 @@ from tests.support.evidence import faults, forged
 from tests.support.meeting import at_vote
 
 
-def test_a_ballot_is_no_check_in() -> None:
-    """An operator who wants somebody present, who is not, has their signature on a ballot."""
+def test_ballot_signature_cannot_be_reused_as_check_in() -> None:
     m = at_vote(seal=SEAL).open_vote()
     cast = m.ballot("p04", "approve", counter=7)
     m.give("p04", "cast-ballot", **cast).give("p04", "leave")
@@ -29,7 +28,7 @@ def test_a_ballot_is_no_check_in() -> None:
     assert fault == f"Điểm danh ở dòng {m.state.seq}: chữ ký trên một việc khác."
 
 
-def test_a_log_that_nobody_has_signed_is_not_intact(
+def test_unsigned_log_is_not_reported_intact(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = altered(tmp_path)
@@ -45,12 +44,12 @@ def test_a_log_that_nobody_has_signed_is_not_intact(
     alone.write_bytes((path / "log.jsonl").read_bytes())
     capsys.readouterr()
     assert main([str(alone)]) == 0
-    told = capsys.readouterr().out
-    assert "Kết luận: nguyên vẹn." not in told
-    assert "Kết luận: nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối." in told
+    output = capsys.readouterr().out
+    assert "Kết luận: nguyên vẹn." not in output
+    assert "Kết luận: nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối." in output
 
 
-def test_countersignatures_are_not_passed_over_in_silence(tmp_path: Path) -> None:
+def test_missing_keys_for_countersignatures_fail_verification(tmp_path: Path) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "head-witnessed":
             data["signature"] = data["signature"][::-1]
@@ -61,32 +60,30 @@ def test_countersignatures_are_not_passed_over_in_silence(tmp_path: Path) -> Non
     assert "Bản xuất thiếu khóa (keys.json)" in broken(path)[0]
 
 
-def test_the_key_of_the_countersignatures_can_be_compared(tmp_path: Path) -> None:
-    """Else an operator signs in the upper committee's place, and names a key of their own."""
+def test_verifier_prints_fingerprint_of_countersigning_key(tmp_path: Path) -> None:
+    """Without it, an operator could countersign with a key of their own unnoticed."""
     print_of_key = fingerprint(COMMITTEE.public.spki)
-    told = [one.sentence for one in verify(lay(tmp_path, whole()[0])).found]
-    (witnessed,) = [one for one in told if one.startswith("Cấp trên đã ký xác nhận")]
+    texts = [finding.sentence for finding in verify(lay(tmp_path, whole()[0])).found]
+    (witnessed,) = [text for text in texts if text.startswith("Cấp trên đã ký xác nhận")]
     assert f"Mã đối chiếu: {print_of_key}." in witnessed
 
 
 @pytest.mark.filterwarnings("ignore:Duplicate name")
 @pytest.mark.parametrize("name", ["minutes.pdf", "manifest.json"])
-def test_a_second_file_of_the_same_name_is_seen(tmp_path: Path, name: str) -> None:
-    """Which of the two is opened differs from program to program."""
+def test_duplicate_file_name_in_zip_is_detected(tmp_path: Path, name: str) -> None:
+    """Zip programs differ in which of two files with the same name they open."""
     path = lay(tmp_path, whole()[0])
     genuine = zipfile.ZipFile(io.BytesIO(whole()[1]))
-    made = io.BytesIO()
-    with zipfile.ZipFile(made, "w") as target:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as target:
         target.writestr(name, b"%PDF another")
-        for each in genuine.namelist():
-            target.writestr(each, genuine.read(each))
-    (path / "report.zip").write_bytes(made.getvalue())
+        for entry in genuine.namelist():
+            target.writestr(entry, genuine.read(entry))
+    (path / "report.zip").write_bytes(buffer.getvalue())
     assert broken(path) == [f"Có hai tệp cùng tên {name}."]
 
 
-def test_a_file_that_unpacks_without_end_is_not_read(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_zip_bomb_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "export.zip"
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as target:
         target.writestr("log.jsonl", bytes(4 * 1024 * 1024))
@@ -95,8 +92,8 @@ def test_a_file_that_unpacks_without_end_is_not_read(
     assert broken(path) == ["Tệp log.jsonl lớn bất thường."]
 
 
-def test_a_file_that_nothing_covers_is_named(tmp_path: Path) -> None:
+def test_extra_file_in_export_is_noted_as_not_checked(tmp_path: Path) -> None:
     path = lay(tmp_path, whole()[0])
     (path / "minutes.pdf").write_bytes(b"%PDF another")
-    told = [one.sentence for one in verify(path).found if one.level == "note"]
-    assert "Tệp minutes.pdf không thuộc bản xuất nên không được kiểm." in told
+    notes = [finding.sentence for finding in verify(path).found if finding.level == "note"]
+    assert "Tệp minutes.pdf không thuộc bản xuất nên không được kiểm." in notes

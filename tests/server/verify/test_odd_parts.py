@@ -1,4 +1,4 @@
-"""Parts of an export that are missing, or not what the format says: never counted as intact."""
+"""Tests that an export with missing or malformed parts is never reported intact."""
 
 import hashlib
 import json
@@ -20,8 +20,8 @@ def evidence(tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("content", [b"null", b"[]", b"0", b'""', b"{}", b'{"head":null}'])
-def test_a_log_rewritten_without_a_key(tmp_path: Path, content: bytes) -> None:
-    """Whoever has no key cannot sign its end, and leaves the signature out."""
+def test_rewritten_log_with_empty_head_signature_is_refused(tmp_path: Path, content: bytes) -> None:
+    """A forger without the key cannot sign the log's head, and leaves the signature out."""
     path = altered(tmp_path)
     (path / "export.json").write_bytes(content)
     assert broken(path)[0].startswith("Tệp export.json không đúng mẫu")
@@ -38,7 +38,7 @@ def test_a_log_rewritten_without_a_key(tmp_path: Path, content: bytes) -> None:
         ("keys.json", ("recorder",), 0),
     ],
 )
-def test_a_field_of_another_type(
+def test_export_field_of_wrong_type_is_reported_by_path(
     evidence: Path, name: str, at: tuple[str | int, ...], value: object
 ) -> None:
     path = evidence / name
@@ -52,7 +52,7 @@ def test_a_field_of_another_type(
     assert broken(evidence) == [f"Tệp {name} không đúng mẫu ở phần “{where}”."]
 
 
-def test_the_head_of_another_session_or_format(
+def test_export_of_other_session_fails_and_unknown_format_is_unchecked(
     evidence: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = evidence / "export.json"
@@ -63,13 +63,13 @@ def test_the_head_of_another_session_or_format(
     ]
     path.write_bytes(canonical_bytes(about | {"format": "chibo-export/9"}))
     assert main([str(evidence)]) == 2
-    told = capsys.readouterr().out
-    assert "Bản xuất theo mẫu “chibo-export/9”" in told
-    assert "Kết luận: có phần chưa kiểm được; không thấy chỗ sai." in told
+    output = capsys.readouterr().out
+    assert "Bản xuất theo mẫu “chibo-export/9”" in output
+    assert "Kết luận: có phần chưa kiểm được; không thấy chỗ sai." in output
 
 
-def test_the_head_of_a_log_whose_first_line_is_destroyed(tmp_path: Path) -> None:
-    """The line named the key; the signature must still be of this log."""
+def test_head_signature_is_checked_even_if_first_entry_is_erased(tmp_path: Path) -> None:
+    """The first entry is the one that names the signing key."""
     path = altered(tmp_path)
     about = json.loads((path / "export.json").read_bytes())
     log = rows(path)
@@ -81,7 +81,7 @@ def test_the_head_of_a_log_whose_first_line_is_destroyed(tmp_path: Path) -> None
     assert broken(path) == ["Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng."]
 
 
-def test_a_line_without_data_is_not_a_destroyed_one(evidence: Path) -> None:
+def test_entry_with_null_data_is_malformed_not_erased(evidence: Path) -> None:
     log = rows(evidence)
     last = log[-1]
     last["body"] = '{"command":null,"data":null}'
@@ -93,17 +93,17 @@ def test_a_line_without_data_is_not_a_destroyed_one(evidence: Path) -> None:
     assert broken(evidence)[0] == f"Nhật ký bị sửa tại dòng {len(log)}: nội dung không đúng mẫu."
 
 
-def test_a_report_that_is_left_out(evidence: Path) -> None:
+def test_report_missing_from_export_is_reported_unchecked(evidence: Path) -> None:
     (evidence / "report.zip").unlink()
-    left = [one.sentence for one in verify(evidence).found if one.level == "unchecked"]
+    left = [finding.sentence for finding in verify(evidence).found if finding.level == "unchecked"]
     assert left == ["Bản xuất không kèm báo cáo đã niêm phong mà nhật ký có nêu."]
 
 
-def test_a_member_whom_nobody_convened(tmp_path: Path) -> None:
+def test_entry_naming_person_outside_roster_is_detected(tmp_path: Path) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "connected" and data["person"] == "p05":
             data["person"] = "p77"
         return True
 
     path = lay(tmp_path, forged(whole()[0], change))
-    assert any("nêu người không có trong danh sách" in one for one in broken(path))
+    assert any("nêu người không có trong danh sách" in fault for fault in broken(path))

@@ -1,4 +1,4 @@
-"""Presence and eligibility as the product never writes them."""
+"""Tests that the verifier detects forged attendance and online eligibility."""
 
 from typing import Any
 
@@ -23,24 +23,24 @@ def at_roll_call() -> Meeting:
         ("remote", "vouch", "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận"),
     ],
 )
-def test_somebody_made_present(place: Any, how: Any, fault: str) -> None:
+def test_forged_check_in_is_detected(place: Any, how: Any, fault: str) -> None:
     m = at_roll_call()
     m.append([e.Vouched("p04", "secretary"), e.CheckedIn("p04", place, how)], "p03")
     assert faults(m.entries) == [f"Dòng {m.state.seq} (checked-in) {fault}."]
 
 
-def test_chair_and_secretary_vouch_together() -> None:
+def test_check_in_vouched_by_chair_and_secretary_verifies() -> None:
     m = at_roll_call().give("p03", "vouch", person="p04").give("p01", "vouch", person="p04")
     assert m.state.members["p04"].present
     assert faults(m.entries) == []
 
 
 @pytest.mark.parametrize("change", [{"eligible": False}, {"cannot_meet": 0}])
-def test_a_cell_that_might_not_meet_online(change: dict[str, Any]) -> None:
+def test_online_session_of_ineligible_cell_is_detected(change: dict[str, Any]) -> None:
     def unfit(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "convened":
             data["eligibility"] |= change
         return True
 
-    told = "Dòng 1 (convened) ghi rằng chi bộ không đủ điều kiện họp trực tuyến."
-    assert told in faults(forged(meeting().gather().open().entries, unfit))
+    expected = "Dòng 1 (convened) ghi rằng chi bộ không đủ điều kiện họp trực tuyến."
+    assert expected in faults(forged(meeting().gather().open().entries, unfit))

@@ -1,4 +1,4 @@
-"""A recording replaced, cut or added to: by somebody without any key, and by the operator."""
+"""Tests that replacing, truncating or extending a recording is detected."""
 
 import json
 from collections.abc import Callable, Sequence
@@ -24,18 +24,18 @@ def evidence(tmp_path: Path) -> Path:
 
 
 def anew(path: Path, change: Callable[[list[Record]], Sequence[Record]]) -> None:
-    """Other records, their chain computed again."""
-    made, prev = [], "0" * 64
-    for n, record in enumerate(change([json.loads(one) for one in path.read_bytes().splitlines()])):
+    """Rewrites a recording manifest with changed records and a recomputed hash chain."""
+    lines, prev = [], "0" * 64
+    for n, record in enumerate(change([json.loads(row) for row in path.read_bytes().splitlines()])):
         line = json.dumps(record | {"seq": n, "prev": prev}).encode()
         prev = sha256(line).hexdigest()
-        made.append(line + b"\n")
-    path.write_bytes(b"".join(made))
+        lines.append(line + b"\n")
+    path.write_bytes(b"".join(lines))
 
 
 def with_false_voice(records: list[Record]) -> list[Record]:
     digest = sha256(FALSE).hexdigest()
-    return [one | {"sha256": digest} if one.get("file") == VOICE else one for one in records]
+    return [row | {"sha256": digest} if row.get("file") == VOICE else row for row in records]
 
 
 def replaced(evidence: Path) -> None:
@@ -44,7 +44,7 @@ def replaced(evidence: Path) -> None:
 
 
 def emptied(evidence: Path) -> None:
-    """As if the content of the recorder's lines had been destroyed."""
+    """Erases the content of the recorder's entries in the exported log."""
     log = rows(evidence)
     for row in log:
         if row["type"] in ("checkpointed", "recording-finished"):
@@ -52,14 +52,16 @@ def emptied(evidence: Path) -> None:
     put(evidence, log)
 
 
-def test_the_recorders_lines_emptied(evidence: Path) -> None:
+def test_erasing_recorders_log_entries_does_not_hide_replaced_audio(evidence: Path) -> None:
     emptied(evidence)
     replaced(evidence)
     signed = "Bản ghi không có đoạn mà máy ghi đã ký trong báo cáo thứ 1"
     assert broken(evidence)[0].startswith(signed)
     (evidence / "statements.jsonl").write_bytes(b"")
     assert broken(evidence) == []
-    (left,) = [one.sentence for one in verify(evidence).found if one.level == "unchecked"]
+    (left,) = [
+        finding.sentence for finding in verify(evidence).found if finding.level == "unchecked"
+    ]
     lines = f"{line_of('checkpointed')}, {line_of('recording-finished')}"
     assert left == (
         f"2 tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký. Nội dung dòng {lines} của "
@@ -67,7 +69,7 @@ def test_the_recorders_lines_emptied(evidence: Path) -> None:
     )
 
 
-def test_what_is_put_after_the_recorders_last_record(evidence: Path) -> None:
+def test_manifest_records_added_after_recording_finished_are_detected(evidence: Path) -> None:
     false = {"type": "segment", "sha256": sha256(FALSE).hexdigest()}
     path = evidence / MANIFEST
     true = path.read_bytes()
@@ -82,12 +84,12 @@ def test_what_is_put_after_the_recorders_last_record(evidence: Path) -> None:
     assert broken(evidence) == [f"Tệp bản ghi {VOICE} bị sửa.", after]
 
 
-def test_a_recorder_that_starts_again_adds_nothing(evidence: Path) -> None:
+def test_recorder_restart_without_new_segments_stays_intact(evidence: Path) -> None:
     anew(evidence / MANIFEST, lambda records: [*records, {"type": "resume"}, {"type": "end"}])
     assert verify(evidence).intact
 
 
-def test_files_without_their_manifest(evidence: Path) -> None:
+def test_recording_without_manifest_is_not_intact(evidence: Path) -> None:
     (evidence / MANIFEST).unlink()
     assert broken(evidence) == ["Có tệp bản ghi mà không có bản kê của máy ghi."]
     for name in (1, 2):
@@ -97,20 +99,19 @@ def test_files_without_their_manifest(evidence: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["Segments/2.webm", "segments/2.WEBM", "segments/3.webm"])
-def test_files_that_the_manifest_does_not_list(evidence: Path, name: str) -> None:
+def test_recording_file_missing_from_manifest_is_detected(evidence: Path, name: str) -> None:
     path = evidence / "recording" / name
     path.parent.mkdir(exist_ok=True)
     path.write_bytes(FALSE)
     assert broken(evidence) == [f"Tệp recording/{name} không có trong bản kê của máy ghi."]
 
 
-def test_a_file_that_takes_the_place_of_another_when_unpacked(evidence: Path) -> None:
+def test_file_name_differing_only_in_case_is_detected(evidence: Path) -> None:
     (evidence / "Log.jsonl").write_bytes(b"")
     assert broken(evidence) == ["Tệp Log.jsonl sẽ đè lên tệp đã kiểm khi giải nén."]
 
 
-def test_the_log_against_the_recorders_own_statement(tmp_path: Path) -> None:
-    """The operator has the log name a recording that the recorder never signed."""
+def test_log_contradicting_recorders_signed_statement_is_detected(tmp_path: Path) -> None:
     line = line_of("checkpointed")
 
     def change(old: Entry, data: Record) -> bool:
@@ -119,15 +120,15 @@ def test_the_log_against_the_recorders_own_statement(tmp_path: Path) -> None:
         return old.type not in ("head-witnessed", "report-sealed", "report-received")
 
     path = lay(tmp_path, forged(whole()[0], change))
-    told = f"Dòng {line} của nhật ký ghi khác với báo cáo mà máy ghi đã ký."
-    assert told in broken(path)
+    expected = f"Dòng {line} của nhật ký ghi khác với báo cáo mà máy ghi đã ký."
+    assert expected in broken(path)
 
 
-def test_a_log_that_ends_before_the_recorder_has_finished(tmp_path: Path) -> None:
-    log = [one for one in whole()[0] if one.type != "recording-finished"]
+def test_segments_after_last_logged_checkpoint_are_unchecked(tmp_path: Path) -> None:
+    log = [entry for entry in whole()[0] if entry.type != "recording-finished"]
     assert verify(lay(tmp_path, log)).intact
     anew(tmp_path / MANIFEST, lambda records: [*records, records[1] | {"file": "segments/3.webm"}])
     (tmp_path / "recording/segments/3.webm").write_bytes(b"media 1")
     assert broken(tmp_path) == []
-    left = [one.sentence for one in verify(tmp_path).found if one.level == "unchecked"]
+    left = [finding.sentence for finding in verify(tmp_path).found if finding.level == "unchecked"]
     assert left == ["1 tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký."]

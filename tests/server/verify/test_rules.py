@@ -1,4 +1,4 @@
-"""The verifier says which rules a body set, and which are not the documents' as it knows them."""
+"""Tests that the verifier reports rules that differ from the built-in defaults."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -18,14 +18,14 @@ from voting.rules_renewed import RENEWALS
 DAY = date(2027, 1, 5)
 
 
-def told(rules: RuleSet) -> list[str]:
+def notes_on(rules: RuleSet) -> list[str]:
     findings = Findings()
     note_rule_differences(rules, DAY, findings)
     assert findings.intact
     return [finding.sentence for finding in findings.found]
 
 
-def test_a_log_whose_rules_a_body_set_is_intact_and_says_so() -> None:
+def test_rule_adjusted_by_committee_verifies_with_note() -> None:
     m = at_vote(rules={"floor.seconds": 600})
     findings = Findings()
     assert read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
@@ -35,14 +35,14 @@ def test_a_log_whose_rules_a_body_set_is_intact_and_says_so() -> None:
     assert "Trong nhật ký: 600; mức có sẵn: 300." in notes
 
 
-def test_the_documents_own_rules_need_no_word() -> None:
-    assert told(rules_at(DAY)) == []
+def test_default_rules_produce_no_note() -> None:
+    assert notes_on(rules_at(DAY)) == []
 
 
 def as_released_before(day: date) -> RuleSet:
-    """With the sources that were corrected since, and without the questions that were added."""
+    """Returns the rule set of an earlier release: older citations, and no later-added rules."""
     first = {renewal.key: renewal.since for renewal in reversed(RENEWALS)}
-    asked = {rule.key for rule in OPEN}
+    added = {rule.key for rule in OPEN}
     return RuleSet.of(
         LABEL,
         [
@@ -50,30 +50,30 @@ def as_released_before(day: date) -> RuleSet:
             if rule.key in first
             else rule
             for rule in rules_at(day).entries
-            if rule.key not in asked
+            if rule.key not in added
         ],
     )
 
 
-def test_a_log_with_sources_that_were_corrected_since_is_asked_nothing() -> None:
+def test_log_with_outdated_rule_citations_produces_no_note() -> None:
     before = as_released_before(DAY)
     assert before.version != rules_at(DAY).version
-    assert told(rules_of_log(before.to_data())) == []
+    assert notes_on(rules_of_log(before.to_data())) == []
     rules = as_released_before(START.date())
     first = replace(convened(), rules=rules.to_data(), rule_version=rules.version, law=0)
     m = Meeting(first).gather().open().roll_call().to_items().to_vote()
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     findings = Findings()
     read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
-    assert {one.level for one in (*findings.found, *replayed(lines(m.entries)))} == {"ok"}
+    assert {finding.level for finding in (*findings.found, *replayed(lines(m.entries)))} == {"ok"}
 
 
-def test_a_confirmed_rule_is_counted_and_not_called_another() -> None:
+def test_rule_confirmed_at_default_value_is_not_reported_different() -> None:
     rules = rules_at(DAY).adjusted({"eligibility.counts_probationary": True}, "12-QĐ/ĐU")
-    assert told(rules) == ["1 quy định được đặt hoặc xác nhận theo văn bản 12-QĐ/ĐU."]
+    assert notes_on(rules) == ["1 quy định được đặt hoặc xác nhận theo văn bản 12-QĐ/ĐU."]
 
 
-def test_a_threshold_that_no_body_may_set_is_pointed_out_even_if_a_decision_is_named() -> None:
+def test_changed_fixed_threshold_is_noted_despite_cited_decision() -> None:
     rules = rules_at(DAY)
     decided = rules.adjusted({"floor.seconds": 300}, "12-QĐ/ĐU").rule("floor.seconds").confidence
     lowered = [
@@ -82,27 +82,27 @@ def test_a_threshold_that_no_body_may_set_is_pointed_out_even_if_a_decision_is_n
         else rule
         for rule in rules.entries
     ]
-    [_, note] = told(RuleSet.of(rules.label, lowered))
+    [_, note] = notes_on(RuleSet.of(rules.label, lowered))
     assert note.startswith("Nhật ký ghi khác với văn bản")
     assert "Đề nghị kết nạp" in note
 
 
-def test_a_rule_that_was_left_out_is_named() -> None:
+def test_rule_missing_from_log_is_noted() -> None:
     rules = rules_at(DAY)
     kept = [rule for rule in rules.entries if rule.key != "decision.admit_member.threshold"]
-    [note] = told(RuleSet.of(rules.label, kept))
+    [note] = notes_on(RuleSet.of(rules.label, kept))
     assert note.startswith("Nhật ký không ghi những quy định")
     assert "Đề nghị kết nạp" in note
 
 
-def test_what_held_before_it_was_a_rule_need_not_be_there() -> None:
+def test_later_added_rule_may_be_missing_from_log() -> None:
     rules = rules_at(DAY)
     kept = [rule for rule in rules.entries if rule.key != "floor.seconds"]
-    assert told(RuleSet.of(rules.label, kept)) == []
+    assert notes_on(RuleSet.of(rules.label, kept)) == []
 
 
-def test_an_admission_that_is_put_as_an_ordinary_resolution_is_pointed_out() -> None:
-    """Three of five would not do for it."""
+def test_admission_voted_as_ordinary_resolution_is_noted() -> None:
+    """Three of five pass a resolution, but an admission needs two thirds."""
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").item("i3")
     m.give("p01", "propose-motion", item="i3", text="Đề nghị kết nạp A", decision="resolution")
@@ -112,6 +112,6 @@ def test_an_admission_that_is_put_as_an_ordinary_resolution_is_pointed_out() -> 
     m.give("p01", "close-vote", motion="m3").give("p01", "announce", motion="m3")
     findings = Findings()
     read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
-    [note] = [one.sentence for one in findings.found if "Mục 3" in one.sentence]
+    [note] = [finding.sentence for finding in findings.found if "Mục 3" in finding.sentence]
     assert "ít nhất hai phần ba" in note
     assert "Nghị quyết: hơn một nửa" in note

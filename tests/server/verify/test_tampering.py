@@ -1,7 +1,7 @@
-"""One export in which every kind of evidence stands, and each kind tampered with in turn.
+"""Tampers with each kind of evidence in an export and expects the verifier to detect it.
 
-Whoever tampers is given what an operator has: they compute hashes and the chain anew, and sign with
-the installation's key, but not with keys of members, recorder or upper committee.
+The forger has an operator's means: they can recompute the hash chain and sign with the
+installation's key, but not with the keys of members, recorder or upper committee.
 """
 
 import io
@@ -25,7 +25,7 @@ def evidence(tmp_path: Path) -> Path:
     return lay(tmp_path, whole()[0])
 
 
-def test_untouched_it_is_intact(evidence: Path) -> None:
+def test_untouched_export_is_intact(evidence: Path) -> None:
     assert broken(evidence) == []
 
 
@@ -53,14 +53,16 @@ def inserted(log: list[Data]) -> None:
 
 
 @pytest.mark.parametrize("change", [payload, header, order, missing, inserted])
-def test_a_line_of_the_log(evidence: Path, change: Callable[[list[Data]], None]) -> None:
+def test_tampered_log_entry_is_reported_by_line_number(
+    evidence: Path, change: Callable[[list[Data]], None]
+) -> None:
     log = rows(evidence)
     change(log)
     put(evidence, log)
     assert broken(evidence)[0].startswith("Nhật ký bị sửa tại dòng 12: ")
 
 
-def test_a_log_cut_off_at_its_end(evidence: Path) -> None:
+def test_truncated_log_is_detected(evidence: Path) -> None:
     put(evidence, rows(evidence)[:-1])
     count = len(whole()[0])
     assert f"không phải {count} dòng như máy chủ đã ký" in broken(evidence)[0]
@@ -81,7 +83,7 @@ def other_owner(data: Data) -> None:
     data["person"] = "p05"
 
 
-def witness(data: Data) -> None:
+def countersignature(data: Data) -> None:
     data["received_at"] = "2026-12-03T00:00:00.000Z"
 
 
@@ -103,13 +105,13 @@ def manifest_head(data: Data) -> None:
         ("ballot-cast", ballot, "Phiếu ở dòng {line}: Chữ ký"),
         ("device-certified", certificate, "Chứng nhận khóa máy ở dòng {line} không khớp."),
         ("device-certified", other_owner, "Chứng nhận khóa máy ở dòng {line} không khớp."),
-        ("head-witnessed", witness, "Chữ ký của cấp trên ở dòng {line} không đúng."),
+        ("head-witnessed", countersignature, "Chữ ký của cấp trên ở dòng {line} không đúng."),
         ("report-received", receipt, "Chữ ký của cấp trên ở dòng {line} không đúng."),
         ("checkpointed", checkpoint, "Báo cáo của máy ghi nêu ở dòng {line} của nhật ký không còn"),
         ("checkpointed", manifest_head, "mà nhật ký đã xác nhận ở dòng {line}"),
     ],
 )
-def test_what_somebody_else_has_signed(
+def test_altering_data_signed_by_others_is_detected(
     tmp_path: Path, kind: str, change: Callable[[Data], None], sentence: str
 ) -> None:
     first = line_of(kind)
@@ -119,22 +121,22 @@ def test_what_somebody_else_has_signed(
             change(data)
         return True
 
-    told = broken(lay(tmp_path, forged(whole()[0], changed)))
+    faults = broken(lay(tmp_path, forged(whole()[0], changed)))
     wanted = sentence.format(line=first)
-    assert any(wanted in one for one in told), told
+    assert any(wanted in fault for fault in faults), faults
 
 
 # ---- beside the log
 
 
-def test_a_segment(evidence: Path) -> None:
+def test_altered_or_missing_recording_segment_is_detected(evidence: Path) -> None:
     (evidence / "recording/segments/1.webm").write_bytes(b"another")
     assert broken(evidence) == ["Tệp bản ghi segments/1.webm bị sửa."]
     (evidence / "recording/segments/1.webm").unlink()
     assert broken(evidence) == ["Thiếu 1 tệp bản ghi mà bản kê có nêu: segments/1.webm."]
 
 
-def test_the_manifest_of_the_recording(evidence: Path) -> None:
+def test_altered_or_truncated_recording_manifest_is_detected(evidence: Path) -> None:
     path = evidence / "recording/manifest.jsonl"
     whole_file = path.read_bytes()
     path.write_bytes(whole_file.replace(b"segments/1", b"segments/7"))
@@ -144,7 +146,7 @@ def test_the_manifest_of_the_recording(evidence: Path) -> None:
     assert told in broken(evidence)[0]
 
 
-def test_a_statement_of_the_recorder(evidence: Path) -> None:
+def test_altered_recorder_statement_fails_signature_check(evidence: Path) -> None:
     path = evidence / "statements.jsonl"
     row = json.loads(path.read_bytes())
     path.write_bytes(canonical_bytes(row | {"body": row["body"].replace("ing", "ed")}) + b"\n")
@@ -152,15 +154,15 @@ def test_a_statement_of_the_recorder(evidence: Path) -> None:
 
 
 def repacked(name: str, data: bytes) -> bytes:
-    made = io.BytesIO()
+    buffer = io.BytesIO()
     source = zipfile.ZipFile(io.BytesIO(whole()[1]))
-    with zipfile.ZipFile(made, "w") as target:
-        for each in source.namelist():
-            target.writestr(each, data if each == name else source.read(each))
-    return made.getvalue()
+    with zipfile.ZipFile(buffer, "w") as target:
+        for entry in source.namelist():
+            target.writestr(entry, data if entry == name else source.read(entry))
+    return buffer.getvalue()
 
 
-def test_the_report(evidence: Path) -> None:
+def test_altered_or_resealed_report_is_detected(evidence: Path) -> None:
     path = evidence / "report.zip"
     path.write_bytes(repacked("minutes.pdf", b"%PDF another"))
     assert broken(evidence) == ["Tệp minutes.pdf của báo cáo bị sửa."]
@@ -184,7 +186,7 @@ def test_the_report(evidence: Path) -> None:
     assert broken(evidence) == [f"Biên nhận ở dòng {line} là của một báo cáo khác."]
 
 
-def test_the_head(evidence: Path) -> None:
+def test_altered_log_head_fails_signature_check(evidence: Path) -> None:
     path = evidence / "export.json"
     export = json.loads(path.read_bytes())
     export["head"]["time"] = "2026-12-03T00:00:00.000Z"
@@ -192,5 +194,5 @@ def test_the_head(evidence: Path) -> None:
     assert broken(evidence) == ["Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng."]
 
 
-def test_lines_are_what_the_export_holds(evidence: Path) -> None:
+def test_exported_log_file_equals_serialised_entries(evidence: Path) -> None:
     assert (evidence / "log.jsonl").read_bytes() == lines(whole()[0])

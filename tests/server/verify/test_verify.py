@@ -1,4 +1,4 @@
-"""The independent verifier: clean evidence passes; each kind of change is named."""
+"""Tests that the independent verifier passes clean evidence and detects each alteration."""
 
 import json
 from pathlib import Path
@@ -17,7 +17,7 @@ from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base6
 
 
 def held() -> Meeting:
-    """A whole session: a vote with a changed ballot and a hand, a late arrival, a drop."""
+    """Plays a whole countersigned session with a changed ballot, a hand and a disconnection."""
     m = Meeting(convened(official=6, seal=SEAL)).gather("p01", "p02", "p03", "p04").open()
     m.give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03", "p04"):
@@ -80,24 +80,24 @@ def evidence(tmp_path: Path, entries: list[Entry]) -> Path:
 
 
 def first_break(path: Path) -> str:
-    found = verify(path).first_break
-    return found.sentence if found else ""
+    finding = verify(path).first_break
+    return finding.sentence if finding else ""
 
 
-def test_clean_evidence_passes_and_every_check_is_a_sentence(
+def test_clean_evidence_passes_and_each_check_is_printed(
     evidence: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main([str(evidence)]) == 0
-    told = capsys.readouterr().out
-    assert "Kết luận: nguyên vẹn." in told
-    assert "5 phiếu có chữ ký đúng; 1 kết quả kiểm lại khớp." in told
-    assert "Cấp trên đã ký xác nhận 1 lần" in told
-    assert "Cấp trên đã ký nhận báo cáo số 7." in told
-    assert "2 tệp bản ghi nguyên vẹn." in told
-    assert "SAI" not in told
+    output = capsys.readouterr().out
+    assert "Kết luận: nguyên vẹn." in output
+    assert "5 phiếu có chữ ký đúng; 1 kết quả kiểm lại khớp." in output
+    assert "Cấp trên đã ký xác nhận 1 lần" in output
+    assert "Cấp trên đã ký nhận báo cáo số 7." in output
+    assert "2 tệp bản ghi nguyên vẹn." in output
+    assert "SAI" not in output
 
 
-def test_every_byte_of_the_log_counts(evidence: Path) -> None:
+def test_flipped_bit_anywhere_in_log_is_detected(evidence: Path) -> None:
     log = evidence / "log.jsonl"
     whole = log.read_bytes()
     for position in range(20, len(whole), len(whole) // 60):
@@ -108,7 +108,7 @@ def test_every_byte_of_the_log_counts(evidence: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["body", "salt", "hash", "type"])
-def test_every_byte_of_a_lines_field_names_counts(evidence: Path, name: str) -> None:
+def test_flipped_bit_in_log_field_name_is_detected(evidence: Path, name: str) -> None:
     log = evidence / "log.jsonl"
     whole = log.read_bytes()
     at = whole.index(f'"{name}":'.encode()) + 1
@@ -119,7 +119,7 @@ def test_every_byte_of_a_lines_field_names_counts(evidence: Path, name: str) -> 
         assert not verify(evidence).intact, position
 
 
-def test_a_changed_line_is_named_by_its_number(evidence: Path) -> None:
+def test_altered_log_text_is_reported_with_line_number(evidence: Path) -> None:
     log = evidence / "log.jsonl"
     log.write_bytes(log.read_bytes().replace("Đã thông qua".encode(), "Đã thông quá".encode(), 1))
     assert first_break(evidence).startswith("Nhật ký bị sửa tại dòng ")
@@ -127,30 +127,30 @@ def test_a_changed_line_is_named_by_its_number(evidence: Path) -> None:
 
 
 @pytest.mark.parametrize("gone", [5, 20, -1])
-def test_a_missing_line_is_seen(evidence: Path, entries: list[Entry], gone: int) -> None:
+def test_missing_log_entry_is_detected(evidence: Path, entries: list[Entry], gone: int) -> None:
     kept = [x for x in entries if x is not entries[gone]]
     (evidence / "log.jsonl").write_bytes(lines(kept))
     assert not verify(evidence).intact
 
 
-def test_a_changed_recording_file_is_named(evidence: Path) -> None:
+def test_altered_recording_file_is_reported_by_name(evidence: Path) -> None:
     (evidence / "recording/segments/2.webm").write_bytes(b"other media")
     assert first_break(evidence) == "Tệp bản ghi segments/2.webm bị sửa."
 
 
-def test_a_changed_manifest_of_the_recording_is_named(evidence: Path) -> None:
+def test_altered_recording_manifest_is_detected(evidence: Path) -> None:
     manifest = evidence / "recording/manifest.jsonl"
     manifest.write_bytes(manifest.read_bytes().replace(b"1.webm", b"9.webm"))
     assert first_break(evidence) == "Bản kê bản ghi bị sửa tại dòng 3."
 
 
-def test_a_changed_statement_of_the_recorder_is_named(evidence: Path) -> None:
+def test_altered_recorder_statement_is_detected(evidence: Path) -> None:
     statements = evidence / "statements.jsonl"
     statements.write_bytes(statements.read_bytes().replace(b"recording", b"stopped__"))
     assert "máy ghi có chữ ký không đúng" in first_break(evidence)
 
 
-def test_an_operator_cannot_change_a_vote_even_with_a_new_chain(
+def test_changed_ballot_is_detected_despite_recomputed_chain(
     tmp_path: Path, entries: list[Entry]
 ) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
@@ -159,11 +159,11 @@ def test_an_operator_cannot_change_a_vote_even_with_a_new_chain(
             data["hash"] = statement_hash(data["ballot"])
         return True
 
-    made = forged(entries, change)
-    assert "Chữ ký" in first_break(written(tmp_path, made))
+    forgery = forged(entries, change)
+    assert "Chữ ký" in first_break(written(tmp_path, forgery))
 
 
-def test_an_operator_cannot_announce_another_result(tmp_path: Path, entries: list[Entry]) -> None:
+def test_falsified_vote_result_is_detected(tmp_path: Path, entries: list[Entry]) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "vote-announced":
             data["approve"] += 1
@@ -171,11 +171,11 @@ def test_an_operator_cannot_announce_another_result(tmp_path: Path, entries: lis
         return True
 
     # The ballots before it stay as they were, so they still name heads of this very log.
-    made = forged(entries, change)
-    assert "Kết quả công bố ở dòng" in first_break(written(tmp_path, made))
+    forgery = forged(entries, change)
+    assert "Kết quả công bố ở dòng" in first_break(written(tmp_path, forgery))
 
 
-def test_an_operator_cannot_drop_a_ballot_that_another_one_names(
+def test_dropping_ballot_referenced_by_later_ballot_is_detected(
     tmp_path: Path, entries: list[Entry]
 ) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
@@ -184,7 +184,7 @@ def test_an_operator_cannot_drop_a_ballot_that_another_one_names(
     assert not verify(written(tmp_path, forged(entries, change))).intact
 
 
-def test_a_ballot_witnesses_all_that_its_device_had_seen(
+def test_altering_log_before_ballot_breaks_its_signed_head(
     tmp_path: Path, entries: list[Entry]
 ) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
@@ -192,13 +192,11 @@ def test_a_ballot_witnesses_all_that_its_device_had_seen(
             data["reason"] = "Không rõ"
         return True
 
-    told = [f.sentence for f in verify(written(tmp_path, forged(entries, change))).found]
-    assert any("Nhật ký buổi họp không khớp với bản lưu trên máy" in t for t in told)
+    texts = [f.sentence for f in verify(written(tmp_path, forged(entries, change))).found]
+    assert any("Nhật ký buổi họp không khớp với bản lưu trên máy" in text for text in texts)
 
 
-def test_false_attendance_figures_at_the_close_are_named(
-    tmp_path: Path, entries: list[Entry]
-) -> None:
+def test_false_attendance_count_at_close_is_detected(tmp_path: Path, entries: list[Entry]) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "closed":
             data["attended"] += 1
@@ -209,7 +207,7 @@ def test_false_attendance_figures_at_the_close_are_named(
     )
 
 
-def test_a_result_announced_while_nothing_was_recorded_is_named(tmp_path: Path) -> None:
+def test_result_announced_during_recorder_outage_is_detected(tmp_path: Path) -> None:
     m = at_vote(seal=SEAL).open_vote().cast("p01", "approve").recorder_stops()
     m.give("p01", "close-vote", motion="m1")
     result = e.VoteAnnounced("m1", 1, 0, 0, 4, 5, 3, False, "1/5, cần 3: không thông qua")
@@ -217,7 +215,7 @@ def test_a_result_announced_while_nothing_was_recorded_is_named(tmp_path: Path) 
     assert "khi máy ghi đang dừng" in first_break(written(tmp_path, m.entries))
 
 
-def test_a_forged_receipt_is_named(tmp_path: Path, entries: list[Entry]) -> None:
+def test_forged_report_receipt_is_detected(tmp_path: Path, entries: list[Entry]) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "report-received":
             data["number"] = "8"
@@ -226,23 +224,23 @@ def test_a_forged_receipt_is_named(tmp_path: Path, entries: list[Entry]) -> None
     assert "Chữ ký của cấp trên" in first_break(written(tmp_path, forged(entries, change)))
 
 
-def test_a_head_signed_by_another_key_is_named(evidence: Path) -> None:
+def test_log_head_signed_by_wrong_key_is_detected(evidence: Path) -> None:
     export = json.loads((evidence / "export.json").read_bytes())
     export["head"]["signature"] = PrivateKey.generate().sign({"x": 1})
     (evidence / "export.json").write_bytes(canonical_bytes(export))
     assert "Chữ ký của máy chủ" in first_break(evidence)
 
 
-def test_a_foreign_countersignature_is_named(evidence: Path) -> None:
+def test_countersignature_by_unknown_key_is_reported(evidence: Path) -> None:
     keys = json.loads((evidence / "keys.json").read_bytes())
     other = PrivateKey.generate()
     keys["committees"][0] = {"spki": to_base64url(other.public.spki)}
     (evidence / "keys.json").write_bytes(canonical_bytes(keys))
-    told = [str(f) for f in verify(evidence).found]
-    assert any("không có khóa trong bản xuất" in t for t in told)
+    texts = [str(f) for f in verify(evidence).found]
+    assert any("không có khóa trong bản xuất" in text for text in texts)
 
 
-def test_destroyed_content_is_told_as_destroyed_not_as_altered(
+def test_erased_content_is_reported_as_erased_not_altered(
     evidence: Path, entries: list[Entry]
 ) -> None:
     rows = [json.loads(line) for line in (evidence / "log.jsonl").read_bytes().splitlines()]
@@ -257,7 +255,7 @@ def test_destroyed_content_is_told_as_destroyed_not_as_altered(
 
 
 def erase(evidence: Path, kind: str) -> list[int]:
-    """Destroys the content of all lines of that kind; their numbers."""
+    """Erases the content of all log entries of that kind and returns their sequence numbers."""
     rows = [json.loads(line) for line in (evidence / "log.jsonl").read_bytes().splitlines()]
     gone = [row for row in rows if row["type"] == kind]
     for row in gone:
@@ -267,7 +265,7 @@ def erase(evidence: Path, kind: str) -> list[int]:
 
 
 @pytest.mark.parametrize("kind", ["ballot-cast", "checked-in", "vote-opened", "closed", "left"])
-def test_what_cannot_be_recomputed_is_told_as_erased_not_as_broken(
+def test_checks_needing_erased_entries_are_reported_erased_not_broken(
     evidence: Path, kind: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     gone = erase(evidence, kind)
@@ -280,7 +278,7 @@ def test_what_cannot_be_recomputed_is_told_as_erased_not_as_broken(
         assert told in capsys.readouterr().out
 
 
-def test_a_forgery_before_the_erased_line_is_still_broken(
+def test_forgery_before_erased_entry_is_still_detected(
     tmp_path: Path, entries: list[Entry]
 ) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
@@ -294,12 +292,12 @@ def test_a_forgery_before_the_erased_line_is_still_broken(
 
 
 @pytest.mark.parametrize("content", [b"", b"{}\n", b"[]\n", b"\xff\xfe\n", b'{"seq":1}\n'])
-def test_junk_is_broken_and_never_an_exception(tmp_path: Path, content: bytes) -> None:
+def test_garbage_log_fails_verification_without_exception(tmp_path: Path, content: bytes) -> None:
     (tmp_path / "log.jsonl").write_bytes(content)
     assert main([str(tmp_path / "log.jsonl")]) == 1
 
 
-def test_nothing_of_the_server_is_imported() -> None:
+def test_verifier_imports_no_server_code() -> None:
     import ast
 
     folder = Path(__file__).parents[3] / "server/verify"

@@ -15,7 +15,7 @@ from voting.signing import PrivateKey
 
 
 @pytest.mark.parametrize("level", ["note", "unchecked", "broken"])
-def test_what_an_unknown_key_is_worth(level: Level) -> None:
+def test_unknown_countersigning_key_is_reported_at_requested_level(level: Level) -> None:
     """An export may lack a key of the committee; the committee itself has all of its own."""
     line = line_of("head-witnessed")
 
@@ -27,8 +27,8 @@ def test_what_an_unknown_key_is_worth(level: Level) -> None:
     findings = Findings()
     log = read_log(lines(forged(whole()[0], change)).split(b"\n")[:-1], findings)
     check_witness(log, [COMMITTEE.public], findings, unknown=level)
-    (found,) = [one for one in findings.found if "không" in one.sentence]
-    assert found.level == level
+    (finding,) = [check for check in findings.found if "không" in check.sentence]
+    assert finding.level == level
     if level == "broken":
-        told = f"Chữ ký ghi là của cấp trên ở dòng {line} không do khóa nào của cấp trên."
-        assert found.sentence == told
+        expected = f"Chữ ký ghi là của cấp trên ở dòng {line} không do khóa nào của cấp trên."
+        assert finding.sentence == expected

@@ -10,13 +10,13 @@ ASSET = Asset(
 )
 
 
-def test_an_asset_comes_back_as_it_was_written(tmp_path: Path) -> None:
+def test_media_asset_round_trips_through_file(tmp_path: Path) -> None:
     assets.write(tmp_path / "a", ASSET)
     assert assets.read(tmp_path / "a") == ASSET
 
 
 @pytest.mark.parametrize("cut", [1, 5, 12])
-def test_a_torn_asset_is_refused(tmp_path: Path, cut: int) -> None:
+def test_truncated_asset_is_refused(tmp_path: Path, cut: int) -> None:
     assets.write(tmp_path / "a", ASSET)
     data = (tmp_path / "a").read_bytes()
     (tmp_path / "a").write_bytes(data[:-cut])
@@ -24,7 +24,7 @@ def test_a_torn_asset_is_refused(tmp_path: Path, cut: int) -> None:
         assets.read(tmp_path / "a")
 
 
-def test_another_file_is_refused(tmp_path: Path) -> None:
+def test_non_asset_file_is_refused(tmp_path: Path) -> None:
     (tmp_path / "a").write_bytes(b"RIFF....")
     with pytest.raises(ValueError, match="no media asset"):
         assets.read(tmp_path / "a")

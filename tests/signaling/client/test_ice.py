@@ -7,7 +7,7 @@ UFRAG, PASSWORD = "server", "p" * 24
 
 
 class LiteServer:
-    """Answers checks as an ICE-lite server would; `password` other than ours is refused."""
+    """A fake ICE-lite server that answers connectivity checks signed with PASSWORD."""
 
     def __init__(self) -> None:
         self.nominated = False
@@ -27,104 +27,104 @@ class LiteServer:
 
 
 def agent(*, controlling: bool = True) -> IceAgent:
-    made = IceAgent(controlling=controlling, now=0)
-    made.set_remote(UFRAG, PASSWORD)
-    made.add_candidate(SERVER)
-    return made
+    ice = IceAgent(controlling=controlling, now=0)
+    ice.set_remote(UFRAG, PASSWORD)
+    ice.add_candidate(SERVER)
+    return ice
 
 
 def connected() -> IceAgent:
-    made, server = agent(), LiteServer()
-    for data, address in made.poll(1):
-        made.receive(server.answer(data), address, 1)
-    assert made.selected == SERVER
+    ice, server = agent(), LiteServer()
+    for data, address in ice.poll(1):
+        ice.receive(server.answer(data), address, 1)
+    assert ice.selected == SERVER
     assert server.nominated
-    return made
+    return ice
 
 
-def test_a_check_is_repeated_until_the_server_answers() -> None:
-    made, server = agent(), LiteServer()
-    (lost,) = made.poll(1)
+def test_connectivity_check_is_retried_until_answered() -> None:
+    ice, server = agent(), LiteServer()
+    (lost,) = ice.poll(1)
     assert lost[1] == SERVER
-    assert made.poll(1.05) == []
-    (again,) = made.poll(1.1)
-    made.receive(server.answer(again[0]), SERVER, 1.2)
-    assert made.selected == SERVER
+    assert ice.poll(1.05) == []
+    (again,) = ice.poll(1.1)
+    ice.receive(server.answer(again[0]), SERVER, 1.2)
+    assert ice.selected == SERVER
 
 
-def test_an_answer_from_elsewhere_or_unsigned_selects_nothing() -> None:
-    made, server = agent(), LiteServer()
-    (check,) = made.poll(1)
+def test_stun_response_with_wrong_source_or_password_is_ignored() -> None:
+    ice, server = agent(), LiteServer()
+    (check,) = ice.poll(1)
     answer = server.answer(check[0])
-    made.receive(answer, ("127.0.0.1", 9), 1)
-    assert made.selected is None
-    (check,) = made.poll(2)
+    ice.receive(answer, ("127.0.0.1", 9), 1)
+    assert ice.selected is None
+    (check,) = ice.poll(2)
     forged = stun.parse_message(server.answer(check[0]))
     forged.add_message_integrity(b"another password")
-    made.receive(bytes(forged), SERVER, 2)
-    assert made.selected is None
+    ice.receive(bytes(forged), SERVER, 2)
+    assert ice.selected is None
 
 
-def test_a_role_conflict_is_settled_by_taking_the_other_role() -> None:
-    made, server = agent(controlling=False), LiteServer()
+def test_ice_role_conflict_switches_role() -> None:
+    ice, server = agent(controlling=False), LiteServer()
     server.conflict = True
-    (check,) = made.poll(1)
-    again = made.receive(server.answer(check[0]), SERVER, 1)
+    (check,) = ice.poll(1)
+    again = ice.receive(server.answer(check[0]), SERVER, 1)
     server.conflict = False
-    made.receive(server.answer(again[0][0]), SERVER, 1)
-    assert made.controlling
-    assert made.selected == SERVER
+    ice.receive(server.answer(again[0][0]), SERVER, 1)
+    assert ice.controlling
+    assert ice.selected == SERVER
 
 
-def test_a_full_server_checks_us_and_is_answered() -> None:
-    made = IceAgent(controlling=False, now=0)
-    made.set_remote(UFRAG, PASSWORD)
+def test_full_ice_servers_check_is_answered() -> None:
+    ice = IceAgent(controlling=False, now=0)
+    ice.set_remote(UFRAG, PASSWORD)
     request = stun.Message(stun.Method.BINDING, stun.Class.REQUEST)
-    request.attributes["USERNAME"] = f"{made.ufrag}:{UFRAG}"
-    request.add_message_integrity(made.password.encode())
-    reply, check = made.receive(bytes(request), SERVER, 1)
+    request.attributes["USERNAME"] = f"{ice.ufrag}:{UFRAG}"
+    request.add_message_integrity(ice.password.encode())
+    reply, check = ice.receive(bytes(request), SERVER, 1)
     answer = stun.parse_message(reply[0])
-    assert answer.check_message_integrity(made.password.encode())
-    made.receive(LiteServer().answer(check[0]), SERVER, 1)
-    assert made.selected == SERVER
+    assert answer.check_message_integrity(ice.password.encode())
+    ice.receive(LiteServer().answer(check[0]), SERVER, 1)
+    assert ice.selected == SERVER
 
 
-def test_silence_makes_consent_urgent_and_its_loss_known() -> None:
-    made = connected()
+def test_silence_speeds_up_consent_checks_then_times_out() -> None:
+    ice = connected()
     now, checks = 1.0, 0
     while now < 2.5:
         now += 0.5
-        made.heard(now)
-        checks += len(made.poll(now))
+        ice.heard(now)
+        checks += len(ice.poll(now))
     assert checks == 1
-    while made.alive(now):
+    while ice.alive(now):
         now += 0.5
-        checks += len(made.poll(now))
+        checks += len(ice.poll(now))
     assert now - 2.5 < LOST_AFTER + 1
     assert checks >= 8
 
 
-def test_a_server_too_busy_to_answer_is_kept_while_its_media_come() -> None:
-    made = connected()
+def test_incoming_media_keeps_connection_alive_until_consent_expires() -> None:
+    ice = connected()
     now = 1.0
-    while made.alive(now) and now < 100:
+    while ice.alive(now) and now < 100:
         now += 0.5
-        made.heard(now)
-        made.poll(now)
+        ice.heard(now)
+        ice.poll(now)
     assert CONSENT <= now - 1 <= CONSENT + 1
 
 
-def test_the_time_in_which_this_process_did_not_run_is_not_the_servers_silence() -> None:
-    made = connected()
-    made.poll(1.5)
-    made.poll(21.5)
-    assert made.alive(21.5)
+def test_own_process_pause_does_not_count_as_server_silence() -> None:
+    ice = connected()
+    ice.poll(1.5)
+    ice.poll(21.5)
+    assert ice.alive(21.5)
     now = 21.5
-    while made.alive(now):
+    while ice.alive(now):
         now += 0.5
-        made.poll(now)
+        ice.poll(now)
     assert now - 21.5 < LOST_AFTER + 1
 
 
-def test_junk_is_dropped() -> None:
+def test_malformed_stun_packet_is_dropped() -> None:
     assert connected().receive(bytes(20), SERVER, 1) == []

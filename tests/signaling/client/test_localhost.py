@@ -16,7 +16,7 @@ from signaling.client.localhost import reachable, tls_context
 
 @pytest.fixture
 def public(tmp_path: Path) -> ssl.SSLContext:
-    """A server's side, with a certificate for the public host only."""
+    """A server TLS context with a self-signed certificate for the public host name only."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
     certificate = (
@@ -40,7 +40,7 @@ def public(tmp_path: Path) -> ssl.SSLContext:
     return context
 
 
-async def test_the_public_certificate_serves_inside_this_machine_and_nowhere_else(
+async def test_certificate_check_is_skipped_only_for_loopback(
     public: ssl.SSLContext,
 ) -> None:
     server = await asyncio.start_server(lambda _, w: w.close(), "127.0.0.1", 0, ssl=public)
@@ -54,7 +54,7 @@ async def test_the_public_certificate_serves_inside_this_machine_and_nowhere_els
                 await asyncio.open_connection("127.0.0.1", port, ssl=tls_context(url))
 
 
-def test_what_listens_everywhere_is_reached_here() -> None:
+def test_wildcard_address_maps_to_loopback() -> None:
     assert [reachable(host) for host in ("0.0.0.0", "::", "::1", "10.0.0.5")] == [
         "127.0.0.1",
         "[::1]",
