@@ -42,14 +42,14 @@ class RevocationRow:
 def record(
     conn: Connection, kind: RevocationKind, subject: str, now: datetime, **detail: str
 ) -> RevocationRow:
-    """Call it in the transaction that withdraws the access."""
+    """Logs a revocation of access. Call it in the transaction that withdraws the access."""
     row = RevocationRow(f"{now:%Y-%m}", new_id(), kind, subject, detail, now)
     add(conn, row)
     return row
 
 
 def add(conn: Connection, row: RevocationRow) -> bool:
-    """False if it was known."""
+    """Stores a revocation and marks it for replication. Returns False if already stored."""
     if not insert_if_absent(conn, revocation, asdict(row)):
         return False
     comparisons.mark_for_all_peers(conn, row.month)
@@ -73,9 +73,9 @@ def held(conn: Connection, peer_id: str, month: str, ids: Collection[str]) -> di
 
 
 def _shared(peer_id: str) -> Subquery:
-    """Ours and that peer's: the set that both sides should hold."""
-    theirs = select(*held_revocation.c["month", "id"]).filter_by(peer_id=peer_id)
-    return select(*revocation.c["month", "id"]).union_all(theirs).subquery()
+    """Returns a subquery of our and the peer's revocation ids, which both sides should hold."""
+    remote = select(*held_revocation.c["month", "id"]).filter_by(peer_id=peer_id)
+    return select(*revocation.c["month", "id"]).union_all(remote).subquery()
 
 
 def months(peer_id: str) -> Select[Any]:
@@ -88,7 +88,7 @@ def shared_ids(conn: Connection, peer_id: str, month: str) -> set[str]:
 
 
 def digests(conn: Connection, peer_id: str, of_months: Collection[str]) -> list[tuple[str, str]]:
-    """For each month, a hash of its shared ids."""
+    """Returns, for each month, a hash of the revocation ids shared with the peer."""
     listed = ((month, " ".join(sorted(shared_ids(conn, peer_id, month)))) for month in of_months)
     return [(month, hashlib.sha256(ids.encode()).hexdigest()) for month, ids in listed if ids]
 

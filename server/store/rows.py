@@ -21,7 +21,7 @@ KEYS: BindParameter[Any] = bindparam("keys", expanding=True)  # for `column.in_(
 def fetch_all(
     conn: Connection, row_type: type[R], query: Executable, parameters: Values | None = None
 ) -> list[R]:
-    """Raises TypeError unless the query's columns are the fields of `row_type`, in any order."""
+    """Returns all rows as `row_type`. Raises TypeError unless the columns match its fields."""
     with conn.execute(query, parameters) as result:
         in_field_order = _field_order(row_type, tuple(result.keys()))  # type: ignore[arg-type]
         return [row_type(*in_field_order(row)) for row in result.all()]
@@ -37,7 +37,7 @@ def fetch_first(
 
 
 def fetch_one(conn: Connection, row_type: type[R], query: Executable) -> R:
-    """Raises ValueError unless there is exactly one row."""
+    """Returns the query's only row as `row_type`. Raises ValueError for any other count."""
     (row,) = fetch_all(conn, row_type, query)
     return row
 
@@ -46,11 +46,11 @@ def fetch_grouped(
     conn: Connection, query: Executable, keys: Iterable[str], **parameters: object
 ) -> defaultdict[str, list[Any]]:
     """Runs a query with `KEYS`. Returns tuples of its other columns, grouped by the first."""
-    found = defaultdict[str, list[Any]](list)
+    groups = defaultdict[str, list[Any]](list)
     if distinct := list(set(keys)):
         for row in conn.execute(query, {"keys": distinct, **parameters}).all():
-            found[row[0]].append(row[1:])
-    return found
+            groups[row[0]].append(row[1:])
+    return groups
 
 
 @cache

@@ -19,7 +19,7 @@ class SchemaBehind(Exception):
 
 @cache
 def head() -> str:
-    """The version this program needs: files are named `v<number>_<what>.py`."""
+    """Returns the schema version that this program needs: the highest migration's number."""
     return max(path.name[1:5] for path in MIGRATIONS.glob("versions/v*.py"))
 
 
@@ -33,10 +33,10 @@ def current(conn: Connection) -> str | None:
 
 def require_current(conn: Connection) -> None:
     """Raises SchemaBehind, with what to do, unless the database has exactly our version."""
-    found = current(conn)
-    if found != head():
+    version = current(conn)
+    if version != head():
         raise SchemaBehind(
-            f"The database has schema {found or 'none'}, this program needs {head()}. "
+            f"The database has schema {version or 'none'}, this program needs {head()}. "
             "Make a backup, then run: chibo migrate"
         )
 
@@ -53,10 +53,7 @@ def migration_lock(database: Database) -> Iterator[None]:
 
 
 def upgrade(database: Database, to: str = "head") -> bool:
-    """Brings the schema up to date in one transaction; whether anything was to do.
-
-    `to` an older version: as an installation was before.
-    """
+    """Migrates the schema to version `to` in one transaction. False if already up to date."""
     with database.engine.connect() as conn:
         if current(conn) == head():
             return False

@@ -25,7 +25,7 @@ MAX_FILTERED_CELLS = 500  # with more, it is cheaper to read the sessions of all
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """The sessions that begin from `begin` until before `end`, at least those of these cells."""
+    """A filter for sessions that start in [begin, end). It may match more than `cell_ids`."""
 
     begin: datetime
     end: datetime
@@ -40,7 +40,7 @@ class Span:
 
 @dataclass(frozen=True, slots=True)
 class AnnouncedSession:
-    """`expected` is None while its figures are unknown, and `marks` until it was checked."""
+    """A session known to the committee, with its figures and verdict marks once available."""
 
     peer_id: str
     cell_id: str
@@ -108,7 +108,7 @@ class CellPeriod:
 
 
 def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | None:
-    """The row of `session_figures` for a value of `summary.figures`. None if it has none."""
+    """Converts a reported session's `summary.figures` to a `session_figures` row, or None."""
     if not peer_id or stored is None:
         return None
     names = ("expected", "attended", "tasks_due", "tasks_done")
@@ -128,8 +128,7 @@ def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) ->
 
 @contextmanager
 def joining_by_key(conn: Connection) -> Iterator[None]:
-    """For the queries of a `Span`. PostgreSQL would join a month of a province by reading the rows
-    of all years, which takes several times as long as looking its sessions up."""
+    """Makes PostgreSQL join by key lookup, which is much faster for one month than a scan."""
     methods = () if conn.dialect.name == "sqlite" else ("enable_hashjoin", "enable_mergejoin")
     for method in methods:
         conn.execute(select(func.set_config(method, "off", True)))
@@ -143,7 +142,7 @@ def _same(table: Table) -> ColumnElement[bool]:
 
 
 def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
-    """The oldest first."""
+    """Returns the sessions in the span with their figures and verdicts, oldest first."""
     reported, newest = inbox.c.number.is_not(None), verdict_summary.c.version == inbox.c.number
     query = (
         select(
@@ -163,7 +162,7 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
 
 
 def meetings(conn: Connection, span: Span) -> list[MeasuredMeeting]:
-    """The oldest first."""
+    """Returns the completed whole-cell sessions in the span that have figures, oldest first."""
     query = select(
         *followed.c["peer_id", "cell_id", "starts_at"],
         *session_figures.c["kind", "expected", "attended", "score"],
@@ -215,7 +214,7 @@ def disputes(conn: Connection, span: Span) -> list[Dispute]:
 
 
 def meeting_cells(conn: Connection) -> list[MeetingCell]:
-    """The name that a cell had last comes last."""
+    """Returns each cell under every name it has held sessions with, the latest name last."""
     named, last = followed.c["peer_id", "cell_id", "cell_name"], func.max(followed.c.starts_at)
     query = select(
         *followed.c["peer_id", "cell_id"],

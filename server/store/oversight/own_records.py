@@ -37,13 +37,13 @@ def decision(conn: Connection, session_id: str, sha256: str) -> SignedDecision |
     return fetch_first(conn, SignedDecision, query)
 
 
-def put_decision(conn: Connection, one: SignedDecision) -> None:
-    conn.execute(delete(signed_decision).filter_by(session_id=one.session_id, sha256=one.sha256))
-    conn.execute(insert(signed_decision).values(**asdict(one)))
+def put_decision(conn: Connection, row: SignedDecision) -> None:
+    conn.execute(delete(signed_decision).filter_by(session_id=row.session_id, sha256=row.sha256))
+    conn.execute(insert(signed_decision).values(**asdict(row)))
 
 
 def add_fault(conn: Connection, session_id: str, part: Part, now: datetime) -> bool:
-    """False if it was found before."""
+    """Records a database inconsistency for a session. Returns False if already recorded."""
     row = {"session_id": session_id, "part": part, "found_at": now}
     return insert_if_absent(conn, database_fault, row)
 

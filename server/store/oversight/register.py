@@ -21,7 +21,7 @@ def cell(conn: Connection, peer_id: str, cell_id: str) -> RegisteredCell | None:
 
 
 def cells(conn: Connection, /, **having: str) -> Sequence[RegisteredCell]:
-    """Those with these values in their columns."""
+    """Returns the registered cells with these column values."""
     return fetch_all(conn, RegisteredCell, select(registered_cell).filter_by(**having))
 
 
@@ -46,8 +46,8 @@ def members_of(
 ) -> Sequence[RegisteredMember]:
     """The current members in the order of their names; with `former`, also those who left."""
     query = select(registered_member).filter_by(peer_id=peer_id, cell_id=cell_id)
-    found = fetch_all(conn, RegisteredMember, query if former else query.filter_by(left_at=None))
-    return sorted(found, key=lambda one: (name_order(one.name), one.person_id))
+    rows = fetch_all(conn, RegisteredMember, query if former else query.filter_by(left_at=None))
+    return sorted(rows, key=lambda row: (name_order(row.name), row.person_id))
 
 
 def member(conn: Connection, member_id: str) -> RegisteredMember | None:
@@ -57,7 +57,7 @@ def member(conn: Connection, member_id: str) -> RegisteredMember | None:
 def find_member(
     conn: Connection, peer_id: str, cell_id: str, person_id: str
 ) -> RegisteredMember | None:
-    """Also one who has left."""
+    """Returns a registered member, current or former, by the id that their cell uses."""
     same = {"peer_id": peer_id, "cell_id": cell_id, "person_id": person_id}
     return fetch_first(conn, RegisteredMember, select(registered_member).filter_by(**same))
 
@@ -69,7 +69,7 @@ def put_member(conn: Connection, row: RegisteredMember) -> None:
 
 
 def entries(conn: Connection, peer_id: str, cell_id: str) -> Sequence[RegisterEntryRow]:
-    """The cell's history, the oldest first."""
+    """Returns a cell's signed register entries, oldest first."""
     query = select(register_entry).filter_by(peer_id=peer_id, cell_id=cell_id)
     return fetch_all(conn, RegisterEntryRow, query.order_by(register_entry.c.n))
 

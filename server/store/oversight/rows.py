@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for session summaries, the register and verdicts."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -48,7 +48,7 @@ class RegisteredCell:
 
 @dataclass(frozen=True, slots=True)
 class RegisteredMember:
-    """`email` and `phone` are what the cell supplied for messages; empty if there is none."""
+    """A member in the committee's register, with any e-mail and phone that the cell supplied."""
 
     id: str
     body_id: str
@@ -74,7 +74,7 @@ class RegisterEntryRow:
 
 @dataclass(frozen=True, slots=True)
 class StoredMarks:
-    """The three answers of a session, without their grounds."""
+    """The three headline answers of a session's verdict, without their grounds."""
 
     peer_id: str
     session_id: str

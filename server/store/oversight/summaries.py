@@ -30,7 +30,7 @@ def _lacks_summary(session_id: Any, version: Any, reckoning: int) -> Any:
 def reports_without_summary(
     conn: Connection, reckoning: int, after: int, most: int
 ) -> Sequence[UnsummarisedReport]:
-    """Received reports by the number of their receipt, which a corrected one gets anew."""
+    """Returns the received reports that lack a current summary, in order of receipt number."""
     same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
     query = (
         select(*followed.c[NAMED], inbox.c.number.label("version"), inbox.c.blob)
@@ -65,42 +65,42 @@ def own_sessions_without_summary(
     )
 
 
-def put(conn: Connection, of: UnsummarisedSession, reckoning: int, figures: Any) -> None:
-    conn.execute(delete(summary).where(summary.c.session_id == of.session_id))
-    named = {name: getattr(of, name) for name in (*NAMED, "version")}
-    conn.execute(insert(summary).values(**named, reckoning=reckoning, figures=figures))
-    put_figures(conn, of.peer_id, of.session_id, figures)
+def put(conn: Connection, row: UnsummarisedSession, reckoning: int, figures: Any) -> None:
+    conn.execute(delete(summary).where(summary.c.session_id == row.session_id))
+    values = {name: getattr(row, name) for name in (*NAMED, "version")}
+    conn.execute(insert(summary).values(**values, reckoning=reckoning, figures=figures))
+    put_figures(conn, row.peer_id, row.session_id, figures)
 
 
 def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:
     conn.execute(delete(petition).where(petition.c.session_id == session_id))
-    for one, text in texts.items():
-        conn.execute(insert(petition).values(session_id=session_id, id=one, text=text))
+    for petition_id, text in texts.items():
+        conn.execute(insert(petition).values(session_id=session_id, id=petition_id, text=text))
 
 
-def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[SummaryRow]:
-    query = _visible_sessions(sight).filter_by(peer_id=which[0], cell_id=which[1])
+def cell_summaries(conn: Connection, scope: AccessScope, key: Cell) -> Sequence[SummaryRow]:
+    query = _visible_sessions(scope).filter_by(peer_id=key[0], cell_id=key[1])
     return fetch_all(conn, SummaryRow, query)
 
 
 def summaries_between(
     conn: Connection,
-    sight: AccessScope,
+    scope: AccessScope,
     begin: datetime,
     end: datetime,
     most: int,
     bodies: Collection[str] | None = None,
 ) -> Sequence[SummaryRow]:
-    """With `bodies`, only of the cells that are or were in one of them."""
-    query = _visible_sessions(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+    """Returns a period's visible session summaries, optionally of cells ever in `bodies`."""
+    query = _visible_sessions(scope).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
     if bodies is not None:
         query = query.where(
-            cell_filter(sight, summary, lambda one: any(x in bodies for x in sight.bodies_of(one)))
+            cell_filter(scope, summary, lambda key: any(b in bodies for b in scope.bodies_of(key)))
         )
     return fetch_all(conn, SummaryRow, query.limit(most))
 
 
-def _visible_sessions(sight: AccessScope) -> Any:
+def _visible_sessions(scope: AccessScope) -> Any:
     """Reported sessions whose figures this officer may see, the oldest first."""
-    query = select(summary).where(summary.c.peer_id != "", figures_filter(sight, summary))
+    query = select(summary).where(summary.c.peer_id != "", figures_filter(scope, summary))
     return query.order_by(summary.c.starts_at, summary.c.session_id)

@@ -37,7 +37,7 @@ _OF_REPORT = and_(
 
 @dataclass(frozen=True, slots=True)
 class CellAnswers:
-    """What a cell may know of the verdict. The third answer is not among it."""
+    """The part of a verdict that the cell may see: not the answer about witnesses."""
 
     lawful: Answer
     intact: Answer
@@ -49,7 +49,7 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
 
 
 def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = AT_ONCE) -> None:
-    """Has the verdict checked again. Call it in the transaction that changes the evidence.
+    """Schedules a recheck of a verdict. Call it in the transaction that changes the evidence.
 
     Evidence that arrives in many pieces passes a time `by`, so that one check covers them.
     """
@@ -61,7 +61,7 @@ def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = A
 
 
 def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
-    """Likewise for the reports that no officer has decided: all, or those of one cell."""
+    """Schedules a recheck of the verdicts of all undecided reports, or of one cell's."""
     _mark_undecided(conn, *(followed.c[name] == value for name, value in of_cell.items()))
 
 
@@ -70,7 +70,7 @@ def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
 
 
 def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
-    """A new permit may be the one that earlier reports cite, accepted ones included."""
+    """Schedules a recheck of the verdicts that a new permit may affect, even accepted ones."""
     mark_undecided_stale_in(conn, cells)
     doubted = cast(stored.c.for_cell, Text).contains('"permit_unchecked"')
     for row in conn.execute(_marks().where(among_cells(followed, cells), doubted)).all():
@@ -85,7 +85,7 @@ def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
 
 
 def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers | None:
-    """None until the newest report of that session has been checked."""
+    """Returns the cell's part of the verdict, or None until its newest report is checked."""
     query = select(stored.c.for_cell, stored.c.checked_at).join_from(stored, inbox, _OF_REPORT)
     row = conn.execute(query.where(_row(peer_id, session_id))).first()
     if row is None or row.for_cell is None:
@@ -95,7 +95,7 @@ def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers
 
 
 def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
-    """What changed comes first, then reports without a summary, the newest first, then the rest."""
+    """Returns the next report to check: changed ones first, then new ones, then those due."""
     due = select(inbox).join(stored, _OF_REPORT).order_by(stored.c.due_at)
     new = select(inbox).outerjoin(stored, _OF_REPORT).where(stored.c.version.is_(None))
     for query in (
@@ -103,8 +103,8 @@ def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
         new.order_by(inbox.c.number.desc()),
         due.where(stored.c.due_at <= now),
     ):
-        if found := fetch_all(conn, InboxRow, query.limit(1)):
-            return found[0]
+        if rows := fetch_all(conn, InboxRow, query.limit(1)):
+            return rows[0]
     return None
 
 
@@ -115,7 +115,7 @@ def next_due(conn: Connection) -> datetime | None:
 
 
 def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> None:
-    """Sets the next check. Done before a check, so that a change during it is not lost."""
+    """Sets a verdict's next check time. Call it before checking, so that no change is lost."""
     row = _row(report.peer_id, report.session_id)
     empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(**empty))
@@ -143,8 +143,8 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
         .values(
             checked_at=checked_at,
             marks=[
-                {"tone": one.tone, "headline": one.headline, "sentence": one.sentence}
-                for one in three
+                {"tone": answer.tone, "headline": answer.headline, "sentence": answer.sentence}
+                for answer in three
             ],
             for_cell=[asdict(answers.lawful), asdict(answers.intact)],
         )
@@ -152,7 +152,7 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
 
 
 def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:
-    """Of sessions in the officer's own bodies that begin since then or are not accepted."""
+    """Returns the verdict marks of recent or unaccepted sessions in the officer's own bodies."""
     current = or_(followed.c.starts_at >= since, inbox.c.state != "accepted")
     own = cell_filter(scope, followed, scope.in_own_body)
     return fetch_all(conn, StoredMarks, _marks().where(current, own))
@@ -161,7 +161,7 @@ def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> lis
 def marks_of(conn: Connection, session_ids: Sequence[str]) -> list[StoredMarks]:
     parts = (session_ids[i : i + IDS_PER_QUERY] for i in range(0, len(session_ids), IDS_PER_QUERY))
     queries = (_marks().where(inbox.c.session_id.in_(part)) for part in parts)
-    return [one for query in queries for one in fetch_all(conn, StoredMarks, query)]
+    return [row for query in queries for row in fetch_all(conn, StoredMarks, query)]
 
 
 def _marks() -> Any:

@@ -14,19 +14,19 @@ ANEW = {"source": "", "parts": 0, "parts_done": 0, "left_out": (), "parentage": 
 
 
 def request_film(conn: Connection, session_id: str, kind: str, by: str, now: datetime) -> None:
-    """One that was stopped goes on; one that lacks files is made anew; any other stays as it is."""
+    """Queues a video export: starts it, resumes a stopped one, or redoes an incomplete one."""
     row = films_by_kind(conn, session_id).get(kind)
-    asked = {"state": "making", "asked_by": by, "asked_at": now, "why": ""}
+    request = {"state": "making", "asked_by": by, "asked_at": now, "why": ""}
     if row is None:
-        insert_if_absent(conn, film, {"session_id": session_id, "kind": kind, **asked, **ANEW})
+        insert_if_absent(conn, film, {"session_id": session_id, "kind": kind, **request, **ANEW})
     elif row.state == "stopped":
-        change(conn, row, asked)
+        change(conn, row, request)
     elif row.state == "done" and row.left_out:
-        change(conn, row, {**asked, **ANEW})
+        change(conn, row, {**request, **ANEW})
 
 
 def change(conn: Connection, row: FilmRow, values: Mapping[str, object]) -> bool:
-    """False, and nothing changes, when the film is no longer in the state of that row."""
+    """Updates a video export if its state is still that of `row`. Returns whether it did."""
     same = {"session_id": row.session_id, "kind": row.kind, "state": row.state}
     return conn.execute(update(film).filter_by(**same).values(**values)).rowcount == 1
 

@@ -13,7 +13,7 @@ from server.store.tables.main import recording, session
 
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:
-    """The recording is finished, or asked for: it is to go. One that is on its way stays so."""
+    """Queues a recording for transfer to the committee, unless it is already queued."""
     row = get_handover(conn, session_id)
     if row is None:
         values = {"session_id": session_id, "state": "waiting"}
@@ -25,9 +25,9 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
 def mark_requested(
     conn: Connection, peer_id: str, session_ids: Collection[str], now: datetime
 ) -> None:
-    """Of what the committee names, the recordings that were finished here and reported to it."""
-    theirs = is_reported(peer_id, recording.c.session_id)
-    finished = recording.c.finished_at.is_not(None) & theirs
+    """Queues the requested recordings that are finished and were reported to this committee."""
+    reported = is_reported(peer_id, recording.c.session_id)
+    finished = recording.c.finished_at.is_not(None) & reported
     query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), finished)
     for session_id in conn.execute(query).scalars().all():
         begin(conn, session_id, now)
@@ -55,7 +55,7 @@ def get_handover(conn: Connection, session_id: str) -> HandoverRow | None:
 
 
 def count_waiting(conn: Connection) -> dict[str, int]:
-    """By the committee that they are to go to."""
+    """Counts the recordings that await transfer, by committee."""
     query = select(session.c.committee_id, func.count()).join_from(handover, session)
     waiting = query.where(handover.c.state == "waiting").group_by(session.c.committee_id)
     return {row[0]: row[1] for row in conn.execute(waiting)}

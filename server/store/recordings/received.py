@@ -15,8 +15,7 @@ from server.store.tables.federation import followed, received_file
 def put_file(
     conn: Connection, peer_id: str, session_id: str, name: str, sha256: str, now: datetime
 ) -> None:
-    """What came as before only gets a later time. `sha256` is empty when the cell had no such
-    file."""
+    """Records a received recording file, or updates its time. No `sha256` means it is missing."""
     key = {"peer_id": peer_id, "session_id": session_id, "name": name, "sha256": sha256}
     known = update(received_file).filter_by(**key).values(received_at=now)
     if not conn.execute(known).rowcount:
@@ -27,7 +26,7 @@ def put_file(
 def files(
     conn: Connection, peer_id: str, session_id: str, name: str = ""
 ) -> Sequence[ReceivedFileRow]:
-    """All of that name, or of all names; the oldest first."""
+    """Returns a session's received recording files, optionally of one name, oldest first."""
     query = select(received_file).where(
         received_file.c.peer_id == peer_id, received_file.c.session_id == session_id
     )

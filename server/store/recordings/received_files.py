@@ -24,8 +24,7 @@ from server.store.tables.federation import handed_file
 
 @dataclass(frozen=True, slots=True)
 class File:
-    """By the last part of its name in the manifest. The manifest itself has in `sha256` the head of
-    its last line, as the cell sent it; empty before."""
+    """A recording file, by base name. For the manifest, `sha256` is its reported final hash."""
 
     name: str
     sha256: str
@@ -50,7 +49,7 @@ def _wanted(before: datetime) -> ColumnElement[bool]:
 
 
 def mark_wanted(conn: Connection, peer_id: str, session_id: str, files: Collection[File]) -> None:
-    """Also these. One that is here stays, unless the manifest now has another under its name."""
+    """Marks recording files as wanted. A stored one is wanted again only if its hash changed."""
     known = {row.name: row.sha256 for row in list_files(conn, peer_id, session_id)}
     new = [file for file in files if file.name not in known]
     key = {"peer_id": peer_id, "session_id": session_id}
@@ -91,13 +90,13 @@ def count_remaining(conn: Connection, peer_id: str, session_id: str, before: dat
 
 
 def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
-    """Those of that installation of which something is wanted."""
+    """Returns the peer's sessions that have recording files still wanted."""
     query = select(handed_file.c.session_id).filter_by(peer_id=peer_id).where(_wanted(before))
     return sorted(set(conn.scalars(query)))  # for DISTINCT, SQLite would read every file's row
 
 
 def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
-    """The file lies in our store, whether it had been wanted or not."""
+    """Marks a recording file as stored here, whether or not it was requested."""
     verdicts.mark_stale(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
     values = {"sha256": file.sha256, "kept_at": now, "refused_at": None, "damaged_at": None}
     if not _change(conn, peer_id, session_id, file.name, **values):
@@ -108,17 +107,17 @@ def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now
 def mark_rejected(
     conn: Connection, peer_id: str, session_id: str, name: str, now: datetime
 ) -> None:
-    """What came under that name was not it."""
+    """Records that the cell sent the wrong content, or none, for a recording file."""
     _change(conn, peer_id, session_id, name, refused_at=now)
 
 
 def mark_lost(conn: Connection, peer_id: str, session_id: str, name: str, now: datetime) -> None:
-    """Our own copy is gone or damaged: it is wanted again."""
+    """Marks our copy of a recording file as missing or damaged, so that it is requested again."""
     _change(conn, peer_id, session_id, name, kept_at=None, damaged_at=now)
 
 
 def forget(conn: Connection, session_id: str, kept_too: bool) -> None:
-    """Of a destroyed recording nothing is wanted any more."""
+    """Deletes a destroyed recording's rows of wanted files; with `kept_too`, stored ones too."""
     these = handed_file.delete().where(handed_file.c.session_id == session_id)
     conn.execute(these if kept_too else these.where(handed_file.c.kept_at.is_(None)))
 

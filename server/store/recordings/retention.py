@@ -49,7 +49,7 @@ def get_row(conn: Connection, session_id: str) -> KeptRecordingRow | None:
 
 
 def lock_row(conn: Connection, session_id: str) -> KeptRecordingRow:
-    """Its row, made if need be; nobody else changes it until this transaction ends."""
+    """Locks and returns a recording's retention row, creating it if needed."""
     if get_row(conn, session_id) is None:
         insert_if_absent(conn, kept, {"session_id": session_id})
     query = select(kept).where(kept.c.session_id == session_id).with_for_update()
@@ -69,15 +69,15 @@ def destroyed(conn: Connection, session_id: str) -> bool:
 
 
 def certificates(conn: Connection, session_id: str) -> list[Any]:
-    """Of destruction: the cell's first."""
-    found = get_row(conn, session_id)
-    texts = (found.cells_certificate, found.certificate) if found else ()
+    """Returns a recording's certificates of destruction, the cell's first."""
+    row = get_row(conn, session_id)
+    texts = (row.cells_certificate, row.certificate) if row else ()
     return [json.loads(text) for text in texts if text]
 
 
-def set_wait_reason(conn: Connection, session_id: str, why: str) -> None:
+def set_wait_reason(conn: Connection, session_id: str, reason: str) -> None:
     this = update(kept).where(kept.c.session_id == session_id, kept.c.approved.is_not(None))
-    conn.execute(this.values(waits=why))
+    conn.execute(this.values(waits=reason))
 
 
 def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
@@ -86,14 +86,14 @@ def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
 
 
 def pending(conn: Connection) -> Sequence[str]:
-    """Those whose destruction was asked for, then those that are held."""
+    """Returns the sessions whose recording has a destruction request, then those on hold."""
     either = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
     query = select(kept.c.session_id).where(either, kept.c.wiped_at.is_(None))
     return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
 
 
 def subject(conn: Connection, session_id: str) -> RetainedSession | None:
-    """A session of ours or one reported to us, with its row here; that part may be all null."""
+    """Returns a local or reported session with its recording's retention state, if any."""
     known = _subjects()
     decided = kept.c[
         "hold", "asked", "approved", "waits", "certificate", "wiped_at", "cells_certificate"
@@ -105,7 +105,7 @@ def subject(conn: Connection, session_id: str) -> RetainedSession | None:
 
 
 def oldest(conn: Connection, most: int) -> Sequence[RetentionSubject]:
-    """Of those that have ended, and about which nobody has decided anything."""
+    """Returns the oldest finished recordings that have no hold or destruction request."""
     known = _subjects()
     query = (
         select(known)
@@ -116,9 +116,11 @@ def oldest(conn: Connection, most: int) -> Sequence[RetentionSubject]:
 
 
 def _subjects() -> Subquery:
-    """The term runs `since` the recording ended; at a committee, since it received the report.
-    It is null where no recording is known to have ended."""
-    ours = (
+    """Returns a subquery of local and reported sessions with the start of their retention.
+
+    `since` is the recording's end or, at a committee, the report's arrival; null if none has ended.
+    """
+    local = (
         select(
             session.c.id,
             session.c.title,
@@ -133,7 +135,7 @@ def _subjects() -> Subquery:
         .where(session.c.stage != REHEARSAL)
     )
     same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
-    named = (func.coalesce(followed.c[name], "") for name in ("title", "cell_id", "cell_name"))
+    columns = (func.coalesce(followed.c[name], "") for name in ("title", "cell_id", "cell_name"))
     recorded = or_(
         followed.c.status[("recorded", "head")].as_string().is_not(None),
         exists().where(
@@ -142,8 +144,8 @@ def _subjects() -> Subquery:
         ),
     )
     since = case((recorded, inbox.c.received_at))
-    theirs = select(inbox.c.session_id, *named, since, inbox.c.peer_id, inbox.c.state)
-    return ours.union_all(theirs.outerjoin_from(inbox, followed, same)).subquery()
+    reported = select(inbox.c.session_id, *columns, since, inbox.c.peer_id, inbox.c.state)
+    return local.union_all(reported.outerjoin_from(inbox, followed, same)).subquery()
 
 
 def all_sessions(conn: Connection) -> Sequence[str]:
@@ -166,7 +168,7 @@ def unmoved(conn: Connection) -> Sequence[UnmovedRecording]:
 
 
 def _recordings() -> Select[Any]:
-    """Those that were not destroyed: the running ones first, then the newest."""
+    """Returns a query for the undestroyed recordings: running ones first, then the newest."""
     return (
         select(recording.c.session_id, recording.c.finished_at, kept.c.uploaded)
         .outerjoin_from(recording, kept, kept.c.session_id == recording.c.session_id)
@@ -176,7 +178,7 @@ def _recordings() -> Select[Any]:
 
 
 def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[PlannedSession]:
-    """Convened sessions that have not opened, and that draft: their people and planned minutes."""
+    """Returns the size and planned minutes of upcoming recorded sessions, and of draft `also`."""
     people = select(func.count()).where(member.c.cell_id == session.c.cell_id, CURRENT)
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id

@@ -1,4 +1,4 @@
-"""The rows that the queries of this area return."""
+"""Row types of the queries for recordings, video exports and transcripts."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -93,7 +93,7 @@ class RetentionSubject:
 
 @dataclass(frozen=True, slots=True)
 class RetainedSession(RetentionSubject):
-    """With the columns of `kept_recording`, which are null until it has a row there."""
+    """A session with its recording's retention state, whose fields are None if it has none."""
 
     hold: dict[str, Any] | None
     asked: dict[str, Any] | None

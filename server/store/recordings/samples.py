@@ -53,20 +53,20 @@ def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecordin
     return fetch_first(conn, HeldRecording, query)
 
 
-def put(conn: Connection, held: HeldRecording, found: Results, retry_at: datetime | None) -> None:
-    """Stores nothing of a recording that was destroyed meanwhile. A failure keeps what is known."""
-    before = results(conn, held.peer_id, held.session_id)
-    conn.execute(delete(sample).filter_by(peer_id=held.peer_id, session_id=held.session_id))
-    if retention.destroyed(conn, held.session_id):
+def put(conn: Connection, copy: HeldRecording, latest: Results, retry_at: datetime | None) -> None:
+    """Stores a recording sample's results, unless destroyed. Empty results keep the old ones."""
+    before = results(conn, copy.peer_id, copy.session_id)
+    conn.execute(delete(sample).filter_by(peer_id=copy.peer_id, session_id=copy.session_id))
+    if retention.destroyed(conn, copy.session_id):
         return
-    found = found or before or {}
-    conn.execute(insert(sample).values(**asdict(held), results=found, retry_at=retry_at))
-    if found != before:
-        verdicts.mark_stale(conn, held.peer_id, held.session_id)
+    latest = latest or before or {}
+    conn.execute(insert(sample).values(**asdict(copy), results=latest, retry_at=retry_at))
+    if latest != before:
+        verdicts.mark_stale(conn, copy.peer_id, copy.session_id)
 
 
 def results(conn: Connection, peer_id: str, session_id: str) -> Results | None:
-    """None before the first attempt; empty if none has succeeded."""
+    """Returns a recording's sample results: None if never tried, empty if all attempts failed."""
     query = select(sample.c.results).filter_by(peer_id=peer_id, session_id=session_id)
     return conn.execute(query).scalar()
 

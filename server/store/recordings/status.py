@@ -12,16 +12,16 @@ from server.store.tables.main import recording
 
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:
-    """The first time counts."""
+    """Records the start of a session's recording, unless it has already started."""
     known = select(recording.c.session_id).where(recording.c.session_id == session_id)
     if conn.execute(known.with_for_update()).first() is None:
         conn.execute(insert(recording).values(session_id=session_id, started_at=now))
 
 
 def finish(conn: Connection, session_id: str, values: Values, now: datetime) -> bool:
-    """Stores `head`, `segments`, `duration_ms`, `bytes`; False if that was already reported.
+    """Marks a recording finished and queues its transfer. Returns False for a repeat.
 
-    From then on it is on its way to the upper committee.
+    `values` has `head`, `segments`, `duration_ms` and `bytes`.
     """
     begin(conn, session_id, now)
     before = by_session(conn, session_id)

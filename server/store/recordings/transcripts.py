@@ -15,7 +15,7 @@ _listed = select(*(column for column in transcript.c if column.name != "sealed")
 
 
 def begin(conn: Connection, session_id: str, peer_id: str, cell_id: str, at: datetime) -> None:
-    """The first time counts."""
+    """Creates a session's empty transcript, and locally its captions row, unless it exists."""
     values = {"session_id": session_id, "peer_id": peer_id, "cell_id": cell_id, "held_at": at}
     stage = "received" if peer_id else "open"
     if insert_if_absent(conn, transcript, {**values, "stage": stage, "places": {}}) and not peer_id:
@@ -37,7 +37,7 @@ def unfinished(conn: Connection) -> Sequence[TranscriptProgress]:
 
 
 def with_text(conn: Connection, cell_id: str = "") -> Sequence[TranscriptProgress]:
-    """Of all cells or of one, the newest first."""
+    """Lists the transcripts that contain text, of all cells or of one, newest first."""
     query = _listed.where(transcript.c.sealed.is_not(None))
     if cell_id:
         query = query.where(transcript.c.cell_id == cell_id)
@@ -46,7 +46,7 @@ def with_text(conn: Connection, cell_id: str = "") -> Sequence[TranscriptProgres
 
 
 def replace(conn: Connection, row: TranscriptProgress, values: Values) -> bool:
-    """False when somebody else has changed it since `row` was read."""
+    """Updates a transcript. Returns False if it has changed since `row` was read."""
     same = (transcript.c.session_id == row.session_id, transcript.c.version == row.version)
     changed = update(transcript).where(*same).values(**values, version=row.version + 1)
     if "revised_at" in values:

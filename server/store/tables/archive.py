@@ -5,7 +5,7 @@ from sqlalchemy import JSON, Boolean, Column, Integer, Table
 from server.store.tables.columns import BoundedString, at, text
 from server.store.tables.federation import metadata
 
-filing = Table(  # only added to
+filing = Table(  # append-only
     "filing",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
@@ -43,7 +43,7 @@ received_paper = Table(  # upper committee; the row stays when the attachment is
     Column("blob", BoundedString(300), nullable=False),
 )
 
-disposal = Table(  # what was decided about one kind of thing that a session left
+disposal = Table(  # holds and destruction of a session's attachments or documents
     "disposal",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
@@ -53,6 +53,6 @@ disposal = Table(  # what was decided about one kind of thing that a session lef
     Column("asked", JSON(none_as_null=True)),
     Column("approved", JSON(none_as_null=True)),
     Column("destroyed", JSON(none_as_null=True)),  # time, rule, blobs, documents; never taken back
-    text("waits"),  # why what was approved is not done, as people read it
+    text("waits"),  # why an approved disposal is delayed, for display
     at("wiped_at", nullable=True),  # when the last file was gone
 )

@@ -33,9 +33,9 @@ class UtcDateTime(TypeDecorator[datetime]):
 
 
 class BoundedString(TypeDecorator[str]):
-    """Text of at most `length` characters, which PostgreSQL enforces and SQLite would not.
+    """A string column whose maximum length is enforced on SQLite too, as on PostgreSQL.
 
-    Raises ValueError when a longer one is written; looking for one finds nothing, as there.
+    Writing a longer value raises ValueError; searching for one finds nothing.
     """
 
     impl = String

@@ -10,7 +10,7 @@ issued_draft = Table(  # the secretary's text for the next version
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),
     Column("name", BoundedString(40), primary_key=True),
-    Column("revision", Integer, nullable=False),  # two who write at once learn of each other
+    Column("revision", Integer, nullable=False),  # detects concurrent edits
     Column("texts", JSON, nullable=False),
     Column("number", Integer),  # from the register, for all its versions
 )
@@ -41,7 +41,7 @@ signatures_owed = Table(  # upper committee, for its board; follows from logs an
     text("signatures"),  # broken, unchecked, missing; empty: nothing is amiss
 )
 
-signing_key = Table(  # personal keys: under their owner's password, and that under the master key
+signing_key = Table(  # personal keys, encrypted with the password, then the master key
     "signing_key",
     metadata,
     Column("account_id", BoundedString(40), primary_key=True),

@@ -30,7 +30,7 @@ peer = Table(
     at("enrolled_at"),
     at("confirmed_at", nullable=True),
     at("removed_at", nullable=True),  # and then not confirmed any more
-    Column("told_key_id", BoundedString(40)),  # the key of ours that it last took
+    Column("told_key_id", BoundedString(40)),  # our latest key that it has acknowledged
     Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
     Column("phone", Text, nullable=False, server_default=""),
     Column("body_id", BoundedString(40), nullable=False, server_default=""),  # empty: the root
@@ -38,7 +38,7 @@ peer = Table(
     Column("witness", Boolean, nullable=False, server_default=true()),
 )
 
-former_key = Table(  # keys of other installations that gave way to another
+former_key = Table(  # peers' replaced keys
     "former_key",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),
@@ -73,7 +73,7 @@ enrolment_code = Table(
     Column("code_hash", BoundedString(64), primary_key=True),
     at("expires_at"),
     at("used_at", nullable=True),
-    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # it is made for
+    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # the body to pair
 )
 
 outbox = Table(  # queued messages to peers, and the failures of all other messages
@@ -123,7 +123,7 @@ followed = Table(  # upper committee: each session of each cell installation, as
     at("heard_at"),
 )
 
-followed_header = Table(  # the upper committee's own copy of the chain it witnessed
+followed_header = Table(  # the log headers that the committee countersigned
     "followed_header",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),
@@ -134,7 +134,7 @@ followed_header = Table(  # the upper committee's own copy of the chain it witne
     at("told_at", nullable=True),  # null for entries that arrived before this column existed
 )
 
-received_file = Table(  # what each cell gave out of a recording; never taken back
+received_file = Table(  # the recording files that each cell has sent; append-only
     "received_file",
     metadata,
     Column("peer_id", BoundedString(40), primary_key=True),
@@ -174,7 +174,7 @@ handover = Table(  # cell: each finished recording on its way to the upper commi
     at("changed_at"),
 )
 
-access_line = Table(  # who opened, played or judged: a hash chain for each session, only added to
+access_line = Table(  # the access log: an append-only hash chain for each session
     "access_line",
     metadata,
     Column("session_id", BoundedString(40), primary_key=True),

@@ -24,7 +24,7 @@ referral = Table(  # a petition that was passed to a higher body
     Column("about", BoundedString(40), nullable=False),  # the petition, or the dispatch with it
     text("cell_name"),
     text("text"),
-    Column("steps", JSON, nullable=False),  # who passed it on, the first first
+    Column("steps", JSON, nullable=False),  # who passed it on, in order
     Column("body_id", BoundedString(40), nullable=False),  # that has it; empty: the higher peer
     at("passed_at"),
     text("answer"),

@@ -191,7 +191,7 @@ one_time_link = Table(
     Column("token_hash", BoundedString(64), nullable=False, unique=True),
     Column("purpose", BoundedString(20), nullable=False),  # first_administrator, reset
     ref("account_id", "account", nullable=True),
-    Column("given_by", BoundedString(40)),  # worth only what that account may still give
+    Column("given_by", BoundedString(40)),  # the issuer, whose rights are checked again on use
     at("created_at"),
     at("expires_at"),
     at("used_at", nullable=True),
@@ -505,7 +505,7 @@ document_number = Table(  # the register of each cell: numbers by year and kind,
     Column("session_id", BoundedString(40), nullable=False, index=True),
 )
 
-job_lease = Table(  # which worker does a thing; expires in database time
+job_lease = Table(  # which process holds each lease; expires in database time
     "job_lease",
     metadata,
     Column("name", BoundedString(60), primary_key=True),

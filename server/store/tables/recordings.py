@@ -12,12 +12,12 @@ kept_recording = Table(
     text("end_statement"),  # cell: the recorder's signed statement that it has finished, as JSON
     text("deposited_for"),  # committee: the cell's and its own public key at the last deposit
     Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest
-    at("moved_at", nullable=True),  # since when its segments lie in the store alone
+    at("moved_at", nullable=True),  # since when its segments are only in the blob store
     # Each of these three: who, when and why.
     Column("hold", JSON(none_as_null=True)),
     Column("asked", JSON(none_as_null=True)),
     Column("approved", JSON(none_as_null=True)),
-    text("waits"),  # why what was approved is not done, as people read it
+    text("waits"),  # why an approved destruction is delayed, for display
     text("certificate"),  # of destruction, as JSON; never taken back
     at("wiped_at", nullable=True),  # when the last file was gone
     text("cells_certificate"),  # committee: of the cell's own copy, with our consent

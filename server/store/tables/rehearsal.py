@@ -1,4 +1,4 @@
-"""The table of what worked during a rehearsal."""
+"""The table of the devices and media sources that worked during a rehearsal."""
 
 from sqlalchemy import Column, Table
 
