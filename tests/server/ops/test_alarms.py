@@ -1,4 +1,4 @@
-"""That whoever runs the server hears of trouble before people do, and once."""
+"""Alarms: when they are raised, and how operators are notified without repeats."""
 
 import asyncio
 import datetime as dt
@@ -63,7 +63,7 @@ def after(**more: float) -> dt.datetime:
 # ---- the pure part
 
 
-def test_each_trouble_has_its_alarm_and_its_words() -> None:
+def test_every_alarm_has_trigger_text_and_documentation() -> None:
     hour, day = dt.timedelta(hours=1), dt.timedelta(days=1)
     worst = [
         HealthStatus(app="away", database="away", media="away", recorder="refused", worker="away"),
@@ -86,21 +86,21 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),
         HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]
-    found = [alarm for seen in worst for alarm in evaluate_alarms(seen, NOW)]
-    codes = {alarm.code for alarm in found}
+    alarms = [alarm for health in worst for alarm in evaluate_alarms(health, NOW)]
+    codes = {alarm.code for alarm in alarms}
     assert codes | {"test"} == {
         name.split(".")[1] for name in catalogue() if name.startswith("alarm.")
     }
     for language in LANGUAGES:
         table = page(language, "monitoring.md")
         assert [code for code in codes if f"| `{code}` |" not in table] == []
-    for alarm in found:
+    for alarm in alarms:
         assert "{" not in describe_alarm(alarm).title + describe_alarm(alarm).todo
 
 
-def test_nothing_is_wrong_with_a_sound_installation_or_a_process_that_starts_again() -> None:
+def test_healthy_or_briefly_restarting_installation_raises_no_alarm() -> None:
     restarting = dt.timedelta(seconds=12)
-    sound = HealthStatus(
+    healthy = HealthStatus(
         recorder="away",
         recorder_silent=restarting,
         disks={"data": 40 * GB},
@@ -108,46 +108,46 @@ def test_nothing_is_wrong_with_a_sound_installation_or_a_process_that_starts_aga
         backups=BackupStatus(after(hours=-20)),
         waiting_since=after(minutes=-5),
     )
-    assert evaluate_alarms(sound, NOW) == []
+    assert evaluate_alarms(healthy, NOW) == []
 
 
-def test_one_is_told_when_it_begins_once_a_day_and_when_it_is_over() -> None:
-    alarm, told, heard = Alarm("worker_away"), dict[str, AlertState](), []
-    stands = range(5, 60 * 50)  # minutes: a little more than two days
+def test_alarm_notifies_at_start_daily_and_on_recovery() -> None:
+    alarm, state, sent = Alarm("worker_away"), dict[str, AlertState](), []
+    active = range(5, 60 * 50)  # minutes: a little more than two days
     for minute in range(60 * 52):
-        found, told = due_notifications(
-            told, [alarm] if minute in stands else [], after(minutes=minute)
+        due, state = due_notifications(
+            state, [alarm] if minute in active else [], after(minutes=minute)
         )
-        heard += [(one.what, minute) for one in found]
+        sent += [(alert.what, minute) for alert in due]
     day = 24 * 60
-    assert heard == [("began", 6), ("stands", 6 + day), ("stands", 6 + 2 * day), ("over", 3001)]
-    assert told == {}
+    assert sent == [("began", 6), ("stands", 6 + day), ("stands", 6 + 2 * day), ("over", 3001)]
+    assert state == {}
 
 
-def test_a_clock_that_was_ahead_silences_no_alarm() -> None:
+def test_future_timestamps_do_not_suppress_alarm_notifications() -> None:
     ahead = after(days=365)
-    told = {"disk_low": AlertState(ahead), "backup_bad": AlertState(ahead, ahead)}
-    told["media_away"] = AlertState(ahead, ahead, ahead)
-    found, _ = due_notifications(told, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
-    assert [one.what for one in found] == ["began", "stands", "over"]
+    state = {"disk_low": AlertState(ahead), "backup_bad": AlertState(ahead, ahead)}
+    state["media_away"] = AlertState(ahead, ahead, ahead)
+    due, _ = due_notifications(state, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
+    assert [alert.what for alert in due] == ["began", "stands", "over"]
 
 
-def test_what_passes_at_once_is_no_news() -> None:
-    told: dict[str, AlertState] = {}
+def test_short_lived_alarm_sends_no_notification() -> None:
+    state: dict[str, AlertState] = {}
     for second in range(0, 3600, 10):
-        on = [Alarm("media_away")] if second % 60 < 30 else []
-        found, told = due_notifications(told, on, after(seconds=second))
-        assert not found
+        active = [Alarm("media_away")] if second % 60 < 30 else []
+        due, state = due_notifications(state, active, after(seconds=second))
+        assert not due
 
 
-def test_what_was_not_heard_is_told_again() -> None:
-    _, told = due_notifications({}, [Alarm("disk_low")], NOW)
-    found, then = due_notifications(told, [Alarm("disk_low")], after(minutes=2))
-    assert [one.what for one in found] == ["began"]
-    found, _ = due_notifications(
-        state_after_failed_send(told, then), [Alarm("disk_low")], after(minutes=3)
+def test_failed_alarm_notification_is_retried() -> None:
+    _, state = due_notifications({}, [Alarm("disk_low")], NOW)
+    due, then = due_notifications(state, [Alarm("disk_low")], after(minutes=2))
+    assert [alert.what for alert in due] == ["began"]
+    due, _ = due_notifications(
+        state_after_failed_send(state, then), [Alarm("disk_low")], after(minutes=3)
     )
-    assert [(one.what, one.since) for one in found] == [("began", NOW)]
+    assert [(alert.what, alert.since) for alert in due] == [("began", NOW)]
 
 
 @pytest.mark.parametrize(
@@ -163,15 +163,15 @@ def test_what_was_not_heard_is_told_again() -> None:
         ),
     ],
 )
-def test_what_has_become_worse_is_not_over_until_all_is(before, worse) -> None:
-    told, said = {}, []
-    for minute, seen in enumerate([before] * 2 + [worse] * 5 + [HealthStatus()] * 2):
-        found, told = due_notifications(told, evaluate_alarms(seen, NOW), after(minutes=minute))
-        said += [(minute, one.what) for one in found]
-    assert said == [(1, "began"), (3, "began"), (8, "over"), (8, "over")]
+def test_escalated_alarm_is_not_reported_resolved_until_healthy(before, worse) -> None:
+    state, sent = {}, []
+    for minute, health in enumerate([before] * 2 + [worse] * 5 + [HealthStatus()] * 2):
+        due, state = due_notifications(state, evaluate_alarms(health, NOW), after(minutes=minute))
+        sent += [(minute, alert.what) for alert in due]
+    assert sent == [(1, "began"), (3, "began"), (8, "over"), (8, "over")]
 
 
-def test_no_message_calls_normal_what_is_not(tmp_path: Path) -> None:
+def test_recovery_message_mentions_remaining_alarms(tmp_path: Path) -> None:
     config, over = Site(tmp_path).config, [AlertNotification("committee_away", "over", NOW)]
     assert "bình thường" in format_alert(config, over, [])[0]
     subject, text = format_alert(config, over, [Alarm("disk_full", urgent=True)])
@@ -179,7 +179,7 @@ def test_no_message_calls_normal_what_is_not(tmp_path: Path) -> None:
     assert "Vẫn còn: Ổ đĩa đầy" in text
 
 
-def test_an_alarm_that_knows_its_hour_is_given_no_second_one(tmp_path: Path) -> None:
+def test_alarm_message_shows_start_time_only_once(tmp_path: Path) -> None:
     alarm = Alarm("committee_away", params={"since": NOW})
     _, text = format_alert(
         Site(tmp_path).config, [AlertNotification(alarm.code, "began", NOW, alarm)], [alarm]
@@ -187,7 +187,7 @@ def test_an_alarm_that_knows_its_hour_is_given_no_second_one(tmp_path: Path) -> 
     assert text.count("ngày") == 1
 
 
-def test_a_backup_dated_next_year_is_no_recent_one() -> None:
+def test_backup_dated_in_future_counts_as_late() -> None:
     seen = HealthStatus(backups=BackupStatus(after(days=365)))
     assert [alarm.code for alarm in evaluate_alarms(seen, NOW)] == ["backup_late"]
 
@@ -216,18 +216,18 @@ async def gauge(site: Site, name: str) -> float:
 
 @pytest.fixture
 def hook() -> Iterator[tuple[str, list[Any]]]:
-    with listening() as found:
-        yield found
+    with listening() as webhook:
+        yield webhook
 
 
 @contextmanager
 def listening(tls: ssl.SSLContext | None = None) -> Iterator[tuple[str, list[Any]]]:
-    """An address that takes alarms, and what it was told."""
-    heard: list[Any] = []
+    """Runs a webhook server; yields its URL and the list of payloads received."""
+    received: list[Any] = []
 
     class Hook(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            heard.append(json.loads(self.rfile.read(int(self.headers["content-length"]))))
+            received.append(json.loads(self.rfile.read(int(self.headers["content-length"]))))
             self.send_response(204)
             self.end_headers()
 
@@ -238,12 +238,12 @@ def listening(tls: ssl.SSLContext | None = None) -> Iterator[tuple[str, list[Any
     if tls:
         server.socket = tls.wrap_socket(server.socket, server_side=True)
     Thread(target=server.serve_forever, daemon=True).start()
-    yield f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}/alarms", heard
+    yield f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}/alarms", received
     server.shutdown()
     server.server_close()
 
 
-async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
+async def test_alarm_webhook_trusts_private_ca_from_ssl_cert_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with listening(post_office.certificate(tmp_path)) as (url, heard):
@@ -255,14 +255,16 @@ async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
     assert len(heard) == 1
 
 
-async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> None:
+async def test_full_disk_fails_readiness_and_sends_one_urgent_alarm(
+    small_disk: Path, hook: tuple[str, list[Any]]
+) -> None:
     async with installation(small_disk / "data", CHIBO_ALARM_WEBHOOK=hook[0]) as site:
         assert (await readiness(site))[0] == 200
-        watchman = Monitor(site.services, site.services.probes, speaks=True)
+        monitor = Monitor(site.services, site.services.probes, speaks=True)
         with (small_disk / "filler").open("wb") as file:
             os.posix_fallocate(file.fileno(), 0, 100 * 1024**2)
-        status, said = await readiness(site)
-        assert (status, said["why"]) == (503, ["disk_full"])
+        status, health = await readiness(site)
+        assert (status, health["why"]) == (503, ["disk_full"])
         assert await gauge(site, "ready") == 0
         assert await gauge(site, "data_disk_free_bytes") < 256 * 1024**2
         with (small_disk / "more").open("wb") as file:
@@ -270,43 +272,42 @@ async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> Non
         for _ in range(2):  # to the last byte; then the database and the store have met it too
             site.clock.forward(seconds=20)
             await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
-            await watchman.run_once(site.clock())
-            said = (await readiness(site))[1]
-            assert (said["why"], said["checks"]["storage"]) == (["disk_full"], "full")
-            assert not {"storage_away", "worker_away"} & set(said["warnings"])
+            await monitor.run_once(site.clock())
+            health = (await readiness(site))[1]
+            assert (health["why"], health["checks"]["storage"]) == (["disk_full"], "full")
+            assert not {"storage_away", "worker_away"} & set(health["warnings"])
         for minutes in (0, 2, 2):
-            await watchman.run_once(site.clock() + dt.timedelta(minutes=minutes))
-        (told,) = hook[1]
-        first = told["alarms"][0]
+            await monitor.run_once(site.clock() + dt.timedelta(minutes=minutes))
+        (alert,) = hook[1]
+        first = alert["alarms"][0]
         assert (first["code"], first["state"], first["urgent"]) == ("disk_full", "began", True)
-        assert "Ổ đĩa đầy" in told["text"]
+        assert "Ổ đĩa đầy" in alert["text"]
 
 
 def certificate(file: Path, ends: dt.datetime) -> None:
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
-    made = x509.CertificateBuilder(name, name, key.public_key(), 1)
-    made = made.not_valid_before(ends - dt.timedelta(days=90)).not_valid_after(ends)
-    pem = made.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
+    builder = x509.CertificateBuilder(name, name, key.public_key(), 1)
+    builder = builder.not_valid_before(ends - dt.timedelta(days=90)).not_valid_after(ends)
+    pem = builder.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
     file.write_bytes(pem)
 
 
-async def test_a_certificate_that_ends(tmp_path: Path) -> None:
+async def test_expiring_certificate_warns_and_expired_one_fails_readiness(tmp_path: Path) -> None:
     file = tmp_path / "cert.pem"
     async with installation(tmp_path / "data", CHIBO_PROXY_CERT=str(file)) as site:
         certificate(file, site.clock() + dt.timedelta(days=10))
-        status, said = await readiness(site)
+        status, health = await readiness(site)
         assert status == 200
-        assert "certificate_soon" in said["warnings"]
+        assert "certificate_soon" in health["warnings"]
         certificate(file, site.clock() - dt.timedelta(days=1))
         assert (await readiness(site))[1]["why"] == ["certificate_expired"]
         assert await gauge(site, "certificate_seconds_left") == -86400
 
 
-async def test_a_certificate_that_browsers_or_the_next_start_refuse(
+async def test_readyz_and_check_both_report_unusable_certificates(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """What /readyz names is what `chibo check` says."""
     host, authority = "hop.example.vn", Authority(tmp_path)
     monkeypatch.setenv("SSL_CERT_FILE", str(authority.root))
     know(monkeypatch, hop="127.0.0.1")
@@ -316,53 +317,53 @@ async def test_a_certificate_that_browsers_or_the_next_start_refuse(
     env |= {"CHIBO_PUBLIC_URL": f"https://{host}", "LIVEKIT_URL": f"wss://{host}"}
     async with installation(tmp_path / "data", **env) as site:
 
-        async def found() -> tuple[list[str], bool]:
-            status, said = await readiness(site)
-            assert (status == 503) == bool(said["why"])
-            wrong = [one for one in said["why"] + said["warnings"] if "certificate" in one]
-            return wrong, any("✗ " in str(each) for each in check_machine(site.config))
+        async def problems() -> tuple[list[str], bool]:
+            status, ready = await readiness(site)
+            assert (status == 503) == bool(ready["why"])
+            wrong = [code for code in ready["why"] + ready["warnings"] if "certificate" in code]
+            return wrong, any("✗ " in str(line) for line in check_machine(site.config))
 
-        assert await found() == ([], False)
+        assert await problems() == ([], False)
         authority.issue("khac.example.vn")
-        assert await found() == (["certificate_other_name"], True)
+        assert await problems() == (["certificate_other_name"], True)
         authority.issue(host, begins=2)
-        assert await found() == (["certificate_not_yet"], True)
+        assert await problems() == (["certificate_not_yet"], True)
         authority.issue(host, chain=False)
-        assert await found() == (["certificate_unknown_issuer"], True)
+        assert await problems() == (["certificate_unknown_issuer"], True)
         authority.issue(host)
         files["CHIBO_TLS_KEY"].write_bytes(authority.issue(host, file="other")[1].read_bytes())
-        assert await found() == (["certificate_unusable"], True)
+        assert await problems() == (["certificate_unusable"], True)
         files["CHIBO_TLS_KEY"].unlink()
-        assert await found() == (["certificate_unusable"], True)
+        assert await problems() == (["certificate_unusable"], True)
 
 
-async def test_a_recorder_that_is_dead_or_cannot_write(tmp_path: Path) -> None:
+async def test_dead_or_read_only_recorder_fails_readiness(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
         assert await gauge(site, "recorder_up") == 1
         site.clock.forward(seconds=12)
-        status, said = await readiness(site)
-        assert (status, said["checks"]["recorder"]) == (200, "away"), "it may be starting again"
+        status, ready = await readiness(site)
+        assert (status, ready["checks"]["recorder"]) == (200, "away"), "it may be starting again"
         site.clock.forward(seconds=30)
         assert (await readiness(site))[0] == 503
         assert await gauge(site, "recorder_up") == 0
         ask = "/api/recorder/jobs?recorder=/22222222&problem=Read-only+file+system"
         await site.browser().ok("GET", ask, headers=KEY)
         await site.browser().ok("GET", "/api/recorder/jobs?recorder=/11111111", headers=KEY)
-        status, said = await readiness(site)
-        assert (status, said["why"]) == (503, ["recorder_refused"])
+        status, ready = await readiness(site)
+        assert (status, ready["why"]) == (503, ["recorder_refused"])
 
 
-async def test_a_committee_that_does_not_answer(tmp_path: Path) -> None:
+async def test_long_undelivered_report_raises_warning(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
 
         def wait(conn: Connection) -> None:
             now = site.clock()
-            there = {"id": "upper", "kind": "committee", "spki": "", "key_id": "", "url": ""}
-            conn.execute(federation.peer.insert().values(**there, enrolled_at=now))
+            upper = {"id": "upper", "kind": "committee", "spki": "", "key_id": "", "url": ""}
+            conn.execute(federation.peer.insert().values(**upper, enrolled_at=now))
             cell = {"id": "a", "name": "Chi bộ", "committee": "", "created_at": now}
             conn.execute(main_store.cell.insert().values(**cell))
-            held = {"id": "s", "cell_id": "a", "title": "", "mode": "online", "stage": "closed"}
-            conn.execute(main_store.session.insert().values(**held, starts_at=now, created_at=now))
+            row = {"id": "s", "cell_id": "a", "title": "", "mode": "online", "stage": "closed"}
+            conn.execute(main_store.session.insert().values(**row, starts_at=now, created_at=now))
             report = {"id": "m", "peer_id": "upper", "kind": "report", "session_id": "s"}
             times = {"created_at": now, "next_try_at": now}
             conn.execute(
@@ -373,13 +374,13 @@ async def test_a_committee_that_does_not_answer(tmp_path: Path) -> None:
         assert "report_waiting" not in (await readiness(site))[1]["warnings"]
         site.clock.forward(minutes=90)
         await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
-        status, said = await readiness(site)
+        status, health = await readiness(site)
         assert status == 200
-        assert "report_waiting" in said["warnings"]
+        assert "report_waiting" in health["warnings"]
         assert await gauge(site, "delivery_waiting_seconds") == 90 * 60
 
 
-async def test_the_administrator_reads_what_to_do(tmp_path: Path) -> None:
+async def test_alarm_list_tells_administrator_the_remedy(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
         await site.person("0900000101", "Đinh Thị Vân", "administrator")
         browser = await site.signed_in("0900000101")
@@ -387,7 +388,7 @@ async def test_the_administrator_reads_what_to_do(tmp_path: Path) -> None:
         assert "CHIBO_BACKUP_DIR" in next(a["todo"] for a in listed if a["code"] == "backup_none")
 
 
-async def test_only_one_process_speaks_and_the_other_takes_over(
+async def test_only_one_process_sends_alarm_notifications(
     tmp_path: Path, hook: tuple[str, list[Any]]
 ) -> None:
     async with installation(tmp_path, CHIBO_ALARM_WEBHOOK=hook[0]) as site:
@@ -395,13 +396,13 @@ async def test_only_one_process_speaks_and_the_other_takes_over(
         worker = Monitor(site.services, site.services.probes, speaks=False)
         worker._holder = "another"
         for minutes in (0, 2):
-            for one in (app, worker):
-                await one.run_once(site.clock() + dt.timedelta(minutes=minutes))
+            for monitor in (app, worker):
+                await monitor.run_once(site.clock() + dt.timedelta(minutes=minutes))
         assert len(hook[1]) == 1
         assert not worker._speaks
 
 
-async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
+async def test_alarm_email_is_retried_only_for_failed_recipients(tmp_path: Path) -> None:
     office = PostOffice()
     office.refused = {"an@example.vn": "450 later"}
     env = {
@@ -411,24 +412,24 @@ async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
     }
     with office.open():
         async with installation(tmp_path, **env) as site:
-            watchman = Monitor(site.services, site.services.probes, speaks=True)
+            monitor = Monitor(site.services, site.services.probes, speaks=True)
             alarms = [Alarm("worker_away")]
             for minutes in (0, 2):
-                await watchman.send_alerts(alarms, after(minutes=minutes))
+                await monitor.send_alerts(alarms, after(minutes=minutes))
             assert "alarm_unsent" in (await readiness(site))[1]["warnings"]
             await site.person("0900000101", "Đinh Thị Vân", "administrator")
             browser = await site.signed_in("0900000101")
-            shown_there = (await browser.ok("GET", "/api/admin/alarms"))["alarms"]
-            (told,) = (one for one in shown_there if one["code"] == "alarm_unsent")
-            assert "an@example.vn" in told["title"]
+            listed = (await browser.ok("GET", "/api/admin/alarms"))["alarms"]
+            (unsent,) = (row for row in listed if row["code"] == "alarm_unsent")
+            assert "an@example.vn" in unsent["title"]
             office.refused = {}
-            await watchman.send_alerts(alarms, after(minutes=3))
+            await monitor.send_alerts(alarms, after(minutes=3))
             assert "alarm_unsent" not in (await readiness(site))[1]["warnings"]
     assert [letter["To"] for letter in office.taken] == ["binh@example.vn", "an@example.vn"]
     assert "Việc nền không chạy" in office.taken[1].get_content()
 
 
-async def test_an_alarm_mail_without_an_answer_is_not_repeated_forever(tmp_path: Path) -> None:
+async def test_unconfirmed_alarm_email_has_limited_retries(tmp_path: Path) -> None:
     office = PostOffice()
     office.unanswered = {"an@example.vn"}
     env = {
@@ -445,7 +446,7 @@ async def test_an_alarm_mail_without_an_answer_is_not_repeated_forever(tmp_path:
     assert len(office.taken) == 3
 
 
-async def test_a_clock_that_is_set_while_running_is_noticed(tmp_path: Path) -> None:
+async def test_clock_jump_raises_warning(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
         await readiness(site)
         site.clock.forward(minutes=20)
@@ -453,7 +454,7 @@ async def test_a_clock_that_is_set_while_running_is_noticed(tmp_path: Path) -> N
         assert "clock_jumped" in (await readiness(site))[1]["warnings"]
 
 
-async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_night(
+async def test_recorder_overload_warning_is_stored_and_lasts_overnight(
     tmp_path: Path,
 ) -> None:
     async with installation(tmp_path) as site:
@@ -461,18 +462,18 @@ async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_nigh
             await site.browser().ok("GET", f"/api/recorder/jobs?overloaded={nonsense}", headers=KEY)
         assert "overloaded" not in (await readiness(site))[1]["warnings"]
         await site.browser().ok("GET", "/api/recorder/jobs?overloaded=600", headers=KEY)
-        status, said = await readiness(site)
-        assert (status, "overloaded" in said["warnings"]) == (200, True)
+        status, health = await readiness(site)
+        assert (status, "overloaded" in health["warnings"]) == (200, True)
         now = site.clock()
         await Monitor(site.services, site.services.probes, speaks=True).run_once(now)
         seen = await check_health(site.services, ProbeState(), now)
         assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
-        for hours, stands in ((12, True), (20, False)):
+        for hours, active in ((12, True), (20, False)):
             codes = [alarm.code for alarm in evaluate_alarms(seen, now + dt.timedelta(hours=hours))]
-            assert ("overloaded" in codes) == stands
+            assert ("overloaded" in codes) == active
 
 
-async def test_a_recorder_that_cannot_write_is_heard_though_the_database_cannot_either(
+async def test_recorder_write_failure_is_reported_while_database_is_full(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def full(*_: Any) -> None:
@@ -480,12 +481,12 @@ async def test_a_recorder_that_cannot_write_is_heard_though_the_database_cannot_
 
     async with installation(tmp_path) as site:
         monkeypatch.setattr("server.recordings.assignment.assign_sessions", full)
-        asked = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
-        assert (await site.browser()("GET", asked, headers=KEY)).status_code == 503
+        url = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
+        assert (await site.browser()("GET", url, headers=KEY)).status_code == 503
         assert (await readiness(site))[1]["checks"]["recorder"] == "refused"
 
 
-async def test_an_engine_tells_of_its_overload_too(tmp_path: Path) -> None:
+async def test_media_engine_overload_raises_warning(tmp_path: Path) -> None:
     async with answering(200, overload.headers(30)) as address:
         site = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
         async with site.running():

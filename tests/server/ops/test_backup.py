@@ -30,9 +30,9 @@ PASSPHRASE = "một câu thật dài để giữ khóa"
 def names(url: str) -> list[str]:
     database = Database(url)
     with database.engine.connect() as conn:
-        found = conn.execute(account.select().order_by(account.c.phone)).all()
+        rows = conn.execute(account.select().order_by(account.c.phone)).all()
     database.close()
-    return [row.name for row in found]
+    return [row.name for row in rows]
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ async def fill(site: Site) -> None:
 
 @pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
 def addresses(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Pair]:
-    """A database to back up and an empty one to restore into; empty text for SQLite's own."""
+    """The URLs of a database to back up and of an empty one; both empty strings for SQLite."""
     if request.param == "sqlite":
         yield "", ""
         return
@@ -63,7 +63,7 @@ def addresses(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -
     cluster.drop("restored")
 
 
-async def test_what_was_backed_up_while_running_comes_back(
+async def test_backup_of_running_installation_restores_data_and_keys(
     tmp_path: Path, passphrase: Path, addresses: Pair
 ) -> None:
     site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
@@ -76,9 +76,9 @@ async def test_what_was_backed_up_while_running_comes_back(
         (tmp_path / "root").write_bytes(b"root")
         (site.config.signing.trust_dir / "Gốc.CER").symlink_to(tmp_path / "root")
         writing = asyncio.create_task(keep_writing(site))
-        said = await asyncio.to_thread(make_backup, site.config, archive, passphrase)
+        output = await asyncio.to_thread(make_backup, site.config, archive, passphrase)
         writing.cancel()
-    assert "đã mã hóa" in said
+    assert "đã mã hóa" in output
     new = fresh_config(tmp_path / "new")
     restore_backup(
         replace(new, database_url=addresses[1]) if addresses[1] else new, archive, passphrase
@@ -102,7 +102,7 @@ async def test_what_was_backed_up_while_running_comes_back(
     assert segment.read_bytes() == b"sound" * 1000
 
 
-def test_a_backup_of_an_earlier_version_is_brought_up_to_date(
+def test_restore_migrates_backup_with_older_schema(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old, new, version = fresh_config(tmp_path / "old"), fresh_config(tmp_path / "new"), "0008"
@@ -138,7 +138,7 @@ def fresh_config(folder: Path) -> Config:
     )
 
 
-async def test_no_key_is_in_the_archive_in_the_clear(tmp_path: Path, passphrase: Path) -> None:
+async def test_backup_contains_no_plaintext_keys(tmp_path: Path, passphrase: Path) -> None:
     site = Site(tmp_path / "old")
     async with site.running():
         await fill(site)
@@ -151,7 +151,7 @@ async def test_no_key_is_in_the_archive_in_the_clear(tmp_path: Path, passphrase:
 
 
 @pytest.mark.parametrize("harm", ["database/chibo.db", "blobs/documents/one"])
-async def test_a_changed_archive_is_refused_and_leaves_nothing(tmp_path: Path, harm: str) -> None:
+async def test_corrupted_backup_is_refused_and_restores_nothing(tmp_path: Path, harm: str) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
@@ -167,7 +167,7 @@ async def test_a_changed_archive_is_refused_and_leaves_nothing(tmp_path: Path, h
     assert not new.data_dir.exists()
 
 
-async def test_what_lies_behind_links_is_backed_up(tmp_path: Path, passphrase: Path) -> None:
+async def test_backup_follows_symlinks(tmp_path: Path, passphrase: Path) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
@@ -187,7 +187,9 @@ async def test_what_lies_behind_links_is_backed_up(tmp_path: Path, passphrase: P
         make_backup(old, tmp_path / "without.tar", None)
 
 
-async def test_a_backup_does_not_claim_keys_that_it_lacks(tmp_path: Path, passphrase: Path) -> None:
+async def test_backup_with_passphrase_fails_if_keys_are_missing(
+    tmp_path: Path, passphrase: Path
+) -> None:
     site = Site(tmp_path / "old")
     async with site.running():
         elsewhere = replace(site.config, keys_dir=tmp_path / "no keys")
@@ -195,7 +197,7 @@ async def test_a_backup_does_not_claim_keys_that_it_lacks(tmp_path: Path, passph
         make_backup(elsewhere, tmp_path / "backup.tar", passphrase)
 
 
-async def test_a_restore_goes_onto_new_disks(tmp_path: Path) -> None:
+async def test_restore_accepts_fresh_disk_with_lost_and_found(tmp_path: Path) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
@@ -212,7 +214,7 @@ async def test_a_restore_goes_onto_new_disks(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("fault", ["passphrase", "a file is there"])
-async def test_a_restore_that_failed_can_be_run_again(
+async def test_failed_restore_cleans_up_and_can_be_retried(
     tmp_path: Path, passphrase: Path, addresses: Pair, fault: str
 ) -> None:
     site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
@@ -223,18 +225,18 @@ async def test_a_restore_that_failed_can_be_run_again(
     new, disk = fresh_config(tmp_path / "new"), tmp_path / "disk"
     new = replace(new, database_url=addresses[1] or new.database_url, keys_dir=disk / "keys")
     new = replace(new, blob_url=(disk / "blobs").as_uri(), recording_dir=disk / "recordings")
-    theirs = disk / ("wrong" if fault == "passphrase" else "recordings/s1/0001.mka")
-    theirs.parent.mkdir(parents=True)
-    theirs.write_text("not the passphrase")
+    existing = disk / ("wrong" if fault == "passphrase" else "recordings/s1/0001.mka")
+    existing.parent.mkdir(parents=True)
+    existing.write_text("not the passphrase")
     with pytest.raises(BackupFailed):
-        restore_backup(new, archive, theirs if fault == "passphrase" else passphrase)
-    assert [path for path in disk.rglob("*") if path.is_file()] == [theirs]
-    theirs.unlink()
+        restore_backup(new, archive, existing if fault == "passphrase" else passphrase)
+    assert [path for path in disk.rglob("*") if path.is_file()] == [existing]
+    existing.unlink()
     restore_backup(new, archive, passphrase)
     assert names(new.database_url) == ["Lò Văn Chung"]
 
 
-async def test_a_restore_never_overwrites(tmp_path: Path) -> None:
+async def test_backup_and_restore_never_overwrite_existing_files(tmp_path: Path) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
         await asyncio.to_thread(make_backup, site.config, archive, None)
@@ -245,7 +247,7 @@ async def test_a_restore_never_overwrites(tmp_path: Path) -> None:
     assert (site.config.data_dir / "chibo.db").exists()
 
 
-async def test_without_pg_dump_it_says_which_program_is_missing(
+async def test_backup_reports_missing_pg_dump(
     tmp_path: Path, postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     site, archive = Site(tmp_path / "old", postgres_url), tmp_path / "backup.tar"
@@ -255,15 +257,17 @@ async def test_without_pg_dump_it_says_which_program_is_missing(
     assert not archive.exists()
 
 
-async def test_of_a_bucket_it_says_that_it_is_not_in_the_archive(tmp_path: Path) -> None:
+async def test_backup_warns_that_s3_bucket_is_not_included(tmp_path: Path) -> None:
     site, archive = Site(tmp_path / "old", CHIBO_BLOB_URL="s3://chibo/cell"), tmp_path / "b.tar"
     assert "s3://chibo/cell" in make_backup(site.config, archive, None)
-    with tarfile.open(archive) as made:
-        assert not [name for name in made.getnames() if name.startswith("blobs/")]
+    with tarfile.open(archive) as tar:
+        assert not [name for name in tar.getnames() if name.startswith("blobs/")]
 
 
 @pytest.mark.parametrize("folder", ["chi-bo #1", "50%25", "what?"])
-async def test_a_folder_of_any_name_is_backed_up_whole(tmp_path: Path, folder: str) -> None:
+async def test_backup_handles_special_characters_in_data_folder_name(
+    tmp_path: Path, folder: str
+) -> None:
     site, archive = Site(tmp_path / folder), tmp_path / "backup.tar"
     async with site.running():
         await site.person("0900000101", "Lò Văn Chung")

@@ -1,4 +1,4 @@
-"""The settings file, as systemd reads it and as people save it."""
+"""Parsing the settings file as systemd does, whatever editor saved it."""
 
 import codecs
 from pathlib import Path
@@ -43,7 +43,7 @@ def saved(folder: Path, data: str | bytes) -> Path:
         GOOD.replace("443", "'443'  ").replace("https", "\u00a0https").encode(),
     ],
 )
-def test_what_editors_add_does_no_harm(tmp_path: Path, data: bytes) -> None:
+def test_settings_file_tolerates_bom_utf16_and_line_endings(tmp_path: Path, data: bytes) -> None:
     assert read(saved(tmp_path, data)) == EXPECTED
 
 
@@ -64,7 +64,7 @@ def test_what_editors_add_does_no_harm(tmp_path: Path, data: bytes) -> None:
         ("a=b", "a=b"),
     ],
 )
-def test_values_are_read_as_systemd_reads_them(tmp_path: Path, text: str, value: str) -> None:
+def test_setting_values_are_unquoted_like_systemd(tmp_path: Path, text: str, value: str) -> None:
     assert read(saved(tmp_path, f"CHIBO_NAME={text}\n")) == {"CHIBO_NAME": value}
 
 
@@ -82,19 +82,21 @@ def test_values_are_read_as_systemd_reads_them(tmp_path: Path, text: str, value:
         ("CHIBO_NAME=“Chi bộ”", "dấu nháy cong"),
     ],
 )
-def test_what_is_unclear_is_refused_with_its_line(tmp_path: Path, line: str, said: str) -> None:
+def test_malformed_setting_is_refused_with_line_number(
+    tmp_path: Path, line: str, said: str
+) -> None:
     file = saved(tmp_path, GOOD + line + "\n")
     with pytest.raises(BadSettings, match="dòng 7") as caught:
         read(file)
     assert said in str(caught.value)
 
 
-def test_a_file_in_an_old_encoding_is_refused_with_its_line(tmp_path: Path) -> None:
+def test_settings_file_in_legacy_encoding_is_refused(tmp_path: Path) -> None:
     with pytest.raises(BadSettings, match=r"dòng 2: .*UTF-8"):
         read(saved(tmp_path, "# x\nCHIBO_OPERATOR=Đảng ủy xã\n".encode("cp1258", "replace")))
 
 
-def test_the_environment_wins_over_the_file_and_children_read_none(tmp_path: Path) -> None:
+def test_environment_overrides_settings_file_and_children_skip_file(tmp_path: Path) -> None:
     env = {"CHIBO_PORT": "8443"}
     file = saved(tmp_path, GOOD)
     assert apply(env, str(file), by_default=False) == file
@@ -107,11 +109,11 @@ def test_the_environment_wins_over_the_file_and_children_read_none(tmp_path: Pat
 
 
 @pytest.mark.parametrize("value", ["x", "Chi bộ số 1", ' "$HOME" \\ `a` # ', "it's", "", "“a"])
-def test_what_is_written_is_read_back(tmp_path: Path, value: str) -> None:
+def test_quoted_setting_value_round_trips(tmp_path: Path, value: str) -> None:
     assert read(saved(tmp_path, f"CHIBO_NAME={quote_value(value)}")) == {"CHIBO_NAME": value}
 
 
-def test_a_change_leaves_the_rest_of_the_file_as_it_is(tmp_path: Path) -> None:
+def test_editing_settings_preserves_other_lines_and_comments(tmp_path: Path) -> None:
     changes = {"CHIBO_PORT": "8443", "CHIBO_NAME": None, "CHIBO_PLACE": "Trụ sở xã"}
     assert apply_changes(GOOD, changes, tmp_path) == (
         "# who\nCHIBO_PORT=8443\n\n; where\n"
@@ -119,7 +121,7 @@ def test_a_change_leaves_the_rest_of_the_file_as_it_is(tmp_path: Path) -> None:
     )
 
 
-def test_every_command_takes_a_settings_file(
+def test_commands_accept_settings_file_option(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     for name in ("CHIBO_DATA", "CHIBO_KIND", "CHIBO_SETTINGS"):  # restored after the test

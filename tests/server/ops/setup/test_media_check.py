@@ -1,4 +1,4 @@
-"""The test client that decides whether an installation is ready, on a real engine over TLS."""
+"""The audio echo test that checks an installation's readiness, on a real engine over TLS."""
 
 import socket
 from collections.abc import Iterator
@@ -50,7 +50,7 @@ def engine_with(folder: Path, **settings: str) -> Iterator[int]:
 
 @pytest.fixture(autouse=True)
 def names(monkeypatch: pytest.MonkeyPatch, authority: Authority) -> None:
-    """This machine knows two public names, which are itself, and trusts the authority."""
+    """Resolves names under example.vn to loopback, and trusts the test CA."""
 
     def find(host: str, *args: Any, **more: Any) -> Any:
         if host.endswith("example.vn"):
@@ -73,7 +73,7 @@ def config(secret: str = media_engine.SECRET) -> Config:
     )
 
 
-async def test_it_hears_itself_over_the_address_of_browsers(engine: int) -> None:
+async def test_audio_echo_test_succeeds_over_public_url(engine: int) -> None:
     await run_echo_test(config(), f"wss://{NAME}:{engine}")
 
 
@@ -90,7 +90,7 @@ async def test_it_hears_itself_over_the_address_of_browsers(engine: int) -> None
         ),
     ],
 )
-async def test_what_fails_is_said_in_one_sentence(
+async def test_audio_echo_test_explains_dns_certificate_and_secret_failures(
     engine: int, host: str, secret: str, code: str, said: str
 ) -> None:
     with pytest.raises(Unreachable, match=said) as caught:
@@ -98,13 +98,13 @@ async def test_what_fails_is_said_in_one_sentence(
     assert caught.value.code == code
 
 
-async def test_a_closed_port_of_this_machine_is_nobody_elses_fault() -> None:
+async def test_audio_echo_test_reports_closed_local_port() -> None:
     with pytest.raises(Unreachable, match="nginx") as caught:
         await run_echo_test(config(), f"wss://{NAME}:{free_port()}")
     assert (caught.value.code, caught.value.only_here) == ("closed", False)
 
 
-async def test_a_media_path_that_does_not_pass_is_named(
+async def test_audio_echo_test_reports_blocked_udp(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.ops.setup.media_check.TIMEOUT_SECONDS", 3.0)
@@ -117,7 +117,7 @@ async def test_a_media_path_that_does_not_pass_is_named(
     assert caught.value.code == "no_sound"
 
 
-async def test_it_is_ready_only_when_the_application_too_says_so(
+async def test_startup_reports_ready_only_when_application_is_ready(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     async def heard(_: Config) -> EchoTestResult:
@@ -128,17 +128,17 @@ async def test_it_is_ready_only_when_the_application_too_says_so(
     monkeypatch.setattr(media_check, "fetch_readiness", lambda *_: answers.pop(0))
     monkeypatch.setattr(media_check, "RETRY_SECONDS", 0)
     await media_check.retry_until_success(config())
-    said = capsys.readouterr().out.splitlines()
-    assert [line.partition(":")[0] for line in said[:2]] == ["Chưa sẵn sàng", "Sẵn sàng"]
-    assert "Ổ đĩa đầy" in said[0]
+    lines = capsys.readouterr().out.splitlines()
+    assert [line.partition(":")[0] for line in lines[:2]] == ["Chưa sẵn sàng", "Sẵn sàng"]
+    assert "Ổ đĩa đầy" in lines[0]
 
 
-def test_check_does_not_call_ready_what_readyz_does_not(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_does_not_report_ready_when_readyz_fails(monkeypatch: pytest.MonkeyPatch) -> None:
     async def heard(_: Config) -> EchoTestResult:
         return EchoTestResult(f"wss://{NAME}")
 
     monkeypatch.setattr(checks, "probe_installation", heard)
     assert "Sẵn sàng" in str(checks.check_media_room(config(), {"why": []}))
-    found = str(checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
-    assert "Sẵn sàng" not in found
-    assert "nghe lại được tiếng" in found
+    output = str(checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
+    assert "Sẵn sàng" not in output
+    assert "nghe lại được tiếng" in output

@@ -1,4 +1,4 @@
-"""Mail, SMS and alarms are tried before the first summons."""
+"""Testing the mail, SMS and alarm settings with `chibo check`."""
 
 import json
 import socket
@@ -24,7 +24,7 @@ def office(admin: Administrator) -> Iterator[PostOffice]:
 
 
 class Other(HTTPServer):
-    """A gateway for SMS, or a webhook."""
+    """A fake SMS gateway or webhook that records the JSON posted to it."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Takes)
@@ -55,19 +55,19 @@ def at(port: int, password: str = "dung") -> str:
     return f"smtp://hop%40example.vn:{password}@127.0.0.1:{port}"
 
 
-def test_the_mail_server_is_logged_in_to_and_given_nothing(
+def test_check_logs_in_to_mail_server_without_sending(
     admin: Administrator, office: PostOffice
 ) -> None:
     assert f"✓ Máy thư 127.0.0.1:{office.port} nhận tên" in admin.types("check")[1]
     assert not office.taken
-    status, said = admin.sets_up(f"CHIBO_SMTP_URL={at(office.port, 'sai-roi')}")
-    assert (status, "Sửa tên và mật khẩu trong CHIBO_SMTP_URL" in said) == (1, True)
-    assert "sai-roi" not in said
-    status, said = admin.sets_up(f"CHIBO_SMTP_URL={at(free_port())}")
-    assert (status, "✗ Không kết nối được với máy thư" in said) == (1, True)
+    status, output = admin.sets_up(f"CHIBO_SMTP_URL={at(office.port, 'sai-roi')}")
+    assert (status, "Sửa tên và mật khẩu trong CHIBO_SMTP_URL" in output) == (1, True)
+    assert "sai-roi" not in output
+    status, output = admin.sets_up(f"CHIBO_SMTP_URL={at(free_port())}")
+    assert (status, "✗ Không kết nối được với máy thư" in output) == (1, True)
 
 
-def test_a_mail_server_that_says_nothing_is_not_waited_for(
+def test_check_times_out_on_silent_mail_server(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(messages, "LOGS_IN", 0.1)
@@ -77,61 +77,57 @@ def test_a_mail_server_that_says_nothing_is_not_waited_for(
         begun = time.monotonic()
         assert "trả lời quá chậm" in admin.types("check")[1]
         admin.writes("CHIBO_ALARM_EMAIL=truc@example.vn")
-        status, said = admin.types("check", "--send", "a@example.vn", "--send", "alarm")
-        assert (status, said.count("vẫn chưa xong")) == (1, 2)
+        status, output = admin.types("check", "--send", "a@example.vn", "--send", "alarm")
+        assert (status, output.count("vẫn chưa xong")) == (1, 2)
         assert time.monotonic() - begun < 15
 
 
-def test_each_address_gets_one_letter_whatever_becomes_of_the_others(
+def test_check_sends_one_mail_per_address_despite_other_failures(
     admin: Administrator, office: PostOffice
 ) -> None:
     assert admin.types("check", "--send", "a@example.vn", "--send", "a@EXAMPLE.vn")[0] == 0
     office.refused["b@example.vn"] = "550 5.1.1 nobody here"
-    named = ("b@example.vn", "0912345678", "alarm", "Lan", "c@example.vn")
-    status, said = admin.types("check", *(f"--send={one}" for one in named))
+    targets = ("b@example.vn", "0912345678", "alarm", "Lan", "c@example.vn")
+    status, output = admin.types("check", *(f"--send={target}" for target in targets))
     assert status == 1
     parts = ("nobody here", "CHIBO_SMS_URL", "CHIBO_ALARM_EMAIL", "“Lan”", "✓")
-    for part, line in zip(parts, said.splitlines(), strict=True):
+    for part, line in zip(parts, output.splitlines(), strict=True):
         assert part in line
-    assert [one["To"] for one in office.taken] == ["a@example.vn", "c@example.vn"]
+    assert [mail["To"] for mail in office.taken] == ["a@example.vn", "c@example.vn"]
 
 
-def test_a_number_gets_one_message_by_the_settings_of_the_docs(
-    admin: Administrator, other: Other
-) -> None:
+def test_check_sends_one_sms_using_documented_settings(admin: Administrator, other: Other) -> None:
     body = 'CHIBO_SMS_BODY={"to": "{number84}", "message": "{text}"}'
     admin.sets_up(f"CHIBO_SMS_URL={other.url}", body, 'CHIBO_SMS_ACCEPTED="code":100')
     assert admin.types("check", "--send", "+84 912 345 678")[0] == 0
     (sent,) = other.taken
     assert (sent["to"], sent["message"].isascii()) == ("84912345678", True)
     other.answer = b'{"code": 99}'
-    status, said = admin.types("check", "--send", "0912345678")
-    assert (status, '{"code": 99}' in said, "CHIBO_SMS_ACCEPTED" in said) == (1, True, True)
+    status, output = admin.types("check", "--send", "0912345678")
+    assert (status, '{"code": 99}' in output, "CHIBO_SMS_ACCEPTED" in output) == (1, True, True)
 
 
-def test_a_gateways_reply_is_shown_without_its_passwords(
-    admin: Administrator, other: Other
-) -> None:
+def test_check_redacts_secrets_in_sms_gateway_reply(admin: Administrator, other: Other) -> None:
     body = 'CHIBO_SMS_BODY={"auth": {"key": "mat&khau 1"}, "to": "{number}", "message": "{text}"}'
     headers = 'CHIBO_SMS_HEADERS={"Authorization": "Bearer the-bai"}'
     admin.sets_up(f"CHIBO_SMS_URL={other.url}?token=a%2Fbcdef", body, headers)
     other.answer = b"101 wrong: mat&amp;khau 1, the-bai, ?token=a%2Fbcdef"
     for other.status, mark in ((200, "!"), (401, "✗")):
-        said = admin.types("check", "--send", "0912345678")[1]
-        assert said.startswith(mark)
-        assert f"({other.status} 101 wrong: ***, ***, ?token=***)" in said
+        output = admin.types("check", "--send", "0912345678")[1]
+        assert output.startswith(mark)
+        assert f"({other.status} 101 wrong: ***, ***, ?token=***)" in output
 
 
-def test_every_receiver_gets_an_alarm_that_says_it_is_a_test(
+def test_check_sends_trial_alarm_to_every_receiver(
     admin: Administrator, office: PostOffice, other: Other
 ) -> None:
     admin.writes(f"CHIBO_ALARM_WEBHOOK={other.url}", "CHIBO_ALARM_EMAIL=truc@example.vn")
     assert admin.types("check", "--send", "alarm")[0] == 0
     assert "CHỈ LÀ THỬ" in office.taken[0]["Subject"]
     assert "chỉ là báo động thử" in office.taken[0].get_content()
-    assert [(one["code"], one["urgent"]) for one in other.taken[0]["alarms"]] == [("test", False)]
+    assert [(row["code"], row["urgent"]) for row in other.taken[0]["alarms"]] == [("test", False)]
     other.status = 404
-    status, said = admin.types("check", "--send", "alarm")
-    assert (status, "404" in said, "bi-mat" in said, len(office.taken)) == (1, True, False, 2)
+    status, output = admin.types("check", "--send", "alarm")
+    assert (status, "404" in output, "bi-mat" in output, len(office.taken)) == (1, True, False, 2)
     admin.writes(f"CHIBO_ALARM_WEBHOOK=http://127.0.0.1:{free_port()}/")
     assert "Nơi đó không trả lời" in admin.types("check", "--send", "alarm")[1]

@@ -1,4 +1,4 @@
-"""Every setting that the source reads is declared."""
+"""The manual documents exactly the settings that the source code reads."""
 
 import ast
 import re
@@ -12,7 +12,7 @@ NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")
 
 
 def read_by_the_source() -> Iterator[str]:
-    """Names that stand alone in a string: not those within sentences, which only mention them."""
+    """Yields the setting names that occur as whole string literals in the source code."""
     for package in ("server", "signaling", "recording"):
         for path in (ROOT / package).rglob("*.py"):
             if path.name == "names.py" and path.parent.name == "setup":
@@ -22,14 +22,14 @@ def read_by_the_source() -> Iterator[str]:
                     yield str(node.value)
 
 
-def test_the_source_reads_no_other_setting() -> None:
+def test_source_code_reads_only_known_settings() -> None:
     read = set(read_by_the_source())
     assert len(read) > 40
     new = [name for name in read if not is_known_setting(name) and name not in INTERNAL]
     assert not new, "declare them in server/ops/settings.toml"
 
 
-def test_a_mistyped_name_finds_the_one_that_was_meant() -> None:
+def test_mistyped_setting_name_suggests_closest_match() -> None:
     assert closest_setting("CHIBO_PUBLIC_ULR") == "CHIBO_PUBLIC_URL"
     assert closest_setting("CHIBO_TLS_CERTIFICATE") == "CHIBO_TLS_CERT"
     assert closest_setting("CHIBO_COFFEE_MACHINE") == ""

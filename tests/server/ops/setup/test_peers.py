@@ -1,4 +1,4 @@
-"""`chibo check` against a real peer."""
+"""How `chibo check` reports the pairing with a real peer installation."""
 
 import asyncio
 from pathlib import Path
@@ -8,11 +8,11 @@ from server.ops.setup.stored_state import read_stored_status
 from tests.support.installations import Installation, confirm, ok
 
 
-async def test_a_peer_is_good_only_once_both_sides_have_confirmed(tmp_path: Path) -> None:
+async def test_check_passes_peer_only_after_both_confirm_pairing(tmp_path: Path) -> None:
     cell = Installation.prepare(tmp_path / "cell", "cell", "Bản")
     committee = Installation.prepare(tmp_path / "committee", "committee", "Xã")
 
-    async def said(side: Installation) -> str:
+    async def check_line(side: Installation) -> str:
         stored = await asyncio.to_thread(read_stored_status, side.config)
         (line,) = await asyncio.to_thread(check_peers, side.config, stored)
         return str(line)
@@ -26,16 +26,16 @@ async def test_a_peer_is_good_only_once_both_sides_have_confirmed(tmp_path: Path
     await committee.start()
     try:
         async with (
-            await cell.officer("administrator") as here,
-            await committee.officer("administrator") as there,
+            await cell.officer("administrator") as cell_admin,
+            await committee.officer("administrator") as up_admin,
         ):
-            code = ok(await there.post("/api/admin/peers/code"))["code"]
-            ok(await here.post("/api/admin/peers", json={"url": committee.url, "code": code}))
-        assert (await said(cell)).startswith("! Máy này chưa xác nhận Xã")
+            code = ok(await up_admin.post("/api/admin/peers/code"))["code"]
+            ok(await cell_admin.post("/api/admin/peers", json={"url": committee.url, "code": code}))
+        assert (await check_line(cell)).startswith("! Máy này chưa xác nhận Xã")
         await confirms(cell)
-        assert (await said(cell)).startswith("✗ Xã: Bên kia chưa xác nhận")
+        assert (await check_line(cell)).startswith("✗ Xã: Bên kia chưa xác nhận")
         await confirms(committee)
-        assert [(await said(side))[0] for side in (cell, committee)] == ["✓", "✓"]
+        assert [(await check_line(side))[0] for side in (cell, committee)] == ["✓", "✓"]
     finally:
         await cell.stop()
         await committee.stop()

@@ -1,4 +1,4 @@
-"""The examples for nginx and Caddy, each in front of a running installation."""
+"""The example nginx and Caddy configurations, each in front of a running installation."""
 
 import os
 import signal
@@ -26,7 +26,7 @@ MB = 1024 * 1024
 
 @dataclass(frozen=True)
 class Site:
-    """An installation behind a proxy that is not there yet."""
+    """The ports and files of an installation that a test will put behind a reverse proxy."""
 
     folder: Path
     front: int  # the proxy's port
@@ -44,7 +44,7 @@ class Site:
         return self.folder / "chibo.env"
 
     def adapted(self, example: str, changes: dict[str, str]) -> Path:
-        """The example with this site's names. Each must be in it."""
+        """Writes a copy of an example proxy config with this site's values; returns its path."""
         text = (EXAMPLES / example).read_text("utf-8")
         changes = changes | {
             "127.0.0.1:8000": f"127.0.0.1:{self.app}",
@@ -62,21 +62,21 @@ class Site:
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     folder = tmp_path_factory.mktemp("site")
     files = Authority(folder).issue("localhost")
-    made = Site(folder, free_port(), free_port(), free_port(), *files)
-    made.settings.write_text(
-        f"CHIBO_PUBLIC_URL={made.url}\nCHIBO_TRUSTED_PROXIES=127.0.0.1\n"
-        f"CHIBO_DATA={folder}/data\nCHIBO_PORT={made.app}\nCHIBO_MEDIA_PORT={made.media}\n"
+    site = Site(folder, free_port(), free_port(), free_port(), *files)
+    site.settings.write_text(
+        f"CHIBO_PUBLIC_URL={site.url}\nCHIBO_TRUSTED_PROXIES=127.0.0.1\n"
+        f"CHIBO_DATA={folder}/data\nCHIBO_PORT={site.app}\nCHIBO_MEDIA_PORT={site.media}\n"
     )
     process = serve(
         folder,
-        CHIBO_SETTINGS=str(made.settings),
-        CHIBO_PORT=str(made.app),
-        CHIBO_MEDIA_PORT=str(made.media),
+        CHIBO_SETTINGS=str(site.settings),
+        CHIBO_PORT=str(site.app),
+        CHIBO_MEDIA_PORT=str(site.media),
     )
     assert process.stdout is not None
     first = process.stdout.readline()
-    assert f"cổng {made.front}. Nếu có nginx hoặc Caddy phía trước thì khởi động nó" in first
-    yield made
+    assert f"cổng {site.front}. Nếu có nginx hoặc Caddy phía trước thì khởi động nó" in first
+    yield site
     process.send_signal(signal.SIGTERM)
     assert process.wait(SOON) == 0
 
@@ -106,8 +106,8 @@ def nginx(site: Site) -> AbstractContextManager[None]:
     }
     example = site.adapted("nginx.conf", changes)
     places = "".join(
-        f"{each}_temp_path {site.folder}/{each};"
-        for each in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+        f"{kind}_temp_path {site.folder}/{kind};"
+        for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
     )
     whole = site.folder / "whole.conf"
     whole.write_text(
@@ -129,26 +129,26 @@ def caddy(site: Site) -> AbstractContextManager[None]:
 
 @pytest.mark.parametrize("proxy", [nginx, caddy])
 @pytest.mark.needs("nginx", "caddy")
-def test_browsers_get_all_they_need_through_the_proxy(
+def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
     site: Site,
     proxy: Callable[[Site], AbstractContextManager[None]],
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     with monkeypatch.context() as patch, proxy(site):
-        for name in [each for each in os.environ if each.startswith(("CHIBO_", "LIVEKIT_"))]:
+        for name in [key for key in os.environ if key.startswith(("CHIBO_", "LIVEKIT_"))]:
             patch.delenv(name)
         assert main(["check", "--settings", str(site.settings)]) == 0
-        said = capsys.readouterr().out
-        assert f"nghe lại được tiếng của mình qua wss://localhost:{site.front}" in said
-        assert "Chứng thư còn 89 ngày" in said
+        output = capsys.readouterr().out
+        assert f"nghe lại được tiếng của mình qua wss://localhost:{site.front}" in output
+        assert "Chứng thư còn 89 ngày" in output
         trusted = ssl.create_default_context(cafile=site.folder / "root.pem")
         with httpx.Client(base_url=site.url, verify=trusted, timeout=SOON) as browser:
-            # What is too large is said by the application, in words that people understand.
+            # The application, not the proxy, refuses an oversized upload, with a readable message.
             answer = browser.post(PAPERS, content=b"x" * 51 * MB)
             assert (answer.status_code, "50 MB" in answer.text) == (413, True)
-            # Who comes through the proxy is not taken for this machine.
+            # A request through the proxy does not count as local.
             assert browser.get("/metrics").status_code == 401
             browser.get("/xac-nhan/the-members-token")
         assert httpx.get(f"http://127.0.0.1:{site.app}/metrics").status_code == 200
-    assert not any("the-members-token" in one.read_text() for one in site.folder.glob("*.log"))
+    assert not any("the-members-token" in log.read_text() for log in site.folder.glob("*.log"))

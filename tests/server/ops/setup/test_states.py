@@ -1,4 +1,4 @@
-"""The next step fits the state that the installation is in."""
+"""The advice of `chibo check` depends on the installation's state."""
 
 import asyncio
 import os
@@ -29,19 +29,17 @@ def config_of(admin: Administrator) -> Config:
 
 
 def warned(admin: Administrator, code: str) -> str:
-    (found,) = check_components(config_of(admin), {"checks": {}, "warnings": [code]})
-    return found.text
+    (warning,) = check_components(config_of(admin), {"checks": {}, "warnings": [code]})
+    return warning.text
 
 
-def test_a_folder_for_backups_is_asked_for_only_where_none_is_set(
-    admin: Administrator, tmp_path: Path
-) -> None:
+def test_check_asks_for_backup_folder_only_if_unset(admin: Administrator, tmp_path: Path) -> None:
     assert "Đặt CHIBO_BACKUP_DIR" in warned(admin, "backup_none")
     admin.writes(f"CHIBO_BACKUP_DIR={tmp_path}")
     assert "tự làm bản đầu tiên" in warned(admin, "backup_none")
 
 
-def test_a_bad_backup_is_told_with_its_reason(admin: Administrator) -> None:
+def test_check_reports_failed_backup_with_reason(admin: Administrator) -> None:
     assert "không dùng được" in warned(admin, "backup_bad")
     assert not admin.data.exists()
     admin.types("migrate")
@@ -50,10 +48,10 @@ def test_a_bad_backup_is_told_with_its_reason(admin: Administrator) -> None:
     assert "Ổ sao lưu không đủ chỗ. Sửa" in warned(admin, "backup_bad")
 
 
-async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
+async def test_check_does_not_report_starting_server_as_port_conflict(
     admin: Administrator, tmp_path: Path
 ) -> None:
-    """Its supervisor holds the engine's port, and the application does not listen yet."""
+    """The supervisor already holds the media port, but the application is not listening."""
     app, media, *_ = programs(plan_from_environment(read(admin.file)))
     supervisor = Supervisor([replace(app, port=media.port)])
     await supervisor.start()
@@ -63,8 +61,8 @@ async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
         process = child.process
         assert process is not None
         os.kill(process.pid, signal.SIGSTOP)
-        status, said = admin.types("check")
-        assert (status, "đang khởi động" in said, "chương trình khác" in said) == (1, True, False)
+        status, out = admin.types("check")
+        assert (status, "đang khởi động" in out, "chương trình khác" in out) == (1, True, False)
         assert admin.sets_up()[0] == 0
         admin.writes(f"CHIBO_DATA={tmp_path}/another")
         assert "chương trình khác" in admin.types("check")[1]
@@ -73,28 +71,28 @@ async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
         await supervisor.stop()
 
 
-def test_a_restored_copy_is_to_be_taken_over_first(admin: Administrator) -> None:
+def test_check_tells_restored_copy_to_run_take_over(admin: Administrator) -> None:
     admin.types("migrate")
     assert f"Khởi động bằng: chibo serve --settings {admin.file}" in admin.types("check")[1]
     with closing(Database(config_of(admin).database_url)) as database:
         database.write_blocking(mark_copy, datetime.now(UTC))
-    status, said = admin.types("check")
-    assert (status, f"chibo take-over --settings {admin.file} rồi" in said) == (1, True)
-    assert "Khởi động bằng" not in said
+    status, output = admin.types("check")
+    assert (status, f"chibo take-over --settings {admin.file} rồi" in output) == (1, True)
+    assert "Khởi động bằng" not in output
     assert "chibo take-over" in admin.sets_up()[1]
 
 
-def test_check_tries_the_database(admin: Administrator) -> None:
+def test_check_tests_database_connection(admin: Administrator) -> None:
     admin.types("migrate")
     assert "✓ Vào được cơ sở dữ liệu" in admin.types("check")[1]
     (admin.data / "chibo.db").write_bytes(b"not a database" * 100)
     assert "✗ Không đọc được cơ sở dữ liệu" in admin.types("check")[1]
     admin.writes(f"CHIBO_DATABASE_URL=postgresql://chibo:bi-mat@127.0.0.1:{free_port()}/chibo")
-    said = admin.types("check")[1]
-    assert ("✗ Không vào được cơ sở dữ liệu" in said, "bi-mat" in said) == (True, False)
+    output = admin.types("check")[1]
+    assert ("✗ Không vào được cơ sở dữ liệu" in output, "bi-mat" in output) == (True, False)
 
 
-def test_check_tries_each_peer(admin: Administrator, tmp_path: Path) -> None:
+def test_check_tests_connection_to_each_peer(admin: Administrator, tmp_path: Path) -> None:
     os.environ.pop("SSL_CERT_FILE", None)  # the fixture restores the environment
     authority = Authority(tmp_path)
     admin.types("migrate")
@@ -108,8 +106,8 @@ def test_check_tries_each_peer(admin: Administrator, tmp_path: Path) -> None:
                 row |= {"key_id": kind, "enrolled_at": datetime.now(UTC)}
                 row["confirmed_at"] = row["enrolled_at"]
                 database.write_blocking(peers.put_peer, row)
-        said = admin.types("check")[1]
-        assert "✗ Xã: Máy này không nhận ra nơi cấp chứng thư" in said
-        assert "! Bản: Không có máy chủ nào nhận kết nối" in said
+        output = admin.types("check")[1]
+        assert "✗ Xã: Máy này không nhận ra nơi cấp chứng thư" in output
+        assert "! Bản: Không có máy chủ nào nhận kết nối" in output
         admin.writes(f"SSL_CERT_FILE={authority.root}")
         assert f"✓ Máy chủ của Xã có trả lời ở {url}" in admin.types("check")[1]

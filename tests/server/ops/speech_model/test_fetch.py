@@ -1,4 +1,4 @@
-"""`chibo model fetch`, against a hub on loopback and once against the real one."""
+"""`chibo model fetch`, against a mock of Hugging Face and once against the real hub."""
 
 import hashlib
 import io
@@ -36,7 +36,7 @@ class HubMock(BaseHTTPRequestHandler):
         if "missing" in self.path:
             self.reply(404, b"")
         elif "/tree/" in self.path:
-            self.reply(200, json.dumps([listing(*one) for one in hub.files.items()]).encode())
+            self.reply(200, json.dumps([listing(*file) for file in hub.files.items()]).encode())
         elif self.path.startswith("/api/"):
             self.reply(200, json.dumps({"sha": hub.sha, "cardData": {"license": "mit"}}).encode())
         else:
@@ -63,7 +63,7 @@ def listing(name: str, data: bytes) -> dict[str, Any]:
 
 @pytest.fixture
 def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
-    """An installation without viet-asr. The hub's files are no model, so the trial is replaced."""
+    """A mock model hub, with no built-in speech model and the trial run of models stubbed."""
     with HTTPServer(("127.0.0.1", 0), HubMock) as server:
         names = (ENCODER, "encoder-epoch-3.onnx", "decoder.onnx", "joiner.onnx", "tokens.txt")
         server.files = {name: name.encode() * 100 for name in (*names, "../outside", "model.pt")}
@@ -88,16 +88,16 @@ def checked() -> str:
     return " ".join(map(str, speech.check_speech_model(config())))
 
 
-def test_without_a_model_the_way_to_captions_is_named_and_works(
+def test_check_suggests_model_fetch_which_enables_captions(
     hub: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert (config().words.recognises, config().words.captions) == (False, False)
     assert checked().startswith("! ")
     assert "chibo model fetch" in checked()
     assert main(["model", "fetch"]) == 0
-    said = capsys.readouterr().out
+    output = capsys.readouterr().out
     for part in (fetch.DEFAULT_MODEL, FIRST, "Giấy phép: mit", "100 %", "khởi động lại"):
-        assert part in said
+        assert part in output
     assert {name for name, _ in hub.sent} == {ENCODER, "decoder.onnx", "joiner.onnx", "tokens.txt"}
     assert (config().words.recognises, config().words.captions) == (True, True)
     assert f"{fetch.DEFAULT_MODEL}, phiên bản {FIRST}" in checked()
@@ -106,7 +106,7 @@ def test_without_a_model_the_way_to_captions_is_named_and_works(
     assert len(hub.sent) == 4
 
 
-def test_the_demo_says_how_to_get_captions_until_it_has_them(
+def test_demo_hints_at_model_fetch_until_model_is_installed(
     hub: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     for hinted in (True, False):
@@ -116,21 +116,21 @@ def test_the_demo_says_how_to_get_captions_until_it_has_them(
         assert main(["model", "fetch"]) == 0
 
 
-def test_setup_offers_the_download_only_where_it_helps(hub: Any, tmp_path: Path) -> None:
-    asked = []
+def test_setup_offers_speech_model_download_only_for_cells(hub: Any, tmp_path: Path) -> None:
+    questions = []
 
     def decline(question: str, _usual: str) -> str:
-        asked.append(question)
+        questions.append(question)
         return "không"
 
     committee = Config.load({**os.environ, "CHIBO_KIND": "committee"}, at_work=False)
-    for one in (committee, config()):
-        assert not speech.offer_speech_model(one, tmp_path / "chibo.env", "nobody", decline)
-    assert (len(asked), hub.sent) == (1, [])
+    for settings in (committee, config()):
+        assert not speech.offer_speech_model(settings, tmp_path / "chibo.env", "nobody", decline)
+    assert (len(questions), hub.sent) == (1, [])
 
 
 @pytest.mark.parametrize("ranges", [True, False])
-def test_an_interrupted_download_is_not_used_and_continues(hub: Any, ranges: bool) -> None:
+def test_interrupted_model_download_is_unused_and_resumes(hub: Any, ranges: bool) -> None:
     hub.ranges, hub.breaks = ranges, {ENCODER: 1000}
     assert main(["model", "fetch"]) == 1
     assert not config().words.recognises
@@ -140,7 +140,7 @@ def test_an_interrupted_download_is_not_used_and_continues(hub: Any, ranges: boo
 
 
 @pytest.mark.parametrize("name", [ENCODER, "tokens.txt"])
-def test_a_damaged_file_leaves_the_earlier_model_in_use(
+def test_corrupt_model_download_keeps_previous_model(
     hub: Any, tmp_path: Path, name: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["model", "fetch"]) == 0
@@ -153,7 +153,7 @@ def test_a_damaged_file_leaves_the_earlier_model_in_use(
     assert not list(tmp_path.rglob(FIRST))
 
 
-def test_what_cannot_be_used_is_refused_with_its_cause(
+def test_unusable_speech_model_is_refused_with_cause(
     hub: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(FetchFailed, match="không chạy được"):
@@ -166,7 +166,7 @@ def test_what_cannot_be_used_is_refused_with_its_cause(
     assert not config().words.recognises
 
 
-def test_an_unknown_certificate_authority_is_named_as_the_cause(tmp_path: Path) -> None:
+def test_model_fetch_reports_untrusted_certificate_authority(tmp_path: Path) -> None:
     with (
         https_server(*Authority(tmp_path).issue("localhost")) as url,
         pytest.raises(FetchFailed, match="SSL_CERT_FILE"),
@@ -174,7 +174,7 @@ def test_an_unknown_certificate_authority_is_named_as_the_cause(tmp_path: Path) 
         Hub("a/b", {"HF_ENDPOINT": url}).describe()
 
 
-def test_the_vocabulary_for_names_is_read_from_bpe_model(tmp_path: Path) -> None:
+def test_speech_vocabulary_is_read_from_bpe_model(tmp_path: Path) -> None:
     from sentencepiece import SentencePieceTrainer
 
     model, text = io.BytesIO(), iter(["ĐỒNG CHÍ SEN", "CHI BỘ ĐỒNG Ý"] * 5)
@@ -186,7 +186,7 @@ def test_the_vocabulary_for_names_is_read_from_bpe_model(tmp_path: Path) -> None
 
 
 @pytest.mark.needs("huggingface.co")
-def test_the_real_hub_resumes_and_its_hashes_match(
+def test_download_from_real_hugging_face_resumes_and_verifies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(  # tests/conftest.py leaves out the public authorities
