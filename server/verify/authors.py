@@ -1,7 +1,4 @@
-"""The table of who may write each type of log entry.
-
-Every type must be listed: the verifier rejects a new one until it is.
-"""
+"""Who may write each type of log entry. The verifier rejects a type that is not listed."""
 
 from collections.abc import Mapping
 

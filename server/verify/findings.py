@@ -1,7 +1,4 @@
-"""The results of a verification: one Vietnamese sentence per check.
-
-The first broken link is named.
-"""
+"""A verification's results: one Vietnamese sentence per check, and the first failure."""
 
 import hashlib
 from dataclasses import dataclass, field

@@ -79,10 +79,7 @@ def download_title(record: Record) -> str:
 
 
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
-    """Returns the files and signed records of all stored versions, by file name.
-
-    A lost file is left out; its record still names it.
-    """
+    """Returns all stored versions' signed records and files by name, skipping lost files."""
     sent = await services.database.read(peers.received, session_id)
     sender, files = sent.peer_id if sent else store.OURS, {}
     for row in await services.database.read(store.versions, sender, session_id):

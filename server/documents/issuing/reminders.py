@@ -1,7 +1,4 @@
-"""Reminders to write or sign a document.
-
-A person is notified when their turn comes, and again at intervals until it is done.
-"""
+"""Reminds people to write or sign a document: when their turn comes, then at intervals."""
 
 from collections import defaultdict
 from datetime import datetime, timedelta
@@ -21,9 +18,7 @@ from server.store.database import Connection
 from server.store.documents import issuing as store
 
 INTERVAL_RULE = "signature.remind_hours"
-REMINDER_PERIOD = timedelta(
-    days=14
-)  # after the end; from then on the officer's telephone does more
+REMINDER_PERIOD = timedelta(days=14)  # after the session; later an officer's call works better
 
 
 def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:

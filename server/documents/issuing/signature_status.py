@@ -1,7 +1,4 @@
-"""The signing status of a reported session: missing, overdue or faulty documents.
-
-The officer's verdict and board show it.
-"""
+"""A reported session's missing, overdue or faulty signed documents, for the officer."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

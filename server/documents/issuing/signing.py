@@ -161,10 +161,7 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
 
 
 async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:
-    """Adds a time stamp to a file whose last one is about to expire.
-
-    Returns False if no longer-lived time stamp is available.
-    """
+    """Renews a signed file's expiring timestamp. Returns False if it cannot be extended."""
     now = services.clock()
     record, expected, stamping = _prepare_signature(
         services, Record.from_signed_json(row.sealed), now

@@ -1,7 +1,4 @@
-"""Accepts the tracked changes of a flat OpenDocument text.
-
-LibreOffice leaves deleted text where it was, between two marks.
-"""
+"""Accepts the tracked changes of a flat OpenDocument text."""
 
 from server.documents.papers.odf import PARAGRAPHS, Element, find, name, remove, text_of
 

@@ -1,7 +1,4 @@
-"""Renders a document as one HTML page without scripts, images or links.
-
-All text in it is escaped.
-"""
+"""Renders a document as one HTML page: all text escaped, and no scripts, images or links."""
 
 from html import escape
 

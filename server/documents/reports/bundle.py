@@ -47,9 +47,7 @@ NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in F
 # Bytes unpacked, of each file and of all; the log of a long session has about 10 MB.
 MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
 MAX_OTHER_FILE_BYTES, MAX_PACKAGE_BYTES = 8 << 20, 64 << 20
-MAX_ZIP_DIRECTORY_BYTES = (
-    16 << 10
-)  # bytes of the ZIP's list of files, of which there are at most 13
+MAX_ZIP_DIRECTORY_BYTES = 16 << 10  # a package has at most 13 files
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record
 _LOCATOR = struct.Struct("<4sLQL")  # 4.3.15, which stands before it in a ZIP64 file
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
@@ -282,10 +280,7 @@ def _require_short_list(data: bytes) -> None:
 
 
 def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> PublicKey:
-    """Verifies the signature and each file's hash, and returns the key that signed.
-
-    Raises PackageUnusable.
-    """
+    """Verifies signature and file hashes; returns the signing key. Raises PackageUnusable."""
     key = next((key for key in keys if key.key_id == package.key_id), None)
     if key is None or not key.verify(package.manifest, package.signature):
         raise PackageUnusable("seal")

@@ -1,7 +1,4 @@
-"""Validation of a draft session and its agenda.
-
-It also finds the agenda items that the rules bar from online sessions.
-"""
+"""Validates a draft session and its agenda, and finds items that are barred online."""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any

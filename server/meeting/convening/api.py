@@ -174,10 +174,7 @@ async def mark_read(call: Call[m.ReadBody]) -> Done:
 
 
 async def convene(call: Call) -> m.SessionDetail:
-    """Summons the members, begins the log, and notifies the upper committee.
-
-    An interrupted convening is finished by asking again.
-    """
+    """Summons the members, starts the log and notifies the upper committee. Safe to retry."""
     services, session_id = call.services, call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:

@@ -1,7 +1,4 @@
-"""Attachments of a session: upload, rendering, storage and download.
-
-The files are stored outside the web root.
-"""
+"""A session's attachments: upload, rendering, download, and storage outside the web root."""
 
 import asyncio
 import hashlib
@@ -148,10 +145,7 @@ async def read_paper(call: Call, upload: Upload) -> previews.Paper:
 
 
 async def store_attachment(call: Call, upload: Upload) -> str:
-    """Validates, renders and stores an attachment, and returns its id.
-
-    The attachment is listed only if every step succeeded.
-    """
+    """Validates, renders and stores an attachment, listing it last. Returns its id."""
     services, session_id = call.services, call.path["session_id"]
     database = services.database
     await database.read(_check_upload, session_id, upload, call)

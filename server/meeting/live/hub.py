@@ -45,9 +45,7 @@ LEASES_EVERY_TICKS = 5
 LEASES_OVERDUE = 3.5  # seconds after which leases are renewed out of schedule
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
 ROSTERS_PER_SECOND = 2  # of sessions that nothing blocks; the opening always compares afresh
-POLL_HEADS_EVERY_TICKS = (
-    10  # turns between polls for other processes' events while notifications work
-)
+POLL_HEADS_EVERY_TICKS = 10  # for other processes' events, while notifications work
 IDLE_CHECK_SECONDS = 30.0  # while idle, in case a notification was lost
 LISTEN_RETRY_SECONDS = 1.0  # seconds after the connection to the database was lost
 log = structlog.get_logger()
@@ -267,10 +265,7 @@ class SessionHub:
             await self.log.refresh_stale(list(self._watches))
 
     async def _turn(self, turn: int) -> bool:
-        """Runs one tick of polling and lease renewal.
-
-        Returns True if it found no active session.
-        """
+        """Polls and renews leases once. Returns True if it found no active session."""
         watched = list(self._watches)
         if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
             await self.log.refresh_stale(watched)

@@ -34,15 +34,11 @@ TOKEN_TTL = timedelta(seconds=60)
 RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
 IDLE_INTERVAL = 30.0  # seconds, while no session is running or watched and the engine has no room
 ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
-ENGINE_RETRY_INTERVAL = (
-    0.5  # seconds between probes of an engine that is down: it restarts without participants
-)
+ENGINE_RETRY_INTERVAL = 0.5  # seconds, while the engine is down: it restarts without participants
 ROOMS_AT_ONCE = 10  # they share their queries; more would keep the engine from forwarding
 LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
-RECORDER_GRACE_PERIOD = timedelta(
-    seconds=20
-)  # after the end, unless it says before that it is done
+RECORDER_GRACE_PERIOD = timedelta(seconds=20)  # after the end, unless it finishes sooner
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
 _SOURCE_OF = {
     "microphone": api.TrackSource.MICROPHONE,

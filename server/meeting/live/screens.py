@@ -11,9 +11,7 @@ from dataclasses import dataclass, field
 from server.session.view.editions import ViewVersion
 
 MIN_PAUSE = 0.1  # seconds: at most ten view versions a second
-PAUSE_PER_COST = (
-    4  # the pause is this many times what the last view versions took to build and send
-)
+PAUSE_PER_COST = 4  # times what the last view versions took to build and send
 MAX_PAUSE = 1.0  # seconds: however many there are, the pause is no longer than this
 MAX_BACKPRESSURE_WAIT = 2.0  # seconds more, at most, while requests queue
 

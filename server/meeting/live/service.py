@@ -374,10 +374,7 @@ class SessionService:
         body: bytes = b"",
         signature: str = "",
     ) -> None:
-        """Stores a statement of the recorder as posted, and logs what it changes.
-
-        `body` are the bytes that the recorder signed.
-        """
+        """Stores a recorder checkpoint (`body`: its signed bytes) and logs what it changes."""
         posted = body or checkpoint.model_dump_json().encode()
         values = {
             "session_id": session_id,

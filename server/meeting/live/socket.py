@@ -26,9 +26,7 @@ from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
 
 HEARTBEAT_INTERVAL = 5.0  # seconds
-MIN_RENEWAL_INTERVAL = (
-    1.0  # seconds between leases written out of turn, however often a device flickers
-)
+MIN_RENEWAL_INTERVAL = 1.0  # seconds between unscheduled lease renewals of one device
 HEARTBEAT_TIMEOUT = 20.0  # seconds without a message from the device: the connection is dead
 SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the network and used no CPU
 CLOSE_REMOVED = 4403  # close codes: as HTTP 403

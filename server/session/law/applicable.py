@@ -1,7 +1,4 @@
-"""Predicates for whether a lawful command has anything to act on now.
-
-The UI offers only the commands that have.
-"""
+"""Predicates for whether a lawful command has anything to act on, so that the UI offers it."""
 
 from server.session.law.case import CommandContext
 from server.session.law.leaderless import entitled_to_chair

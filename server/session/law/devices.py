@@ -1,7 +1,4 @@
-"""Session law for device keys and their revocation.
-
-A revoked key stops counting; what it signed before stays valid.
-"""
+"""Session law for device keys and their revocation, which leaves earlier signatures valid."""
 
 from collections.abc import Collection
 from typing import Literal

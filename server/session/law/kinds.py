@@ -1,7 +1,4 @@
-"""Session law for each kind of session: what it may discuss and decide.
-
-It also holds the rule for sessions in one room.
-"""
+"""Session law for what each kind and mode of session may discuss and decide."""
 
 from collections.abc import Iterable
 

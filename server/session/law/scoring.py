@@ -1,7 +1,4 @@
-"""Session law for the score of a session.
-
-Criteria that the log shows are measured; the others are claimed and then agreed.
-"""
+"""Session law for the score: criteria are measured from the log, or claimed and agreed."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta

@@ -40,10 +40,7 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 
 
 def system_events(state: State, event: Event, now: datetime) -> Events:
-    """The event that another process reports, unless the log does not need it.
-
-    Raises Unlawful if it contradicts the log.
-    """
+    """Returns another process's event, unless redundant. Raises Unlawful on a contradiction."""
     match event:
         case e.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:

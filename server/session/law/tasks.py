@@ -23,9 +23,7 @@ from server.session.log import events as e
 from server.session.log.state import Note, State
 
 MAX_ENTERED = 100  # tasks, and petitions, of one session
-MAX_DEADLINE_AHEAD = timedelta(
-    days=5 * 366
-)  # a committee's term; a later deadline is a slip of the hand
+MAX_DEADLINE_AHEAD = timedelta(days=5 * 366)  # a committee's term; a later deadline is a typo
 
 
 class GiveTask(PersonCommand):

@@ -18,10 +18,7 @@ def present(state: State) -> tuple[str, ...]:
 
 
 def in_room_without_device(state: State) -> frozenset[str]:
-    """Members counted in the meeting room without a connected device.
-
-    The system cannot detect when they leave.
-    """
+    """Returns in-room members with no connected device, whose leaving cannot be detected."""
     return frozenset(
         person
         for person, m in state.members.items()

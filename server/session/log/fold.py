@@ -1,7 +1,4 @@
-"""The fold (reducer) of the event log: a state and an event give the next state.
-
-It does not check whether an event is lawful.
-"""
+"""The log's fold (reducer): applies an event to a state, without checking that it is lawful."""
 
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,7 +1,4 @@
-"""A session's kind, tasks, petitions and score as plain data.
-
-Documents and views are built from it. Dates are ISO dates.
-"""
+"""A session's kind, tasks, petitions and score as data for documents and views. ISO dates."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
