@@ -36,7 +36,7 @@ class CertificateReloader:
             self.refresh()
 
     def refresh(self) -> None:
-        """Keeps the old certificate until the two files, written one after the other, match."""
+        """Loads a changed certificate, but keeps the old one until certificate and key match."""
         times = self._times()
         if times == self._seen:
             return
@@ -67,7 +67,7 @@ class ReloadingServer(uvicorn.Server):
     _wake: Callable[[], object] | None = None
 
     async def main_loop(self) -> None:
-        """Ticks for the Date header and when told to exit. Uvicorn's ticks ten times a second."""
+        """Wakes only to refresh the Date header or to exit; uvicorn wakes ten times a second."""
         signalled = asyncio.Event()
         self._wake = partial(asyncio.get_running_loop().call_soon_threadsafe, signalled.set)
         try:
@@ -84,7 +84,7 @@ class ReloadingServer(uvicorn.Server):
 
     @should_exit.setter
     def should_exit(self, value: bool) -> None:
-        """Uvicorn's signal handler sets it, and so does a program that embeds the server."""
+        """Wakes the main loop when a signal handler or an embedding program requests the exit."""
         self._should_exit = value
         if self._wake:
             self._wake()

@@ -1,4 +1,4 @@
-"""LiveKit access tokens: verifies and refreshes the HS256 JWTs that grant joining a room."""
+"""The engine's credentials: LiveKit access tokens (HS256 JWTs), TURN logins and metrics keys."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Grants:
 
     @property
     def permission(self) -> ParticipantPermission:
-        """What the participant may do; absent grants mean yes, as in LiveKit."""
+        """The participant's permissions; publishing and subscribing default to allowed."""
         video = self.video
         can_publish = video.get("canPublish") is not False
         names = video.get("canPublishSources") or ()
@@ -54,7 +54,7 @@ class Grants:
         )
 
     def with_permission(self, permission: ParticipantPermission) -> Grants:
-        """The same person with changed rights, for the token sent at the next refresh."""
+        """Returns a copy with new permissions, for the next refreshed token."""
         video = dict(self.video)
         video["canSubscribe"] = permission.can_subscribe
         video["canPublish"] = permission.can_publish
@@ -115,7 +115,7 @@ def verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
 
 
 def join_grants(token: str, keys: Mapping[str, str], now: float) -> Grants:
-    """The grants of a token that may join the room it names. Raises Denied."""
+    """Verifies a token and that it allows joining a room; returns its grants. Raises Denied."""
     grants = verify(token, keys, now)
     if not grants.allows("roomJoin"):
         raise Denied("token does not grant roomJoin")
@@ -132,7 +132,7 @@ def _number(claims: Mapping[str, Any], name: str) -> float:
 
 
 def refresh(grants: Grants, api_key: str, api_secret: str, now: float) -> str:
-    """A fresh token with the same grants, so that a resume works after the first has expired."""
+    """Issues a new token with the same grants, so that a client can resume after expiry."""
     claims = {
         "iss": api_key,
         "sub": grants.identity,

@@ -1,8 +1,4 @@
-"""Time-limited credentials for TURN servers that share a secret with us, such as coturn.
-
-The scheme is draft-uberti-behave-turn-rest-00: the name says until when it is good and for whom,
-the password is its HMAC-SHA1 under the secret. The servers need not know our participants.
-"""
+"""Time-limited credentials for TURN servers that share a secret with us, such as coturn."""
 
 from __future__ import annotations
 
@@ -16,7 +12,10 @@ LIFETIME = 12 * 3600  # seconds: a long session with its rehearsal, and no more
 
 
 def servers(urls: Iterable[str], secret: str, identity: str, now: float) -> list[ICEServer]:
-    """What a client needs to be relayed; `now` in Unix seconds. Empty without TURN servers."""
+    """Returns the TURN servers with temporary credentials (draft-uberti-behave-turn-rest-00).
+
+    The user name is expiry and identity, and the password its HMAC-SHA1 under the shared secret.
+    """
     listed = list(urls)
     if not listed:
         return []

@@ -62,7 +62,7 @@ def asks_json(content_type: str) -> bool:
 
 
 async def endpoint(request: Request) -> Response:
-    """Answers one call; every error becomes a Twirp error here and nowhere else."""
+    """Handles one RoomService call, converting every error to a Twirp error response."""
     is_json = asks_json(request.headers.get("content-type", ""))
     try:
         engine = cast("Engine", request.app.state.engine)
@@ -85,7 +85,7 @@ async def endpoint(request: Request) -> Response:
 
 
 def serialised(answer: Message, is_json: bool) -> tuple[bytes, str]:
-    """An answer's body and its content type."""
+    """Serialises a response as JSON or protobuf; returns its bytes and content type."""
     if is_json:
         text = json_format.MessageToJson(
             answer, preserving_proto_field_name=True, always_print_fields_with_no_presence=True
@@ -103,7 +103,7 @@ def error_body(code: str, text: str) -> bytes:
 
 
 def authenticated(keys: Mapping[str, str], header: str) -> Grants:
-    """The grants of a caller's Authorization header. Raises CallFailed (unauthenticated)."""
+    """Verifies an Authorization header and returns its grants. Raises CallFailed."""
     scheme, _, token = header.partition(" ")
     if scheme.lower() != "bearer":
         raise CallFailed("unauthenticated", "permissions denied")
@@ -130,7 +130,7 @@ async def _body(request: Request) -> bytes:
 
 
 def parse(kind: type[Message], body: bytes, is_json: bool) -> Message:
-    """Raises CallFailed (malformed)."""
+    """Parses a JSON or protobuf request body. Raises CallFailed (malformed)."""
     message = kind()
     try:
         if is_json:

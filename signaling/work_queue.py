@@ -46,7 +46,7 @@ class WorkQueue:
             self._waiting.popleft()
 
     async def wait_turn(self) -> None:
-        """Returns when it is the caller's turn."""
+        """Waits until all work that was queued earlier has run."""
         turn = asyncio.get_running_loop().create_future()
         self.add(lambda: None if turn.done() else turn.set_result(None))
         await turn

@@ -11,7 +11,7 @@ FRAME_SAMPLES = (480, 960, 1920, 2880) * 3 + (480, 960) * 2 + (120, 240, 480, 96
 
 
 def frame_samples(packet: bytes) -> int:
-    """The duration of each frame of a packet."""
+    """Returns the duration of each frame of an Opus packet, in samples at 48 kHz."""
     return FRAME_SAMPLES[packet[0] >> 3]
 
 
@@ -20,9 +20,10 @@ def is_stereo(packet: bytes) -> bool:
 
 
 def concealed(packet: bytes, room: int) -> bytes | None:
-    """An empty packet of 20 ms or else 10 ms, to fill a pause of `room` samples after `packet`;
-    None if the pause is shorter. Decoders play comfort noise or silence for it (RFC 6716 §2.1.9,
-    §3.1)."""
+    """Builds an empty 20 or 10 ms packet to fill a pause of `room` samples; None if shorter.
+
+    Decoders play comfort noise or silence for it (RFC 6716 §2.1.9, §3.1).
+    """
     if room < 480:
         return None
     config, long = packet[0] >> 3, room >= 960
@@ -36,30 +37,30 @@ def concealed(packet: bytes, room: int) -> bytes | None:
 
 
 def samples(packet: bytes) -> int | None:
-    """Length of a packet at 48 kHz, or None if it breaks one of the rules R1 to R7."""
+    """Returns an Opus packet's duration in samples, or None if invalid (RFC 6716 R1 to R7)."""
     if not packet:
         return None
-    each = frame_samples(packet)
+    per_frame = frame_samples(packet)
     match packet[0] & 3:
         case 0:
-            return each if len(packet) - 1 <= MAX_FRAME else None
+            return per_frame if len(packet) - 1 <= MAX_FRAME else None
         case 1:
             body = len(packet) - 1
-            return 2 * each if body % 2 == 0 and body // 2 <= MAX_FRAME else None
+            return 2 * per_frame if body % 2 == 0 and body // 2 <= MAX_FRAME else None
         case 2:
             sized = _read_length(packet, 1)
             if sized is None or sum(sized) > len(packet):
                 return None
-            return 2 * each if len(packet) - sum(sized) <= MAX_FRAME else None
+            return 2 * per_frame if len(packet) - sum(sized) <= MAX_FRAME else None
         case _:
-            return _many(packet, each)
+            return _code3_samples(packet, per_frame)
 
 
-def _many(packet: bytes, each: int) -> int | None:
+def _code3_samples(packet: bytes, per_frame: int) -> int | None:
     if len(packet) < 2:
         return None
     count = packet[1] & 0x3F
-    if count == 0 or count * each > MAX_SAMPLES:
+    if count == 0 or count * per_frame > MAX_SAMPLES:
         return None
     at, padding = 2, 0
     if packet[1] & 0x40:
@@ -80,14 +81,14 @@ def _many(packet: bytes, each: int) -> int | None:
                 return None
             at, used = sized[0], used + sized[1]
         last = end - at - used
-        return count * each if 0 <= last <= MAX_FRAME else None
+        return count * per_frame if 0 <= last <= MAX_FRAME else None
     body = end - at
     valid = body >= 0 and body % count == 0 and body // count <= MAX_FRAME
-    return count * each if valid else None
+    return count * per_frame if valid else None
 
 
 def _read_length(packet: bytes, at: int) -> tuple[int, int] | None:
-    """A frame length at `at` (§3.2.1): the index after it, and the length."""
+    """Reads the frame length at offset `at` (§3.2.1); returns (next offset, length)."""
     if at >= len(packet):
         return None
     first = packet[at]
@@ -104,7 +105,7 @@ def joinable(packet: bytes) -> bool:
 
 
 def join(packets: Sequence[bytes]) -> bytes:
-    """One code 3 packet (§3.2.5) of joinable ones with the same first byte, 120 ms at most."""
+    """Joins single-frame Opus packets with the same first byte, up to 120 ms (§3.2.5)."""
     if len(packets) == 1:
         return packets[0]
     frames = [packet[1:] for packet in packets]

@@ -18,7 +18,7 @@ SECOND = 1_000_000_000  # in nanoseconds
 
 
 class SenderReport(NamedTuple):
-    """`ntp` is the 64-bit NTP time, `rtp` the timestamp of that same instant."""
+    """An RTCP sender report: a 64-bit NTP time and the RTP timestamp of the same instant."""
 
     ssrc: int
     ntp: int
@@ -44,14 +44,14 @@ class Nack:
 
 @dataclass(frozen=True, slots=True)
 class KeyframeRequest:
-    """PLI or FIR."""
+    """An RTCP request for a keyframe: PLI or FIR."""
 
     ssrc: int
 
 
 @dataclass(frozen=True, slots=True)
 class Estimate:
-    """REMB: what the receiver believes it can take, in bit/s."""
+    """An RTCP REMB message: the receiver's bandwidth estimate in bit/s."""
 
     bitrate: int
 
@@ -66,8 +66,8 @@ Item = SenderReport | Report | Nack | KeyframeRequest | Estimate | TransportFeed
 
 
 def parse(data: bytes) -> list[Item]:
-    """What a compound packet says, up to the first malformed part."""
-    found: list[Item] = []
+    """Parses a compound RTCP packet, stopping at the first malformed part."""
+    items: list[Item] = []
     at, size = 0, len(data)
     while at + 4 <= size:
         first, kind, words = HEAD(data, at)
@@ -76,28 +76,28 @@ def parse(data: bytes) -> list[Item]:
             break
         count = first & 31
         if kind == RR and words >= 1:
-            _reports(found, data, at + 8, end, count)
+            _reports(items, data, at + 8, end, count)
         elif kind == RTPFB and words >= 2:
             if count == TWCC:
-                found.append(TransportFeedback(data[at + 4 : end]))
+                items.append(TransportFeedback(data[at + 4 : end]))
             elif count == NACK:
-                found.append(_nack(data[at + 4 : end]))
+                items.append(_nack(data[at + 4 : end]))
         elif kind == SR and words >= 6:
-            found.append(SenderReport(*CLOCK(data, at + 4)))
-            _reports(found, data, at + 28, end, count)
+            items.append(SenderReport(*CLOCK(data, at + 4)))
+            _reports(items, data, at + 28, end, count)
         elif kind == PSFB and words >= 2:
-            found.extend(_payload_feedback(count, data[at + 4 : end]))
+            items.extend(_payload_feedback(count, data[at + 4 : end]))
         at = end
-    return found
+    return items
 
 
-def _reports(found: list[Item], data: bytes, begin: int, end: int, count: int) -> None:
+def _reports(items: list[Item], data: bytes, begin: int, end: int, count: int) -> None:
     for at in range(begin, min(end - 23, begin + 24 * count), 24):
         ssrc, loss, _highest, jitter, last, delay = BLOCK(data, at)
         total = loss & 0xFFFFFF
         if total & 0x800000:
             total -= 1 << 24
-        found.append(Report(ssrc, (loss >> 24) / 256, total, jitter, last, delay / 65536))
+        items.append(Report(ssrc, (loss >> 24) / 256, total, jitter, last, delay / 65536))
 
 
 def _nack(body: bytes) -> Nack:
@@ -122,13 +122,13 @@ def _payload_feedback(count: int, body: bytes) -> Iterator[Item]:
 
 
 def ntp_from_ns(ns: int) -> int:
-    """64-bit NTP time of Unix nanoseconds."""
+    """Converts Unix nanoseconds to 64-bit NTP time."""
     seconds, rest = divmod(ns, SECOND)
     return (seconds + NTP_EPOCH) << 32 | (rest << 32) // SECOND
 
 
 def ns_from_ntp(ntp: int) -> int:
-    """Unix nanoseconds of a 64-bit NTP time."""
+    """Converts 64-bit NTP time to Unix nanoseconds."""
     return ((ntp >> 32) - NTP_EPOCH) * SECOND + ((ntp & 0xFFFFFFFF) * SECOND >> 32)
 
 
@@ -150,7 +150,7 @@ def remb(sender: int, bitrate: int, ssrcs: Iterable[int]) -> bytes:
 
 
 def nack(sender: int, ssrc: int, seqs: Iterable[int]) -> bytes:
-    """A generic NACK for 16-bit sequence numbers given in ascending (wrapping) order."""
+    """Builds a generic NACK for 16-bit sequence numbers in ascending (wrapping) order."""
     body = struct.pack("!II", sender, ssrc)
     first, mask = -1, 0
     for seq in seqs:
@@ -172,7 +172,7 @@ def sender_report(ssrc: int, ntp: int, rtp: int, packets: int, octets: int) -> b
 
 
 def receiver_report(sender: int, blocks: Iterable[bytes]) -> bytes:
-    """A receiver report of up to 31 blocks made by `report_block`."""
+    """Builds a receiver report from up to 31 blocks made by `report_block`."""
     parts = list(blocks)
     return _packet(len(parts), RR, struct.pack("!I", sender) + b"".join(parts))
 

@@ -28,7 +28,7 @@ NO_EXTENSIONS: dict[int, bytes] = {}
 @dataclass(slots=True)
 class Packet:
     """One RTP packet; `seq` and `timestamp` are as on the wire, padding is stripped. `marker` is
-    0x80 or 0; `arrival_ns` is for whoever knows it."""
+    0x80 or 0; `arrival_ns` is 0 unless the receiver sets it."""
 
     payload_type: int
     marker: int
@@ -41,7 +41,7 @@ class Packet:
 
 
 def parse(data: bytes) -> Packet | None:
-    """The packet in `data`, or None if it is malformed."""
+    """Parses an RTP packet; returns None if it is malformed."""
     size = len(data)
     if size < 12:
         return None
@@ -73,7 +73,7 @@ def parse(data: bytes) -> Packet | None:
 
 
 def _one_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
-    found: dict[int, bytes] = {}
+    extensions: dict[int, bytes] = {}
     while at < end:
         head = data[at]
         at += 1
@@ -84,13 +84,13 @@ def _one_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
         after = at + (head & 15) + 1
         if after > end:
             break
-        found[head >> 4] = data[at:after]
+        extensions[head >> 4] = data[at:after]
         at = after
-    return found
+    return extensions
 
 
 def _two_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
-    found: dict[int, bytes] = {}
+    extensions: dict[int, bytes] = {}
     while at < end:
         number = data[at]
         at += 1
@@ -101,13 +101,13 @@ def _two_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
         after = at + 1 + data[at]
         if after > end:
             break
-        found[number] = data[at + 1 : after]
+        extensions[number] = data[at + 1 : after]
         at = after
-    return found
+    return extensions
 
 
 def extension_block(items: Iterable[tuple[int, bytes]]) -> bytes:
-    """Header extensions as they stand on the wire; two-byte form only when one needs it."""
+    """Serialises RTP header extensions, in the two-byte form only if one needs it."""
     items = list(items)
     if not items:
         return b""
@@ -122,7 +122,7 @@ def extension_block(items: Iterable[tuple[int, bytes]]) -> bytes:
 
 
 def build(packet: Packet) -> bytes:
-    """The wire form of a packet."""
+    """Serialises an RTP packet."""
     block = extension_block(packet.extensions.items())
     first = 0x90 if block else 0x80
     head = HEADER.pack(
@@ -132,7 +132,7 @@ def build(packet: Packet) -> bytes:
 
 
 def unwrap_rtx(packet: Packet, ssrc: int, payload_type: int) -> Packet | None:
-    """The original packet inside a retransmission (RFC 4588 §4); None for probing padding."""
+    """Extracts the original packet from a retransmission (RFC 4588 §4); None for padding."""
     if len(packet.payload) <= 2:
         return None
     seq = int.from_bytes(packet.payload[:2], "big")
@@ -148,13 +148,13 @@ def unwrap_rtx(packet: Packet, ssrc: int, payload_type: int) -> Packet | None:
 
 
 def audio_level(packet: Packet, number: int) -> int | None:
-    """The loudness in -dBov (RFC 6464) from the extension of this number; 0: it is not sent."""
+    """Returns the audio level in -dBov (RFC 6464) from extension `number`, or None."""
     value = packet.extensions.get(number) if number else None
     return value[0] & 0x7F if value else None
 
 
 def unwrap(value: int, reference: int, bits: int = 16) -> int:
-    """The extended number closest to `reference` whose low bits are `value`."""
+    """Extends a wrapped counter to the number nearest `reference` with the same low bits."""
     span = 1 << bits
     delta = (value - reference) & (span - 1)
     return reference + (delta - span if delta >= span >> 1 else delta)

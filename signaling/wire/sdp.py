@@ -72,7 +72,7 @@ class Description:
     bundle: list[str] = field(default_factory=list)
 
     def transport(self) -> Section:
-        """A section that says how to reach and know the other side. Raises MalformedMessage."""
+        """Returns the first section with ICE and DTLS parameters. Raises MalformedMessage."""
         for section in self.sections:
             if section.ufrag and section.fingerprints:
                 return section
@@ -81,7 +81,7 @@ class Description:
 
 @dataclass(frozen=True, slots=True)
 class Transport:
-    """What our side of one transport puts into every section."""
+    """Our ICE credentials, DTLS fingerprint and candidates, as written into SDP."""
 
     ufrag: str
     password: str
@@ -100,9 +100,7 @@ class Transport:
 
 
 def parse(text: str, bounded: bool = True) -> Description:
-    """Reads an offer or answer, `bounded` in size unless it comes from whom we trust.
-
-    Raises MalformedMessage for anything that makes no sense."""
+    """Parses an SDP offer or answer, with size limits if `bounded`. Raises MalformedMessage."""
     if bounded and len(text) > MAX_SIZE:
         raise MalformedMessage("SDP is too long")
     session = Section("session", "")
@@ -149,8 +147,8 @@ def _section(value: str) -> Section:
     return section
 
 
-def _require_few(listed: Sized, most: int = MAX_LINES) -> None:
-    if len(listed) >= most:
+def _require_few(listed: Sized, limit: int = MAX_LINES) -> None:
+    if len(listed) >= limit:
         raise MalformedMessage("too many lines of one kind in a section")
 
 
@@ -275,7 +273,7 @@ def _media_lines(section: Section) -> Iterable[str]:
 
 
 def write(description: Description, session: int, version: int, candidates: Iterable[str]) -> str:
-    """The text of a description; the ICE candidates go into the first section of the bundle."""
+    """Serialises SDP, with the ICE candidates in the first section of the bundle."""
     lines = ["v=0", f"o=- {session} {version} IN IP4 0.0.0.0", "s=-", "t=0 0"]
     if description.ice_lite:
         lines.append("a=ice-lite")

@@ -1,2 +1,1 @@
-"""Multi-process mode: a control process owns the public port, and workers carry the rooms'
-media."""
+"""Multi-process mode: a control process owns the public port, and workers carry the media."""

@@ -1,8 +1,4 @@
-"""The acceptor of the public port: accepts connections, terminates TLS, limits pending ones.
-
-A connection is pending until it is handed to a worker or closed. When there are too many, the
-oldest is closed, so that slow clients cannot lock others out.
-"""
+"""The acceptor of the public port: accepts connections, terminates TLS, limits pending ones."""
 
 from __future__ import annotations
 
@@ -25,7 +21,10 @@ Serve = Callable[[socket.socket], Awaitable[None]]
 
 
 class Acceptor:
-    """Calls `serve` with each connection as a plain, non-blocking socket, which it then owns."""
+    """Accepts connections, terminates TLS, and passes each to `serve` as a plain socket.
+
+    When too many await a worker, the oldest is closed, so that slow clients lock nobody out.
+    """
 
     def __init__(self, serve: Serve, tls: ssl.SSLContext | None) -> None:
         self._serve, self._tls = serve, tls
@@ -33,7 +32,7 @@ class Acceptor:
         self._pumps: set[asyncio.Task[None]] = set()
 
     async def accept(self, listening: socket.socket) -> None:
-        """Takes connections until it is cancelled."""
+        """Accepts connections until it is cancelled."""
         loop = asyncio.get_running_loop()
         listening.setblocking(False)
         while True:
@@ -72,7 +71,7 @@ class Acceptor:
             connection.close()
 
     async def _unwrapped(self, connection: socket.socket, tls: ssl.SSLContext) -> socket.socket:
-        """One end of a socket pair whose other end is pumped to and from the TLS connection."""
+        """Terminates TLS and returns a plain socket that is proxied to the connection."""
         loop = asyncio.get_running_loop()
         reader = asyncio.StreamReader(CHUNK)
         protocol = asyncio.StreamReaderProtocol(reader)
@@ -101,7 +100,7 @@ async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> Non
 
 
 async def linger(connection: socket.socket) -> None:
-    """A lingering close: lets a client that is still sending read the refusal."""
+    """Half-closes and drains a connection, so that a sending client can read the refusal."""
     loop = asyncio.get_running_loop()
     with contextlib.suppress(OSError, TimeoutError):
         connection.shutdown(socket.SHUT_WR)

@@ -17,7 +17,7 @@ MAX_MESSAGE = 160 << 10  # bytes; a socket pair carries at least this by default
 
 @dataclass(frozen=True, slots=True)
 class Ready:
-    """A worker's ports are open; `cpu` is the processor time that took, in seconds."""
+    """A worker's message that its ports are open, with the CPU seconds used so far."""
 
     pid: int
     cpu: float
@@ -33,7 +33,7 @@ class Ready:
 
 
 def pair() -> tuple[socket.socket, socket.socket]:
-    """The two ends of a channel; both keep message boundaries and do not block."""
+    """Creates a non-blocking socket pair that keeps message boundaries."""
     ends = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     for end in ends:
         end.setblocking(False)
@@ -41,7 +41,7 @@ def pair() -> tuple[socket.socket, socket.socket]:
 
 
 def send(channel: socket.socket, kind: bytes, body: bytes, descriptor: int | None = None) -> None:
-    """Raises OSError if the other end is gone or does not keep up."""
+    """Sends a message with an optional descriptor. Raises OSError if the peer is gone or slow."""
     if descriptor is None:
         channel.send(kind + body)
     else:
@@ -49,7 +49,7 @@ def send(channel: socket.socket, kind: bytes, body: bytes, descriptor: int | Non
 
 
 def receive(channel: socket.socket) -> tuple[bytes, bytes, socket.socket | None]:
-    """Kind, body and connection of the next message; the kind is empty at the end.
+    """Reads the next message as (kind, payload, connection); the kind is empty at EOF.
 
     Raises BlockingIOError if there is none.
     """

@@ -97,7 +97,7 @@ class Control:
         self._room_service = RoomService(pool, self._keys)
 
     async def handle(self, connection: socket.socket) -> None:
-        """Answers requests until one is a socket for a worker, or there are no more."""
+        """Answers a connection's requests until it ends or is handed to a worker."""
         incoming = HttpConnection(connection)
         with connection:
             try:
@@ -114,7 +114,7 @@ class Control:
     async def _answer(
         self, request: Request, incoming: HttpConnection, connection: socket.socket
     ) -> Response | None:
-        """None if the connection is a worker's now."""
+        """Routes one request; returns None if its connection was handed to a worker."""
         path = request.path
         if request.method == "OPTIONS":
             return Response(200, headers=PREFLIGHT)
@@ -156,7 +156,7 @@ class Control:
         return None
 
     def _validate(self, request: Request) -> Response:
-        """Tells a client why its socket was refused."""
+        """Checks a join token over HTTP, so that a client can learn why its socket was refused."""
         try:
             room = self._authorise(request.token)
         except Denied as error:
@@ -166,7 +166,7 @@ class Control:
         return Response(200, b"success")
 
     def _authorise(self, token: str) -> str:
-        """The room that the token's holder may join. Raises Denied."""
+        """Verifies a join token and returns its room's name. Raises Denied."""
         grants = tokens.join_grants(token, self._keys, time.time())
         if self._pool.store.revocations.cover(grants):
             raise Denied("token has been revoked")
@@ -189,11 +189,11 @@ class Control:
             ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._pool.placement)),
             ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
-        return metrics.merged(pages) + "".join(metrics.gauge(*each) for each in own)
+        return metrics.merged(pages) + "".join(metrics.gauge(*sample) for sample in own)
 
 
 def _address(connection: socket.socket) -> str:
-    """The peer's address; empty if TLS was terminated here or the peer is gone."""
+    """Returns the client's IP address; "" if TLS was terminated here or it has gone."""
     try:
         name = connection.getpeername()
     except OSError:

@@ -1,5 +1,4 @@
-"""The fork server: a process that has loaded the engine and only forks workers, so they start at
-once.
+"""The fork server: a process that preloads the engine and forks workers, which start at once.
 
 The control process cannot fork them itself, because it runs an event loop. Starting each one afresh
 would take half a second, and its own memory for the same code. The kernel ends the fork server with
@@ -26,24 +25,23 @@ Work = Callable[[int, socket.socket], None]
 
 
 class ForkServer:
-    """The control process's side. It must be made before there are threads or event loops."""
+    """Starts the fork server and requests workers from it. Create it before threads or loops."""
 
     def __init__(self, config: MediaConfig, not_for_workers: list[socket.socket]) -> None:
-        self._link, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+        self._link, child_end = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         parent = os.getpid()
         self.pid = os.fork()
         if self.pid:
-            theirs.close()
+            child_end.close()
             return
-        _in_child(lambda: _serve_forks(config, theirs, [self._link, *not_for_workers]), parent)
+        _in_child(lambda: _serve_forks(config, child_end, [self._link, *not_for_workers]), parent)
 
     def fork(self, index: int) -> socket.socket:
-        """Forks worker `index`; returns our end of its channel. Raises OSError if the server
-        died."""
-        ours, theirs = channel.pair()
-        with theirs:
-            socket.send_fds(self._link, [str(index).encode()], [theirs.fileno()])
-        return ours
+        """Forks a worker and returns its channel. Raises OSError if the fork server has died."""
+        control_end, worker_end = channel.pair()
+        with worker_end:
+            socket.send_fds(self._link, [str(index).encode()], [worker_end.fileno()])
+        return control_end
 
     def close(self) -> None:
         """Ends the fork server, and with it any worker that still runs."""
@@ -67,15 +65,15 @@ def _serve_forks(config: MediaConfig, link: socket.socket, to_close: list[socket
         data, descriptors, _, _ = socket.recv_fds(link, 64, 1)
         if not data:
             return
-        with socket.socket(fileno=descriptors[0]) as theirs:
+        with socket.socket(fileno=descriptors[0]) as worker_end:
             if os.fork() == 0:
                 link.close()
                 os.setsid()  # else Linux gives all workers one process's share (autogroup)
-                _in_child(lambda: work(config, int(data), theirs), fork_server)  # noqa: B023
+                _in_child(lambda: work(config, int(data), worker_end), fork_server)  # noqa: B023
 
 
 def _in_child(task: Callable[[], None], parent: int) -> NoReturn:
-    """Does the task as a process that ends with its parent, and never returns into its code."""
+    """Runs the task in a forked child that dies with its parent, then exits the process."""
     status = 1
     try:
         _die_with(parent)
@@ -95,7 +93,7 @@ def _in_child(task: Callable[[], None], parent: int) -> NoReturn:
 
 
 def _die_with(parent: int) -> None:
-    """Linux only; elsewhere closed channels say that the parent is gone."""
+    """Has Linux kill this process when its parent dies; elsewhere a closed channel shows it."""
     if sys.platform == "linux":
         ctypes.CDLL(None, use_errno=True).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
         if os.getppid() != parent:

@@ -1,7 +1,6 @@
-"""A minimal HTTP/1.1 server and client on plain sockets, with size and time limits, for the control
-process.
+"""The control process's acceptor and minimal HTTP/1.1 server and client, with limits.
 
-Only h11 parses; what a WebSocket's head was made of is kept, because a worker reads it again.
+h11 does all parsing. A WebSocket request's raw bytes are kept, because a worker rereads them.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ IDLE_SECONDS = 15.0  # that a connection may stay open for another request
 
 
 class BadRequest(Exception):
-    """Not HTTP, or more of it than we take; `status` answers it."""
+    """A malformed, slow or oversized HTTP request, with the status to answer it with."""
 
     def __init__(self, status: int, text: str) -> None:
         super().__init__(text)
@@ -57,7 +56,7 @@ class Response:
 
 
 class HttpConnection:
-    """The requests of one connection, one after the other."""
+    """The server side of one HTTP connection: reads requests and sends responses in turn."""
 
     def __init__(self, sock: socket.socket) -> None:
         self._sock = sock
@@ -66,7 +65,7 @@ class HttpConnection:
         self._first = True
 
     async def head(self) -> Request | None:
-        """The next request; None when the client has no more. Raises BadRequest."""
+        """Reads the next request's headers; None if the client is done. Raises BadRequest."""
         patience = REQUEST_SECONDS if self._first else IDLE_SECONDS
         self._first = False
         try:
@@ -84,7 +83,7 @@ class HttpConnection:
         return Request(event.method.decode("ascii"), target.path, query, headers, bytes(self._raw))
 
     async def body(self) -> bytes:
-        """The rest of the request. Raises BadRequest."""
+        """Reads the request body. Raises BadRequest."""
         body = bytearray()
         if self._http.they_are_waiting_for_100_continue:
             go = h11.InformationalResponse(status_code=100, headers=[])
@@ -102,7 +101,7 @@ class HttpConnection:
         return bytes(body)
 
     async def answer(self, answer: Response) -> bool:
-        """Sends it. Whether the connection can take another request."""
+        """Sends a response; returns whether the connection can take another request."""
         headers = [
             ("Content-Length", str(len(answer.body))),
             ("Content-Type", answer.content_type),
@@ -151,7 +150,7 @@ async def send_request(
     body: bytes,
     seconds: float,
 ) -> Response:
-    """One request to a worker over `sock`, which is closed. Raises OSError or TimeoutError."""
+    """Sends one request to a worker and closes `sock`. Raises OSError or TimeoutError."""
     loop = asyncio.get_running_loop()
     http = h11.Connection(h11.CLIENT)
     lines = [("Host", "worker"), ("Connection", "close"), ("Content-Length", str(len(body)))]

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 
 def merged(pages: Mapping[int, str]) -> str:
-    """Prometheus text pages by worker, as one with a label `worker`."""
+    """Merges the workers' Prometheus pages, adding a `worker` label to each sample."""
     comments: dict[str, list[str]] = {}
     samples: dict[str, list[str]] = {}
     for index, page in sorted(pages.items()):
@@ -21,7 +21,7 @@ def merged(pages: Mapping[int, str]) -> str:
                 bare, _, labels = name.partition("{")
                 labelled = f'{bare}{{worker="{index}"' + (f",{labels}" if labels else "}")
                 samples.setdefault(bare, []).append(f"{labelled} {value}")
-    lines = [line for name, found in samples.items() for line in [*comments.get(name, ()), *found]]
+    lines = [line for name, rows in samples.items() for line in [*comments.get(name, ()), *rows]]
     return "\n".join(lines) + "\n"
 
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass, field
 
-SETTLED = 5.0  # a room placed so lately may not exist yet, so that nobody can say it has ended
+SETTLED = 5.0  # a room placed this recently may not exist yet, so it does not count as ended
 ROOM_ALLOWANCE = 0.1  # of a core, until a new room's own load shows
-STARTS_WITHIN = 5.0  # a worker just forked is trusted that long to come up; what it gets waits
+STARTS_WITHIN = 5.0  # a new worker gets rooms for this long before it is ready; requests wait
 FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # before forking a worker that keeps dying
 STEADY = 10.0  # a worker that lived this long is forked again at once
 
@@ -50,7 +50,7 @@ class _Placed:
 
 
 class Placement:
-    """Rooms and worker slots. The caller forks the workers and reports what became of them."""
+    """Assigns rooms to worker slots. The caller forks the workers and reports their state."""
 
     def __init__(self, workers: int) -> None:
         self.slots = [WorkerSlot(index) for index in range(workers)]
@@ -68,7 +68,7 @@ class Placement:
         return placed.index if placed else None
 
     def place(self, room: str, now: float) -> int | None:
-        """The room's worker; a new room gets the least loaded. None if nobody serves."""
+        """Returns a room's worker, the least loaded for a new room; None if none is usable."""
         placed = self._rooms.get(room)
         if placed is None:
             slots = [slot for slot in self.slots if slot.usable(now)]
@@ -78,10 +78,10 @@ class Placement:
             # Small differences of load say nothing; then the number of rooms decides.
             best = min(
                 slots,
-                key=lambda s: (
-                    round(s.expected(now) / ROOM_ALLOWANCE),
-                    count.get(s.index, 0),
-                    s.index,
+                key=lambda slot: (
+                    round(slot.expected(now) / ROOM_ALLOWANCE),
+                    count.get(slot.index, 0),
+                    slot.index,
                 ),
             )
             best.fresh.append(now)
@@ -90,10 +90,10 @@ class Placement:
         return placed.index
 
     def _counts(self) -> dict[int, int]:
-        found: dict[int, int] = {}
+        counts: dict[int, int] = {}
         for placed in self._rooms.values():
-            found[placed.index] = found.get(placed.index, 0) + 1
-        return found
+            counts[placed.index] = counts.get(placed.index, 0) + 1
+        return counts
 
     def started(self, index: int, now: float) -> None:
         slot = self.slots[index]
@@ -103,7 +103,7 @@ class Placement:
         self.slots[index].serving = True
 
     def lost(self, index: int, now: float) -> tuple[list[str], float]:
-        """A worker has died: the rooms that now have none, and when to fork another."""
+        """Records a worker's death; returns its rooms and the time at which to restart it."""
         slot = self.slots[index]
         slot.failures = 0 if now - slot.started > STEADY else slot.failures + 1
         slot.started, slot.serving = -1.0, False
@@ -113,7 +113,7 @@ class Placement:
         return rooms, now + slot.backoff
 
     def reported(self, index: int, load: float, rooms: Collection[str], asked: float) -> list[str]:
-        """What a worker said of itself when asked; the rooms that have ended."""
+        """Records a worker's health report; removes and returns the rooms that have ended."""
         self.slots[index].load = load
         here = [(room, p) for room, p in self._rooms.items() if p.index == index]
         ended = [r for r, p in here if r not in rooms and p.used < asked - SETTLED]

@@ -1,5 +1,7 @@
-"""The worker pool: forks workers, runs their health checks, restarts them and routes rooms to
-them."""
+"""The worker pool: forks, checks and restarts workers, and assigns rooms to them.
+
+A room stays on its worker until the worker reports that it has ended, or is lost.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +28,7 @@ STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 
 
 class WorkerPool:
-    """Call `start`, then `of_room` and `place` for every request, and `stop` at the end."""
+    """Runs the worker processes, restarts failed ones and finds the worker for each room."""
 
     def __init__(self, workers: int, fork_server: ForkServer) -> None:
         self.placement = Placement(workers)
@@ -41,7 +43,7 @@ class WorkerPool:
         self._ended = asyncio.Event()
 
     async def start(self) -> None:
-        """Returns when a worker serves. Raises LocalError if none can."""
+        """Forks the workers and waits until one is ready. Raises LocalError if none starts."""
         for slot in self.placement.slots:
             self._fork(slot.index)
         await self._settled.wait()
@@ -79,14 +81,14 @@ class WorkerPool:
         return [self._workers[slot.index] for slot in self.placement.slots if slot.usable(now)]
 
     def of_room(self, room: str) -> WorkerHandle | None:
-        """The room's worker; for a room that does not exist, any that can say so."""
+        """Returns the room's worker, or any usable worker if the room does not exist."""
         index = self.placement.owner(room)
         if index is not None:
             return self._workers.get(index)
         return next(iter(self.usable), None)
 
     def place(self, room: str) -> WorkerHandle | None:
-        """The worker where the room is, or is from now on. None if nobody serves."""
+        """Returns the room's worker, assigning one if needed; None if no worker is usable."""
         known = self.placement.owner(room) is not None
         index = self.placement.place(room, time.monotonic())
         worker = self._workers.get(index) if index is not None else None
@@ -121,13 +123,13 @@ class WorkerPool:
                 self._ended.set()
             return
         now = time.monotonic()
-        rooms, again = self.placement.lost(worker.index, now)
+        rooms, restart_at = self.placement.lost(worker.index, now)
         self.restarts += 1
         log.error("worker %d ended with %d rooms", worker.index, len(rooms))
-        if again <= now:
+        if restart_at <= now:
             self._fork(worker.index)
         else:
-            asyncio.get_running_loop().call_later(again - now, self._fork_later, worker.index)
+            asyncio.get_running_loop().call_later(restart_at - now, self._fork_later, worker.index)
         for room in rooms:
             if self.store.was_created(room):
                 with contextlib.suppress(OSError):  # that worker has just died, too
@@ -152,11 +154,11 @@ class WorkerPool:
                 log.exception("the workers could not be looked after")
 
     async def _health_check(self, worker: WorkerHandle) -> None:
-        asked = time.monotonic()
+        asked_at = time.monotonic()
         try:
             answer = await worker.send_request("GET", "/load")
-            said = json.loads(answer.body)
-            cpu, rooms = float(said["cpu"]), set(said["rooms"])
+            report = json.loads(answer.body)
+            cpu, rooms = float(report["cpu"]), set(report["rooms"])
         except (OSError, TimeoutError, ValueError, KeyError):
             if time.monotonic() - worker.heard > STUCK_AFTER:
                 log.error("worker %d does not answer and is replaced", worker.index)
@@ -164,7 +166,7 @@ class WorkerPool:
             return
         if self._workers.get(worker.index) is not worker:
             return
-        load = (cpu - worker.cpu) / max(asked - worker.heard, HEALTH_CHECK_INTERVAL / 2)
-        worker.cpu, worker.heard, worker.overloaded = cpu, asked, said["overload"]
-        for room in self.placement.reported(worker.index, load, rooms, asked):
+        load = (cpu - worker.cpu) / max(asked_at - worker.heard, HEALTH_CHECK_INTERVAL / 2)
+        worker.cpu, worker.heard, worker.overloaded = cpu, asked_at, report["overload"]
+        for room in self.placement.reported(worker.index, load, rooms, asked_at):
             self.store.forget(room)

@@ -15,7 +15,7 @@ PERMISSIONS_PER_MESSAGE = 200  # keeps a snapshot far below the channel's messag
 
 
 class RoomStore:
-    """Rooms made or changed by RoomService, rights changed by it, tokens revoked by it."""
+    """RoomService's rooms, permission changes and revocations, kept to restore a lost worker."""
 
     def __init__(self) -> None:
         self.revocations = Revocations()
@@ -23,7 +23,7 @@ class RoomStore:
         self._created: dict[str, CreateRoomRequest] = {}
 
     def created(self, info: RoomInfo) -> None:
-        """RoomService has made this room, or changed its metadata."""
+        """Stores the settings of a room that RoomService has created or changed."""
         self._created[info.name] = CreateRoomRequest(
             name=info.name,
             metadata=info.metadata,
@@ -36,12 +36,12 @@ class RoomStore:
         return room in self._created
 
     def forget(self, room: str) -> None:
-        """The room has ended. Revoked tokens stay revoked."""
+        """Drops an ended room's settings and permissions. Revoked tokens stay revoked."""
         self._created.pop(room, None)
         self.permissions.forget(room)
 
     def restored(self, room: str) -> Iterator[RoomSnapshot]:
-        """What a worker must know before people come to a room that another has lost."""
+        """Yields the snapshots with which a new worker restores a lost room."""
         people = list(self.permissions.of_room(room))
         created = self._created.get(room)
         if created is not None:

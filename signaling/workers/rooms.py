@@ -25,13 +25,13 @@ RETRY_DELAY = 0.05  # seconds in which the end of a worker is noticed and anothe
 
 
 class RoomService:
-    """Answers calls as one engine would, and keeps what must outlive a worker."""
+    """Proxies RoomService calls to the workers, and stores state that must outlive them."""
 
     def __init__(self, pool: WorkerPool, keys: Mapping[str, str]) -> None:
         self._pool, self._keys = pool, keys
 
     async def answer(self, name: str, request: Request, incoming: HttpConnection) -> Response:
-        """One call. Nothing of a body is read from a caller without a valid token."""
+        """Handles one RoomService call, reading the request body only after the token passes."""
         is_json = twirp.asks_json(request.headers.get("content-type", ""))
         try:
             method = twirp.METHODS.get(name) if request.method == "POST" else None
@@ -42,7 +42,7 @@ class RoomService:
             twirp.authorise(method, grants, call)
             bearer = request.headers["authorization"]
             if isinstance(call, pb.ListRoomsRequest):
-                found: Message = await self._list_rooms(call, bearer)
+                reply: Message = await self._list_rooms(call, bearer)
             else:
                 try:
                     answer = await self._at_worker(name, call, bearer)
@@ -52,12 +52,12 @@ class RoomService:
                     await asyncio.sleep(RETRY_DELAY)
                     answer = await self._at_worker(name, call, bearer)
                 if name == "RemoveParticipant" and answer.status == 404:
-                    self._note(name, call, None)  # one who is not there can be kept out, too
+                    self._note(name, call, None)  # an absent participant's token is revoked too
                 if answer.status != 200:
                     return answer
-                found = method.answer.FromString(answer.body)
-                self._note(name, call, found)
-            body, content_type = twirp.serialised(found, is_json)
+                reply = method.answer.FromString(answer.body)
+                self._note(name, call, reply)
+            body, content_type = twirp.serialised(reply, is_json)
             return Response(200, body, content_type)
         except CallFailed as error:
             code, text = error.code, str(error)
@@ -98,14 +98,14 @@ class RoomService:
                 merged.MergeFromString(answer.body)
         return merged
 
-    def _note(self, name: str, call: Any, found: Any) -> None:
-        """Keeps what a worker that takes the room over would have to know."""
+    def _note(self, name: str, call: Any, reply: Any) -> None:
+        """Stores a call's lasting effect, so that another worker can restore the room."""
         store = self._pool.store
         if name in ("CreateRoom", "UpdateRoomMetadata"):
-            store.created(found)
+            store.created(reply)
         elif name == "DeleteRoom":
             store.forget(call.room)
         elif name == "UpdateParticipant" and call.HasField("permission"):
-            store.permissions.set(call.room, call.identity, time.time(), found.permission)
+            store.permissions.set(call.room, call.identity, time.time(), reply.permission)
         elif name == "RemoveParticipant" and call.revoke_token_ts:
             store.revocations.add(call.room, call.identity, float(call.revoke_token_ts))

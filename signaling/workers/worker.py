@@ -30,7 +30,7 @@ log = logging.getLogger(__name__)
 
 
 def worker_config(config: MediaConfig, index: int) -> MediaConfig:
-    """The settings of one worker: its own media ports, and no TLS, which control ends."""
+    """Returns a worker's settings: its own media ports, and no TLS, which is ended earlier."""
     return replace(
         config,
         udp_port=config.udp_port + index if config.udp_port else 0,
@@ -51,7 +51,7 @@ def work(config: MediaConfig, index: int, link: socket.socket) -> None:
 
 
 class WorkerServer(Server):
-    """A server without a port of its own."""
+    """A uvicorn server that gets its connections from the control process, not from a port."""
 
     def __init__(self, config: uvicorn.Config, engine: Engine, link: socket.socket) -> None:
         super().__init__(config, engine)
@@ -103,7 +103,7 @@ class WorkerServer(Server):
 
 
 async def load(request: Request) -> Response:
-    """The health check: CPU time, rooms and overload, which the control process polls."""
+    """Answers the control process's health check with CPU time, rooms and overload."""
     engine = cast(Engine, request.app.state.engine)
     ago = engine.overload.ago(engine.clock())
     return JSONResponse({"cpu": time.process_time(), "rooms": list(engine.rooms), "overload": ago})
