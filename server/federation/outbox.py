@@ -118,7 +118,7 @@ def backoff_delay(attempts: int, random: float) -> float:
 
 
 def row_id(peer: Peer, kind: str, key: str) -> str:
-    """The id of a message's row. The key of a queued message is its row's id already."""
+    """Returns the id of a message's row. The key of a queued message is its row's id already."""
     if kind in store.QUEUED_KINDS:
         return key
     return hashlib.sha256(f"{peer.id}/{kind}/{key}".encode()).hexdigest()[:40]
@@ -228,7 +228,7 @@ class Outbox:
     def _entries(
         self, conn: Connection, kind: Kind[Any], peer_id: str | None
     ) -> tuple[list[_Entry], list[str]]:
-        """The pending messages, and the rows of failed ones that are no longer pending."""
+        """Returns the pending messages, and the rows of failed ones that are no longer pending."""
         entries, obsolete = [], list[str]()
         for peer in kind.receivers(conn):
             if peer_id not in (None, peer.id):

@@ -188,7 +188,7 @@ def queue(
 
 
 def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Difference]:
-    """The kind of message that copies the queued differences of a replica."""
+    """Returns the kind of message that copies the queued differences of a replica."""
 
     def pending(conn: Connection, peer: Peer) -> Sequence[Message[Difference]]:
         rows = outbox.waiting(conn, peer.id, replica.name)

@@ -46,7 +46,7 @@ class BlobMissing(Exception):
 
 
 def open_blobs(url: str) -> Blobs:
-    """The store for `file:///folder` or `s3://bucket/prefix` (AWS_* variables apply)."""
+    """Returns the store for `file:///folder` or `s3://bucket/prefix` (AWS_* variables apply)."""
     parts = urlsplit(url)
     if parts.scheme == "file":
         return LocalBlobs(Path(unquote(parts.path)))
@@ -129,7 +129,7 @@ def translate_os_errors() -> Iterator[None]:
 
 
 def _write(path: Path, data: bytes, anew: bool = True) -> None:
-    """Atomic write: temporary file, fsync, move into place, fsync of the folder."""
+    """Writes a file atomically: temporary file, fsync, rename, fsync of the folder."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     part = path.with_name(f".{path.name}.{secrets.token_hex(4)}")
     try:
@@ -317,7 +317,7 @@ async def _empty_stream() -> AsyncIterator[bytes]:
 
 
 def clamp_range(size: int, first: int, last: int | None) -> tuple[int, int]:
-    """The half-open range for the inclusive `first` to `last`, clamped to the file."""
+    """Returns the half-open range for the inclusive `first` to `last`, clamped to the file."""
     start = min(max(first, 0), size)
     end = size if last is None else min(last + 1, size)
     return start, max(start, end)

@@ -64,7 +64,7 @@ def begin(conn: Connection) -> None:
 
 
 def collect(conn: Connection) -> Change:
-    """What the transaction has changed since `begin`."""
+    """Returns the topics that the transaction has changed since `begin`."""
     return Change(frozenset(conn.info.pop(_NOTED, ())), current_writer.get())
 
 

@@ -86,7 +86,7 @@ def forget_changes(conn: Connection, peer_id: str, compared: Mapping[str, int]) 
 
 
 def is_unsettled(conn: Connection, peer_id: str, session_id: str, kinds: Collection[str]) -> bool:
-    """Whether the session waits for a comparison, or for a first attempt of one of those kinds."""
+    """Returns whether a session awaits a comparison, or the first send of one of these kinds."""
     marked = select(changed_subject).filter_by(peer_id=peer_id, subject=session_id)
     untried = select(outbox).filter_by(session_id=session_id, attempts=0)
     either = marked.exists() | untried.where(outbox.c.kind.in_(kinds)).exists()

@@ -6,7 +6,7 @@ from sqlalchemy import ColumnElement, String, bindparam, false
 
 
 def one_of(column: ColumnElement[str], values: Collection[str]) -> ColumnElement[bool]:
-    """`IN` for a list of any length.
+    """Returns an SQL `IN` condition that works for any number of values.
 
     SQLAlchemy quotes the values into the statement. As parameters they could exceed SQLite's
     limit, and PostgreSQL would reuse the plan of one list for another.

@@ -43,7 +43,7 @@ class Blobs(Protocol):
         ...
 
     async def list_folder(self, folder: str) -> list[str]:
-        """The names that start with `folder/`."""
+        """Returns the names that start with `folder/`."""
         ...
 
     async def check(self) -> None:
@@ -51,7 +51,7 @@ class Blobs(Protocol):
         ...
 
     def free_bytes(self) -> int | None:
-        """Free space in bytes, or None if the store cannot report it."""
+        """Returns the free space in bytes, or None if the store cannot report it."""
         ...
 
 

@@ -173,7 +173,7 @@ class Database:
 
 
 def transient_error_code(error: Exception) -> str | None:
-    """The refusal code for a transient database error, or None for a bug of ours."""
+    """Returns the refusal code for a transient database error, or None for a bug of ours."""
     original = getattr(error, "orig", None)
     if isinstance(original, sqlite3.Error):
         name = getattr(original, "sqlite_errorname", "")

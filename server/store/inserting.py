@@ -17,7 +17,7 @@ def insert_if_absent(conn: Connection, table: Table, *rows: Values) -> bool:
 
 
 def dialect_insert(dialect: str, table: Table) -> sqlite.Insert | postgresql.Insert:
-    """An INSERT that can take ON CONFLICT."""
+    """Returns an INSERT that can take ON CONFLICT."""
     return sqlite.insert(table) if dialect == "sqlite" else postgresql.insert(table)
 
 

@@ -34,5 +34,5 @@ def require_keys(conn: Connection, config: Config) -> None:
 
 
 def _database_may_exist(database: Database) -> bool:
-    """Whether the database may exist. Querying a missing SQLite file would create it."""
+    """Returns whether the database may exist. Querying a missing SQLite file would create it."""
     return not database.sqlite or Path(str(database.url.database)).exists()

@@ -53,7 +53,7 @@ def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = 
 
 
 def _starting_with(prefix: str) -> str:
-    """The LIKE pattern of all texts with this prefix."""
+    """Returns the LIKE pattern of all texts with this prefix."""
     return re.sub(r"[\\%_]", r"\\\g<0>", prefix) + "%"
 
 
@@ -65,7 +65,7 @@ def holders(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
 
 
 def is_held(conn: Connection, name: str) -> bool:
-    """Whether any process holds the lease now."""
+    """Returns whether any process holds the lease now."""
     now = database_now(conn)
     query = select(job_lease.c.name).where(job_lease.c.name == name, job_lease.c.expires_at > now)
     return conn.execute(query).first() is not None

@@ -8,7 +8,7 @@ from sqlalchemy import Connection, Table, exists, select
 def is_referenced(
     conn: Connection, table: Table, row_id: str, ignoring: Collection[Table] = ()
 ) -> bool:
-    """Whether a foreign key of any table but those in `ignoring` points to the row."""
+    """Returns whether a foreign key of any table but those in `ignoring` points to the row."""
     columns = (
         key.parent
         for other in table.metadata.tables.values()

@@ -24,7 +24,7 @@ def head() -> str:
 
 
 def current(conn: Connection) -> str | None:
-    """The database's version; None for an empty one."""
+    """Returns the database's version; None for an empty one."""
     if not inspect(conn).has_table(VERSION.name):
         return None
     version: str | None = conn.execute(select(VERSION.c.version_num)).scalar()

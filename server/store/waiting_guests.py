@@ -19,5 +19,5 @@ def renew(conn: Connection, guest: str, lasting: timedelta) -> None:
 
 
 def polling(conn: Connection) -> frozenset[str]:
-    """The guests of all sessions whose lease has not expired."""
+    """Returns the guests of all sessions whose lease has not expired."""
     return frozenset(leases.holders(conn, _PREFIX).values())

@@ -172,7 +172,7 @@ def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
 
 
 def _needs_confirming(conn: Connection, actor: Actor, member: MemberRow) -> bool:
-    """Whether somebody outside the cell could have chosen the account's password."""
+    """Returns whether somebody outside the cell could have chosen the account's password."""
     account_id, cell_id = member.named_account, member.cell_id
     if actor.account_id == account_id or not _has_password(conn, account_id):
         return False

@@ -23,7 +23,7 @@ def account_of(call: Call) -> str:
 
 
 def throttle_keys(call: Call) -> list[slow.Key]:
-    """The throttle keys that a failed attempt counts against."""
+    """Returns the throttle keys that a failed attempt counts against."""
     keys, account_id = call.services.keys, account_of(call)
     if call.principal.complete:
         return [slow.key(keys, slow.SIGN_IN, call.principal.sign_in_id or "")]

@@ -153,7 +153,7 @@ async def _consume_challenge(call: Call) -> bytes:
 
 
 def page_origin(call: Call) -> str:
-    """The page's origin. The request was accepted only from one of our own origins."""
+    """Returns the page's origin. The request was accepted only from one of our own origins."""
     return call.request.headers.get("origin") or call.services.config.public_url
 
 

@@ -147,7 +147,7 @@ async def issue_card(call: Call) -> models.Card:
 
 
 async def _account(call: Call, power: Power) -> AccountRow:
-    """The account of the member in the path. `prepare_grant` checks the power."""
+    """Returns the account of the member in the path. `prepare_grant` checks the power."""
 
     def read(conn: Connection) -> AccountRow:
         member = people.member_by_id(conn, call.path["member_id"])

@@ -67,7 +67,7 @@ def factor_choices(conn: Connection, account_id: str) -> list[FactorChoice]:
 
 
 def usable_factors(conn: Connection, account_id: str) -> list[FactorRow]:
-    """The factors that have a code left, or need none."""
+    """Returns the factors that have a code left, or need none."""
     return [row for row in factors.confirmed(conn, account_id) if _has_more(conn, row)]
 
 
@@ -109,7 +109,7 @@ def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) 
 def clock_is_off(
     conn: Connection, keys: Keyring, account_id: str, code: str, now: datetime
 ) -> bool:
-    """Whether the refused code comes from an authenticator app whose clock is minutes off."""
+    """Returns whether a refused code comes from an authenticator app with a wrong clock."""
     apps = [row for row in factors.confirmed(conn, account_id) if row.kind == "totp"]
     if waiting := factors.pending(conn, account_id, "totp"):
         apps.append(waiting)

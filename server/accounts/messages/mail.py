@@ -63,7 +63,7 @@ class Mail:
 
 
 def plain_mail(config: Config, message_id: str, to: str, subject: str, text: str) -> Mail:
-    """The mail of a queued message that has no calendar entry."""
+    """Builds the e-mail for a queued message that has no calendar invitation."""
     assert config.mail is not None
     header = f"<{message_id}@{config.mail.domain}>"
     return Mail(to=to, subject=subject, text=text, message_id=header, calendar=None)

@@ -127,7 +127,7 @@ def _member_mail(config: Config, message: AddressedMessage) -> Mail:
 
 
 def link_to(url: str, message: MessageRow) -> str:
-    """The link in a message: the session's page, its entrance or its documents to sign."""
+    """Returns the link in a message: the session's page, its entrance or its documents to sign."""
     page = {"soon": "/vao", "sign": "/ky"}.get(message.kind, "")
     return f"{url}/phien/{message.session_id}{page}"
 

@@ -68,7 +68,7 @@ def _fill_body(template: str, values: Mapping[str, str]) -> tuple[dict[str, str]
 def _fill_template(
     template: str, values: Mapping[str, str], escape: Callable[[str], str] = str
 ) -> str:
-    """Substitute in one pass, so that a text which itself holds “{number}” stays as it is."""
+    """Fills the placeholders in one pass, so that “{number}” inside a value is left alone."""
     return PLACEHOLDER.sub(lambda match: escape(values[match[1]]), template)
 
 

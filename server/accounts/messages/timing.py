@@ -30,7 +30,7 @@ def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
 
 
 def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
-    """Whether the message is no longer of use to its recipient."""
+    """Returns whether the message is no longer of use to its recipient."""
     match kind:
         case "day":  # superseded by the next reminder
             return now >= starts_at - SOON
@@ -41,5 +41,5 @@ def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
 
 
 def retry_backoff(due_at: datetime, now: datetime) -> timedelta:
-    """The delay before a retry: the time waited so far, from a minute to an hour."""
+    """Returns the delay before a retry: the time waited so far, from a minute to an hour."""
     return min(max(now - due_at, timedelta(minutes=1)), timedelta(hours=1))

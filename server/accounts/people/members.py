@@ -51,7 +51,7 @@ def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
 
 
 def _roster_roles(member: MemberRow, roles: Iterable[RoleRow]) -> dict[str, RoleRow]:
-    """The roles that a roster shows: those in the member's cell and in the root of the tree."""
+    """Returns the roles shown on a roster: those in the member's cell and in the root body."""
     return {
         row.role: row
         for row in roles
@@ -193,7 +193,7 @@ def change_member(
 def _switches_account(
     conn: Connection, actor: Actor, member: MemberRow, values: Mapping[str, Any]
 ) -> bool:
-    """Whether the entry's new number means another account, not a new number for the same one.
+    """Returns whether a member's new phone number links the entry to a different account.
 
     A leader can always empty the number of a waiting entry, so no other cell keeps a member out.
     """
@@ -207,7 +207,7 @@ def _switches_account(
 
 
 def _is_unused(conn: Connection, account_id: str) -> bool:
-    """Whether the account has never had a password, and has one entry and no role."""
+    """Returns whether the account has never had a password, and has one entry and no role."""
     account = accounts.by_id(conn, account_id)
     if account is None or account.password_hash or accounts.was_reset(conn, account_id):
         return False

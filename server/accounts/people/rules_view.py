@@ -138,7 +138,7 @@ def serialise_value(value: RuleValue) -> str:
 
 
 def parse_value(rule: Rule, text: str) -> RuleValue:
-    """The inverse of `serialise_value` for that rule. Raises ValueError."""
+    """Parses text from `serialise_value` as a value of this rule. Raises ValueError."""
     match rule.value:
         case _ if text == serialise_value(rule.value):
             return rule.value

@@ -136,7 +136,7 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue
 
 
 def _first_effective_day(actor: Actor, row: RulingRow) -> date:
-    """The first day, from today on, on which the ruling applies."""
+    """Returns the first day, from today on, on which the ruling applies."""
     return max(actor.today, row.effective_from)
 
 

@@ -70,7 +70,9 @@ class Comparison:
         database, peer_id = link.services.database, link.peer.id
         changed, page = await database.read(store.changed, peer_id, PAGE), list[str]()
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
-            queries = [shared.below(peer_id) for shared in {r.subjects for r in self.replicas}]
+            queries = [
+                shared.below(peer_id) for shared in {kind.subjects for kind in self.replicas}
+            ]
             page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
             progress = progress.after(page, PAGE)
         request = ComparisonRequest(

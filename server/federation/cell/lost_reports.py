@@ -36,7 +36,7 @@ log = structlog.get_logger()
 
 
 def known_review(report: SentReport) -> ReportStatus | None:
-    """The committee's last answer about the report, if the cell has fetched one."""
+    """Returns the committee's last answer about the report, if the cell has fetched one."""
     return ReportStatus.model_validate_json(report.body) if report.body else None
 
 

@@ -61,7 +61,7 @@ class _RecordSender(ABC, Generic[Record]):
 
     @abstractmethod
     def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-        """For each of the committee's cells, a value that changes with its record."""
+        """Returns, for each of the committee's cells, a stamp that changes with its record."""
 
     @abstractmethod
     def build(self, conn: Connection, cell_id: str) -> Record: ...

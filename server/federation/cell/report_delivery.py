@@ -63,7 +63,7 @@ def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Outbox
 
 
 def is_receipt_for(receipt: ReportReceipt, session_id: str | None, sha256: str, spki: str) -> bool:
-    """Whether the holder of `spki` has signed for this report and no other."""
+    """Returns whether the receipt is for exactly this report and signed with `spki`."""
     key = PublicKey.from_text(spki)
     if (receipt.session_id, receipt.sha256, receipt.key_id) != (session_id, sha256, key.key_id):
         return False

@@ -50,7 +50,7 @@ def package_blob(session_id: str, version: int = 1) -> str:
 
 
 def _version_name(session_id: str, version: int) -> str:
-    """Every version has its own files: a sealed report is never overwritten."""
+    """Returns a report version's file stem, so that a sealed report is never overwritten."""
     return session_id if version == 1 else f"{session_id}-v{version}"
 
 

@@ -172,8 +172,7 @@ class TreeMirror:
         return self.ours[remote_id]
 
     def _routed(self, remote: BodyAbove, parent_id: str) -> tuple[Level, str]:
-        """A new body's level and `peer_id`, such that its cells report to this committee and no
-        other cell's committee changes."""
+        """Returns a level and `peer_id` that route only a new body's cells to this committee."""
         level = next((name for name in LEVELS if name == remote.level), LEVELS[-1])
         if not self.to.witness:
             return level, ""

@@ -12,7 +12,7 @@ from server.store.federation import peers
 
 
 def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
-    """The bodies whose rulings bind the first of the chain, the highest first."""
+    """Returns the bodies whose rulings bind the first of the chain, the highest first."""
     above = book.binding_of(chain)
     return [*(above.bound_by if above else ()), *reversed(chain)]
 

@@ -217,7 +217,7 @@ async def void(call: Call[m.BoxRequest]) -> Done:
 
 
 def _subject(call: Call[Any]) -> tuple[str, str, str]:
-    """The installation, the session and the box that a request is about."""
+    """Returns the installation, the session and the box that a request is about."""
     return call.principal.peer_id or "", call.body.session_id, call.path["box"]
 
 
@@ -245,7 +245,7 @@ def _signed_part(conn: Connection, keys: Keyring, row: CommitteeBox) -> str:
 
 
 def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
-    """The rules of the body that oversees the cell, whatever rulings the cell has entered."""
+    """Returns the rules of the body that oversees the cell, ignoring the cell's own rulings."""
     peer_id, session_id, _ = _subject(call)
     session = peers.followed_row(conn, peer_id, session_id)
     assert session is not None

@@ -82,7 +82,7 @@ async def restore_ballots(call: Call[m.SentBallots]) -> Done:
 def _counted(
     package: ReportPackage, peer_id: str, session_id: str
 ) -> Iterator[tuple[str, tuple[str, datetime]]]:
-    """The hash of each ballot in a closed box of that session, with the box and its time."""
+    """Yields the hash of each ballot in a closed box of that session, with the box and its time."""
     boxes = set()
     for entry in entries_of(package):
         if entry.type not in ("box-requested", "box-closed"):

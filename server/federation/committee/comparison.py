@@ -29,7 +29,7 @@ async def answer_comparison(
 
     def list_held(conn: Connection, wanted: Collection[str]) -> dict[str, dict[str, list[str]]]:
         of_peer = cache(lambda shared: subjects.among(conn, shared.above(peer_id), wanted))
-        scopes = {r: Scope(call.services, peer_id, of_peer(r.subjects)) for r in replicas}
+        scopes = {kind: Scope(call.services, peer_id, of_peer(kind.subjects)) for kind in replicas}
         return {
             replica.name: inventory(replica.above(conn, scope)) if scope.subjects else {}
             for replica, scope in scopes.items()

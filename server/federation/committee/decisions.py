@@ -57,7 +57,7 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
 
 
 def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision | None:
-    """Returns the verified review of a report, or None if it predates signing or its key is lost.
+    """Returns a report's verified review; None if it predates signing or its key is lost.
 
     A missing or invalid signature counts as "not decided".
     """

@@ -65,7 +65,7 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
 
 
 def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
-    """The kinds of dispatch that the peer's release would refuse."""
+    """Returns the kinds of dispatch that the peer's release would refuse."""
     return {kind for kind, needs in LATER_KINDS.items() if not has_announced(conn, peer_id, needs)}
 
 

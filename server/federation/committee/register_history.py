@@ -78,7 +78,7 @@ def read_steps(rows: Sequence[RegisterEntryRow]) -> list[Step]:
 
 
 def is_intact(rows: Sequence[RegisterEntryRow], keys: Sequence[PublicKey]) -> bool:
-    """Whether one of `keys` signed each entry, for this cell and after the entry before it."""
+    """Returns whether all register entries are signed by one of `keys` and form a hash chain."""
     try:
         for n, row in enumerate(rows):
             entry = RegisterEntry.model_validate_json(row.body)

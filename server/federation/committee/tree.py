@@ -67,7 +67,7 @@ def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: 
 
 
 def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str, tuple[str, date]]:
-    """The present body of each of the peer's placed cells, and since when it is there."""
+    """Returns the present body of each of the peer's placed cells, and since when it is there."""
     placed = {}
     for (_, cell_id), periods in cell_periods(conn, peer_id).items():
         if period := period_on(periods, today):

@@ -40,7 +40,7 @@ class WitnessedLog:
         return amended[-1] if amended else self.convened.roster
 
     def device_key(self, person: str, device: str, seq: int) -> PublicKey | None:
-        """That person's key, if it was certified before entry `seq` and not revoked by then."""
+        """Returns a person's device key if it was certified and unrevoked before entry `seq`."""
         key = None
         for entry in self.events:
             if entry.seq >= seq:

@@ -36,7 +36,7 @@ def require_none_above(conn: Connection, other_than: str) -> None:
 
 
 def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
-    """The body, if it exists and no other installation serves it. Raises BadInput or Conflict."""
+    """Returns the body. Raises BadInput if unknown, or Conflict if another peer serves it."""
     if body_id != tree.root and body_id not in tree.parents:
         raise BadInput("peer_body_unknown")
     for upper in tree.chain(body_id):

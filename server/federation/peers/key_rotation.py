@@ -176,7 +176,7 @@ def _notify_administrators(
 
 
 def key_rotation_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
-    """The outbox kind that sends our key rotations to every peer that lacks our current key."""
+    """Returns the outbox kind that sends our key rotations to peers that lack our current key."""
     keys = services.keys
 
     def receivers(conn: Connection) -> Sequence[Peer]:

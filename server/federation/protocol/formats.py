@@ -24,7 +24,7 @@ class Formats(Model):
     entry_types: list[Name] = Field(max_length=1000)
 
     def lacks(self, needed: "Formats") -> list[str]:
-        """The formats and entry types in `needed` that this release cannot judge."""
+        """Returns the formats and entry types in `needed` that this release cannot judge."""
         later = [
             f"{name} {version}"
             for name, version in needed.versions.items()

@@ -16,7 +16,7 @@ def has_access_entry(conn: Connection, session_id: str, seq: int, digest: str) -
 
 
 def reaches_access_head(conn: Connection, session_id: str) -> bool:
-    """Whether the access log still has the entry that was last written to it."""
+    """Returns whether the access log still has the entry that was last written to it."""
     head = conn.execute(select(access_head).filter_by(session_id=session_id)).first()
     return head is None or has_access_entry(conn, session_id, head.seq, head.head)
 

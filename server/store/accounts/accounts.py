@@ -50,7 +50,7 @@ def cell_name(conn: Connection, cell_id: str) -> str | None:
 
 
 def count_administrators(conn: Connection) -> int:
-    """How many administrators can sign in."""
+    """Returns how many administrators can sign in."""
     query = (
         select(func.count())
         .select_from(role.join(account, account.c.id == role.c.account_id))
@@ -111,7 +111,7 @@ def request_reset(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def was_reset(conn: Connection, account_id: str) -> bool:
-    """Whether two people have ever reset this account's password and factors."""
+    """Returns whether two people have ever reset this account's password and factors."""
     done = select(reset.c.id).where(
         reset.c.account_id == account_id, reset.c.approved_at.is_not(None)
     )

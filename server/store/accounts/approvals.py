@@ -102,7 +102,7 @@ def active_holders(conn: Connection, roles: Collection[str], cell_id: str | None
 
 
 def active_members(conn: Connection, cell_id: str) -> set[str]:
-    """Current members who have a password and were summoned to a session."""
+    """Returns the accounts of a cell's members who have a password and were ever summoned."""
     summoned = exists().where(summons.c.member_id == member.c.id, summons.c.sent_at.is_not(None))
     here = member.c.cell_id == cell_id, member.c.left_at.is_(None), summoned
     return _with_password(conn, select(member.c.account_id).where(*here))
@@ -128,7 +128,7 @@ def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
 
 
 def reset_was_requested(conn: Connection, account_id: str) -> bool:
-    """Whether anybody has ever vouched for a reset of the account, approved or not."""
+    """Returns whether anybody has ever vouched for a reset of the account, approved or not."""
     requests = select(reset.c.id).filter_by(account_id=account_id)
     return conn.execute(requests.limit(1)).first() is not None
 

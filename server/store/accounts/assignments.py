@@ -63,7 +63,7 @@ def officers_by_body(conn: Connection, tree: Tree) -> dict[str, dict[str, str]]:
 
 
 def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
-    """The officers assigned to the cell; without any, all officers of its body."""
+    """Returns the officers assigned to the cell; without any, all officers of its body."""
     named = assigned(conn, today, cell).get(cell)
     return named or officers_of(conn, body_of_cell(conn, cell, today), today)
 

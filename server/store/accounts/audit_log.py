@@ -46,7 +46,7 @@ def entries_since(conn: Connection, when: datetime) -> Sequence[AccessLineRow]:
 
 
 def reported_by(conn: Connection, peer_id: str) -> set[str]:
-    """The sessions of which that installation sent a report."""
+    """Returns the sessions of which that installation sent a report."""
     return set(conn.execute(select(inbox.c.session_id).where(inbox.c.peer_id == peer_id)).scalars())
 
 

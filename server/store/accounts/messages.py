@@ -57,7 +57,7 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
 
 
 def next_due_at(conn: Connection, way: str) -> datetime | None:
-    """When the next unsent message of this channel is due."""
+    """Returns when the next unsent message of this channel is due."""
     pending = message.c.state.in_(("waiting", "sending"))
     query = select(func.min(message.c.next_try_at)).where(pending, message.c.way == way)
     return conn.execute(query).scalar()
@@ -148,7 +148,7 @@ def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
 
 
 def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
-    """The start time that this person was last sent on this channel."""
+    """Returns the start time that this person was last sent on this channel."""
     query = select(message.c.starts_at).where(
         message.c.session_id == like.session_id,
         message.c.member_id == like.member_id,
@@ -159,7 +159,7 @@ def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
 
 
 def coming_sessions_of(conn: Connection, member_id: str, now: datetime) -> dict[str, datetime]:
-    """By id, the start of each session still ahead to which this member is summoned."""
+    """Returns the start time, by id, of each upcoming session that the member is summoned to."""
     query = (
         select(session.c.id, session.c.starts_at)
         .join(summons, summons.c.session_id == session.c.id)
@@ -191,7 +191,7 @@ def requeue_unknown(
 
 
 def latest_notifications(conn: Connection, session_id: str) -> Sequence[MemberMessage]:
-    """Each member's latest notification about the session, by e-mail and by SMS.
+    """Returns each member's latest notification about the session, by e-mail and by SMS.
 
     A push does not count: its service accepts it even for a phone that will never show it.
     """

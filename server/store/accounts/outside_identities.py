@@ -34,7 +34,7 @@ def unlink(conn: Connection, account_id: str, now: datetime) -> bool:
 
 
 def sign_ins_through(conn: Connection, account_id: str) -> Sequence[str]:
-    """The ids of the account's sign-ins that began at a provider and were not revoked."""
+    """Returns the ids of the account's sign-ins that began at a provider and were not revoked."""
     query = select(sign_in.c.id).where(
         sign_in.c.account_id == account_id,
         sign_in.c.sso_issuer != "",

@@ -94,7 +94,7 @@ def delete_cell(conn: Connection, cell_id: str) -> None:
 
 
 def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
-    """Every member the cell ever had, former ones too."""
+    """Returns every member the cell ever had, former ones too."""
     return fetch_all(conn, MemberWithFactor, _members().where(member.c.cell_id == cell_id))
 
 
@@ -143,7 +143,7 @@ _DELETED_WITH_MEMBER = (notice_recipient, message, record_reading)
 
 
 def member_has_history(conn: Connection, row: MemberRow) -> bool:
-    """Whether the member was ever summoned, or their account is more than an unused invitation."""
+    """Returns whether other records refer to the member, or their account has been used."""
     if is_referenced(conn, member, row.id, _DELETED_WITH_MEMBER):
         return True
     if row.account_id is None:
@@ -173,7 +173,7 @@ def delete_member(conn: Connection, row: MemberRow) -> None:
 
 
 def members_of_account(conn: Connection, account_id: str) -> Sequence[MemberRow]:
-    """Current memberships of one account, in any cell."""
+    """Returns an account's current memberships in all cells."""
     query = select(member).where(member.c.account_id == account_id, CURRENT)
     return fetch_all(conn, MemberRow, query)
 
@@ -200,7 +200,7 @@ def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
 
 
 def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:
-    """The roles held now in a body that is not the root."""
+    """Returns the roles held now in a body that is not the root."""
     query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
     return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 

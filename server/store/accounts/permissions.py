@@ -159,7 +159,7 @@ def session_relation(conn: Connection, session_id: str, account_id: str) -> Sess
 
 
 def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) -> bool | None:
-    """Whether the account holds a part of that box's key. None when the log has no such box."""
+    """Returns whether the account is on a ballot box's counting board; None if no such box."""
     for _, _, body in sorted(fetch_grouped(conn, _BOX_REQUESTS, [session_id])[session_id]):
         if box in body and (request := json.loads(body)["data"])["box"] == box:
             summoned = conn.execute(_SUMMONED, {"sessions": [session_id], "keys": [account_id]})
@@ -168,7 +168,7 @@ def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) ->
 
 
 def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool:
-    """Whether the account was on the session's roster, has left the cell, and may still sign."""
+    """Returns whether a summoned member who has left the cell may still sign for the session."""
     query = (
         select(summons.c.person)
         .join(member, member.c.id == summons.c.member_id)
@@ -180,7 +180,7 @@ def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool
 
 
 def former_signers(conn: Connection, account_id: str) -> list[str]:
-    """The account's memberships that have ended and may still sign."""
+    """Returns the account's memberships that have ended and may still sign."""
     query = select(member.c.id).where(member.c.account_id == account_id, ~_STAYS, MAY_SIGN)
     return list(conn.execute(query).scalars())
 
@@ -194,7 +194,7 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 
 def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
-    """The refusal code if the person was removed (final) or is barred, else ""."""
+    """Returns the refusal code if the person was removed (final) or is barred, else ""."""
     return _exclusion(fetch_grouped(conn, _EXCLUSION_EVENTS, [session_id])[session_id], person)
 
 

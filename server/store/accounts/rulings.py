@@ -32,7 +32,7 @@ _OF_BODY = _STANDING.where(ruling.c.body_id == bindparam("body"))
 
 
 def rules_on(conn: Connection, day: date, body_id: str | None = None) -> RuleSet:
-    """The rules of that body, or else of the installation, on a day in Vietnam's calendar."""
+    """Returns the rules in force on a day (in Vietnam) for a body, by default the root."""
     return RuleBook(conn).of_body(body_id, day)
 
 
@@ -95,7 +95,7 @@ class RuleBook:
         return self.of_body(self._tree.body_of(cell, held_on), day)
 
     def levels(self, body_id: str | None, day: date) -> list[Level]:
-        """The bodies whose rulings reach this one, the highest first and itself last."""
+        """Returns the bodies whose rulings reach this one, the highest first and itself last."""
         chain = self._tree.chain(body_id, day)
         binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
         above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))

@@ -61,7 +61,7 @@ def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
 def bodies_overseen(
     conn: Connection, tree: Tree, account_id: str, role: str = "officer"
 ) -> tuple[frozenset[str], frozenset[str]]:
-    """The account's own bodies and those below them, each with all that were merged into it."""
+    """Returns the account's own bodies and those below them, including merged predecessors."""
     tops = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, role)}
     chains = {body_id: tree.chain(tree.heir(body_id)) for body_id in {*tree.bodies, tree.root}}
     return (

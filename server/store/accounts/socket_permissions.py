@@ -15,7 +15,7 @@ PermissionSnapshot = tuple[object, ...]
 def permission_snapshots(
     conn: Connection, sign_in_ids: Iterable[str], now: datetime
 ) -> dict[str, PermissionSnapshot]:
-    """A snapshot of each active sign-in: token, factor times, roles and memberships.
+    """Returns a snapshot of each active sign-in: token, factor times, roles and memberships.
 
     Two equal snapshots mean that nothing was granted or revoked between them. A revoked,
     expired or disabled sign-in has none.

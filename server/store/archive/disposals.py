@@ -52,14 +52,14 @@ def on_hold(conn: Connection, peer_id: str) -> list[str]:
 
 
 def without_documents(conn: Connection, peer_id: str) -> list[str]:
-    """Sessions of that installation whose lesser documents were destroyed here."""
+    """Returns the peer's sessions whose disposable documents were destroyed here."""
     of_peer = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
     query = select(disposal.c.session_id).filter_by(kind="documents")
     return list(conn.execute(query.where(of_peer, disposal.c.destroyed.is_not(None))).scalars())
 
 
 def is_held(conn: Connection, session_id: str) -> bool:
-    """Whether anything of that session is under a legal hold here."""
+    """Returns whether anything of that session is under a legal hold here."""
     holds = (
         select(table.c.session_id).filter_by(session_id=session_id).where(table.c.hold.is_not(None))
         for table in (disposal, kept_recording)

@@ -51,7 +51,7 @@ def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
 
 
 def last_parents(conn: Connection) -> dict[str, str]:
-    """The parent that each ended body had last."""
+    """Returns the parent that each ended body had last."""
     query = (
         select(*body_parent.c["body_id", "parent_id"])
         .join(body, body.c.id == body_parent.c.body_id)
@@ -65,7 +65,7 @@ def manages_cell(conn: Connection, account_id: str | None, cell: Cell, day: date
 
 
 def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
-    """(role, body) for each role that the account holds in a body."""
+    """Returns (role, body id) for each of the account's officer and administrator roles."""
     query = select(role.c.role, ROLE_BODY).where(
         role.c.account_id == account_id, role.c.role.in_(STAFF), role.c.ended_at.is_(None)
     )
@@ -75,7 +75,7 @@ def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
 def staff_of(
     conn: Connection, roles: Collection[str], bodies: Collection[str], *, active: bool = False
 ) -> set[str]:
-    """The accounts that hold one of the roles in one of the bodies. `active`: with a password."""
+    """Returns the accounts with these roles in these bodies; if `active`, with a password."""
     query = (
         select(account.c.id)
         .join(role, role.c.account_id == account.c.id)
@@ -86,12 +86,12 @@ def staff_of(
 
 
 def administrators_over(conn: Connection, tree: Tree, body_id: str) -> set[str]:
-    """The administrators of the installation, of this body and of those above it."""
+    """Returns the administrators of the installation, of this body and of those above it."""
     return staff_of(conn, ADMINISTRATORS, tree.chain(body_id))
 
 
 def has_bodies(conn: Connection) -> bool:
-    """Whether there is, or was, a body below the root."""
+    """Returns whether there is, or was, a body below the root."""
     return conn.scalar(select(body_parent.c.body_id).limit(1)) is not None
 
 
@@ -137,7 +137,7 @@ def staff_in(conn: Connection, bodies: Collection[str]) -> list[StaffRoleHeld]:
 
 
 def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
-    """A subquery for the members of these bodies' cells, and for their staff."""
+    """Returns a subquery for the members of these bodies' cells, and for their staff."""
     placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=member.c.cell_id)
     body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
     staff = select(role.c.account_id).where(role.c.role.in_(STAFF), ROLE_BODY.in_(bodies))

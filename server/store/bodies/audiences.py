@@ -12,7 +12,7 @@ from server.store.tables.main import role
 
 
 def leaders_and_administrators(conn: Connection, bodies: Collection[str], day: date) -> list[str]:
-    """The leaders of these bodies' cells, their administrators, and the installation's."""
+    """Returns the leaders of these bodies' cells, their administrators, and the installation's."""
     placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=role.c.cell_id)
     body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
     concerned = (

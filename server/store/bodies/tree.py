@@ -31,7 +31,7 @@ OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "
 
 
 def own_body(conn: Connection) -> str:
-    """The id of the root, which is the installation's id."""
+    """Returns the id of the root, which is the installation's id."""
     return str(conn.scalar(select(OWN_BODY)))
 
 
@@ -70,7 +70,7 @@ def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
 
 
 def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[str]:
-    """The bodies in which the account holds this role. A role without a body is the root's."""
+    """Returns the bodies in which the account holds this role. No body means the root."""
     query = select(func.coalesce(role.c.body_id, OWN_BODY)).where(
         role.c.account_id == account_id, role.c.role == name, role.c.ended_at.is_(None)
     )

@@ -40,7 +40,7 @@ def changes_of_body(conn: Connection, body_id: str) -> list[TreeChange]:
 
 
 def cell_moves(conn: Connection) -> dict[Cell, list[TreeChange]]:
-    """The moves of each cell that has any, the newest first."""
+    """Returns the moves of each cell that has any, the newest first."""
     moves: dict[Cell, list[TreeChange]] = {}
     for move in _changes(conn, tree_change.c.kind == "cell_moved"):
         moves.setdefault((move.peer_id, move.cell_id), []).append(move)
@@ -66,7 +66,7 @@ def _changes(conn: Connection, which: ColumnElement[bool]) -> list[TreeChange]:
 
 
 def names_on(conn: Connection, day: date) -> dict[str, str]:
-    """The name that each body had on that day."""
+    """Returns the name that each body had on that day."""
     names = {row.id: row.name for row in conn.execute(select(*body.c["id", "name"]))}
     return names | {row.body_id: row.former_name for row in renamings(conn) if row.day > day}
 

@@ -60,7 +60,7 @@ def drop_uncounted(conn: Connection, before: datetime) -> None:
 
 
 def sessions(conn: Connection) -> dict[str, datetime]:
-    """The sessions that have counted ballots, each with the time of its last one."""
+    """Returns the sessions that have counted ballots, each with the time of its last one."""
     query = select(c.session_id, func.max(c.received_at)).where(c.counted).group_by(c.session_id)
     return {row[0]: row[1] for row in conn.execute(query)}
 

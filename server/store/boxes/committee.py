@@ -77,7 +77,7 @@ def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> lis
 
 
 def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
-    """How many counted ballots there are of each session that this peer has reported."""
+    """Returns how many counted ballots there are of each session that this peer has reported."""
     counted = (box_ballot.c.session_id == inbox.c.session_id) & box_ballot.c.counted
     query = (
         select(inbox.c.session_id, func.count(box_ballot.c.hash).label("held"))

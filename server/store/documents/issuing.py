@@ -157,7 +157,7 @@ def sessions_of(conn: Connection, member_id: str) -> list[tuple[str, str, int]]:
 
 
 def held_office(conn: Connection, session_id: str, person: str) -> bool:
-    """Whether the person may have chaired the session, kept its minutes or corrected its report."""
+    """Returns whether the person may have chaired, minuted or corrected the session."""
     same = (event_payload.c.session_id == event.c.session_id) & (event_payload.c.seq == event.c.seq)
     types = ("opened", "secretary-named", "chair-handed", "chair-taken", "report-corrected")
     query = (

@@ -18,13 +18,13 @@ _ENDED = [stage.value for stage in ENDED]
 
 
 def running(conn: Connection, committee_id: str | None = None) -> Sequence[str]:
-    """Sessions that are open now."""
+    """Returns the ids of the running sessions, optionally only those for one committee."""
     query = select(session.c.id).where(session.c.stage.in_(_RUNNING), may_be_bound_to(committee_id))
     return conn.execute(query).scalars().all()
 
 
 def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]:
-    """Sessions that were opened and have ended, and whose newest report is not acknowledged."""
+    """Returns the opened and ended sessions whose newest report is not acknowledged."""
     done = (
         select(func.count())
         .where(

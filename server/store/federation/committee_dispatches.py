@@ -27,7 +27,7 @@ def received(conn: Connection, since: datetime | None, **having: str) -> list[En
 
 
 def count_undelivered(conn: Connection, peer_ids: Collection[str]) -> dict[str, int]:
-    """How many of our dispatches each of these lower committees has signed no receipt for."""
+    """Counts, per lower committee, our dispatches that it has not acknowledged."""
     other = dispatch.alias()
     receipt = exists().where(other.c.about == dispatch.c.id, other.c.kind == "receipt")
     query = select(dispatch.c.peer_id, func.count()).where(

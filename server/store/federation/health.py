@@ -46,7 +46,7 @@ def contacts(conn: Connection) -> Sequence[PeerContact]:
 
 
 def silent_since(conn: Connection, since: datetime) -> tuple[str, ...]:
-    """The names of the peers that poll, and have not done so since then.
+    """Returns the names of the peers that poll, and have not done so since then.
 
     Release 0.1.0 calls only around a session, so its silence means nothing.
     """

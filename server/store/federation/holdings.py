@@ -68,7 +68,7 @@ def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[Sent
 
 
 def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
-    """The state of each of the peer's reports, by its SHA-256."""
+    """Returns the state of each of the peer's reports, by its SHA-256."""
     former = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
     returned = dict.fromkeys(former, "returned")
     newest = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
@@ -91,7 +91,7 @@ def received_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def last_schedules(conn: Connection, peer_id: str, sessions: Ids) -> dict[str, dict[str, Any]]:
-    """By session, the newest schedule that was delivered."""
+    """Returns the newest schedule delivered to the peer for each session."""
     sent = outbox.c.peer_id == peer_id, outbox.c.kind == "schedule", outbox.c.state != "waiting"
     bodies = [
         {"seq": 1} | json.loads(row.body)
@@ -177,7 +177,7 @@ def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 
 def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    """The recordings whose manifest has arrived. The handover requests their other files."""
+    """Lists the recordings whose manifest has arrived. The handover fetches their other files."""
     destroyed, col = destroyed_recordings(conn, sessions), handed_file.c
     manifests = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.

@@ -35,7 +35,7 @@ def keys_of(conn: Connection, peer_id: str, session_id: str) -> Sequence[KeyDire
 
 
 def reused_key_ids(conn: Connection, peer_id: str, session_id: str) -> frozenset[str]:
-    """Those of this session's key ids that another session has also reported."""
+    """Returns the session's device key ids that were also reported for another session."""
     here = select(key_directory.c.key_id).where(
         key_directory.c.peer_id == peer_id, key_directory.c.session_id == session_id
     )

@@ -75,7 +75,7 @@ def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
 
 
 def failing(conn: Connection) -> list[TitledMessage]:
-    """Messages whose last attempt failed, the oldest first, each with its session's title."""
+    """Returns the messages whose last attempt failed, oldest first, with session titles."""
     query = (
         select(outbox, session.c.title)
         .outerjoin(session, session.c.id == outbox.c.session_id)
@@ -99,13 +99,13 @@ def errors(conn: Connection, kind: str, session_id: str | None = None) -> dict[s
 
 
 def waiting_since(conn: Connection) -> datetime | None:
-    """When the oldest report or schedule that has not been delivered was queued."""
+    """Returns when the oldest report or schedule that has not been delivered was queued."""
     query = select(func.min(outbox.c.created_at)).where(_WAITING, outbox.c.kind.in_(QUEUED_KINDS))
     return conn.execute(query).scalar()
 
 
 def count_faults(conn: Connection) -> int:
-    """How many messages cannot be sent because of a fault on this side."""
+    """Returns how many messages cannot be sent because of a fault on this side."""
     return conn.execute(select(func.count()).where(_WAITING, outbox.c.fault)).scalar_one()
 
 

@@ -48,7 +48,7 @@ def replace_key(
 
 
 def is_key_known(conn: Connection, key_id: str) -> bool:
-    """Whether any installation has, or had, that key."""
+    """Returns whether any installation has, or had, that key."""
     has = exists().where(peer.c.key_id == key_id)
     had = exists().where(former_key.c.key_id == key_id)
     return bool(conn.execute(select(or_(has, had))).scalar())
@@ -63,7 +63,7 @@ def keys_of(conn: Connection, peer_id: str) -> list[str]:
 
 
 def rotations(conn: Connection, peer_id: str) -> Sequence[str]:
-    """The signed changes of that installation's key, in JSON, the oldest first."""
+    """Returns the signed changes of that installation's key, in JSON, the oldest first."""
     query = select(former_key.c.rotation).where(
         former_key.c.peer_id == peer_id, former_key.c.rotation != ""
     )

@@ -96,7 +96,7 @@ def committees(conn: Connection) -> Sequence[PeerRow]:
 
 
 def higher_committees(conn: Connection) -> Sequence[PeerRow]:
-    """The committee that this committee reports to, if any. A cells' installation has none."""
+    """Returns the committee that this committee reports to. Empty at a cells' installation."""
     return [row for row in committees_above(conn) if not row.witness]
 
 
@@ -186,7 +186,7 @@ def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow
 
 
 def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
-    """Whether another installation has sent a status or a report of that session."""
+    """Returns whether another installation has sent a status or a report of that session."""
     announced, reported = (
         exists().where(table.c.session_id == session_id, table.c.peer_id != peer_id)
         for table in (followed, inbox)
@@ -251,7 +251,7 @@ def all_followed(conn: Connection, since: datetime, scope: AccessScope) -> Seque
 def hashes(
     conn: Connection, peer_id: str, session_id: str, first: int, last: int
 ) -> dict[int, str]:
-    """The hashes of the entries we have countersigned, by seq."""
+    """Returns the hashes of the entries we have countersigned, by seq."""
     params = {"peer": peer_id, "session": session_id, "first": first, "last": last}
     return {row.seq: row.hash for row in conn.execute(_HASHES, params)}
 
@@ -271,7 +271,7 @@ def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
 
 
 def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> list[str]:
-    """The results reported during the session, if its report has different ones."""
+    """Returns the results reported during the session, if its report has different ones."""
     row = conn.execute(
         select(followed.c.status).where(
             followed.c.peer_id == peer_id, followed.c.session_id == session_id
@@ -353,7 +353,7 @@ def received(conn: Connection, session_id: str) -> ReceivedReport | None:
 
 
 def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:
-    """Reports that came since then, with the sender's address and the session's status."""
+    """Returns the reports received since then, with their sender and the session's status."""
     on = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     query = (
         select(inbox, *_SENDER, followed.c.status)
@@ -371,7 +371,7 @@ def lock_receipts(conn: Connection) -> None:
 
 
 def next_number(conn: Connection) -> int:
-    """The next running number of receipts. Take it after `lock_receipts`."""
+    """Returns the next running number of receipts. Take it after `lock_receipts`."""
     last = conn.execute(select(func.max(inbox.c.number))).scalar()
     return int(last or 0) + 1
 
@@ -395,7 +395,7 @@ def save_returned_report(conn: Connection, row: InboxRow) -> None:
 
 
 def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[InboxFormerRow]:
-    """Returned reports of that session, the oldest first."""
+    """Returns a session's earlier reports that were sent back for correction, oldest first."""
     query = select(inbox_former).where(
         inbox_former.c.peer_id == peer_id, inbox_former.c.session_id == session_id
     )

@@ -110,7 +110,7 @@ def _settled(conn: Connection) -> set[str]:
 
 
 def unsettled_with(conn: Connection, peer_id: str) -> list[Restore]:
-    """The restores that this committee has not answered yet."""
+    """Returns the restores that this committee has not answered yet."""
     unsettled = own(conn, UNSETTLED)
     return [] if unsettled and peer_id in _settled(conn) else unsettled
 
@@ -154,7 +154,7 @@ def mark_recording_returned(
 
 
 def missing_files(conn: Connection, session_id: str) -> set[str]:
-    """The files of a recording that a restore lost and the committee could not return."""
+    """Returns the files of a recording that a restore lost and the committee could not return."""
     query = select(recovered_session.c.missing_files).filter_by(session_id=session_id)
     return set(conn.scalar(query) or ())
 
@@ -199,7 +199,7 @@ def reports_changed_since(conn: Connection, peer_id: str, since: datetime) -> li
 
 
 def cells_certificates(conn: Connection, peer_id: str) -> list[str]:
-    """The certificates under which that installation destroyed recordings, as JSON."""
+    """Returns the certificates under which that installation destroyed recordings, as JSON."""
     sent = kept_recording.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
     rows = conn.execute(select(kept_recording.c.cells_certificate).where(sent)).scalars()
     return [certificate for certificate in rows if certificate]

@@ -40,13 +40,13 @@ def is_cell_of(conn: Connection, peer_id: str, cell_id: str, day: date) -> bool:
 
 
 def bodies_of_cells(conn: Connection, day: date, root: str) -> dict[str, str]:
-    """Every cell's body, by the cell's id."""
+    """Returns every cell's body, by the cell's id."""
     query = select(cell.c.id, cell_body.c.body_id).outerjoin(cell_body, _placed(cell.c.id, day))
     return {cell_id: body_id or root for cell_id, body_id in conn.execute(query)}
 
 
 def committees_of_cells(conn: Connection, day: date) -> dict[str, str | None]:
-    """The id of every cell's committee, by the cell's id."""
+    """Returns the id of every cell's committee, by the cell's id."""
     routing = routing_on(conn, day)
     committee_of, bodies = (
         cache(routing.committee_of),
@@ -56,7 +56,7 @@ def committees_of_cells(conn: Connection, day: date) -> dict[str, str | None]:
 
 
 def count_unclear_cells(conn: Connection, day: date) -> int:
-    """How many cells report to nobody although a committee is paired."""
+    """Returns how many cells report to nobody although a committee is paired."""
     if not peers.committees(conn):
         return 0
     return sum(to is None for to in committees_of_cells(conn, day).values())
@@ -73,7 +73,7 @@ def reports_to(conn: Connection, peer_id: str, day: date) -> ColumnElement[bool]
 
 
 def cell_names(conn: Connection, peer_id: str, day: date) -> dict[str, str]:
-    """The cells that report to this committee, by id."""
+    """Returns the cells that report to this committee, by id."""
     query = select(*cell.c["id", "name"]).where(reports_to(conn, peer_id, day))
     return {row.id: row.name for row in conn.execute(query)}
 
@@ -96,12 +96,12 @@ def may_be_bound_to(peer_id: str | None) -> ColumnElement[bool]:
 
 
 def committee_of_session(conn: Connection, session_id: str, day: date) -> PeerRow | None:
-    """The committee that the session is bound to, or else its cell's on that day."""
+    """Returns the committee that the session is bound to, or else its cell's on that day."""
     return committees_of_sessions(conn, [session_id], day).get(session_id)
 
 
 def recording_reader(conn: Connection, session_id: str, day: date) -> str | None:
-    """The id of the committee that may fetch the session's recording.
+    """Returns the id of the committee that may fetch the session's recording.
 
     A restored database may lack a session whose files are still on disk. An only committee gets
     those too, or it would note them as lost.

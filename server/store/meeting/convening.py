@@ -78,13 +78,13 @@ def group_session_times(conn: Connection, cell_id: str, but: str) -> Sequence[da
 
 
 def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:
-    """A cell's sessions that are summoned and not opened yet, the next one first."""
+    """Returns a cell's sessions that are summoned and not opened yet, the next one first."""
     ahead = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
     return fetch_all(conn, CellSession, _sessions().where(*ahead).order_by(session.c.starts_at))
 
 
 def running_session_of(conn: Connection, member_id: str) -> str | None:
-    """The title of an opened session that has not ended, and to which the member is summoned."""
+    """Returns the title of a running session that the member is summoned to, or None."""
     query = (
         select(session.c.title)
         .join(summons, summons.c.session_id == session.c.id)
@@ -209,7 +209,7 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
 
 
 def documents(conn: Connection, session_id: str, member_id: str | None) -> Sequence[ReadDocument]:
-    """The session's attachments, each with how far that member has read it."""
+    """Returns the session's attachments, each with how far that member has read it."""
     readers = (
         select(read_mark.c.document_id, func.count().label("readers"))
         .group_by(read_mark.c.document_id)
@@ -291,7 +291,7 @@ def delete_summonses(conn: Connection, session_id: str) -> None:
 
 
 def summoned_accounts(conn: Connection, session_id: str) -> Sequence[str]:
-    """Accounts of those summoned who have not left the cell."""
+    """Returns the accounts of a session's summoned members who have not left the cell."""
     query = (
         select(member.c.account_id)
         .join(summons, summons.c.member_id == member.c.id)

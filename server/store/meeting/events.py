@@ -35,7 +35,7 @@ def heads(conn: Connection, session_ids: Sequence[str]) -> list[tuple[int, str] 
 
 
 def entries_after(conn: Connection, session_id: str, seq: int) -> list[Entry]:
-    """The log entries after `seq`, in order. A destroyed payload comes with an empty body."""
+    """Returns the log entries after `seq`, in order. Destroyed payloads are empty."""
     return [_entry(row) for row in conn.execute(_entries_query(session_id, seq))]
 
 
@@ -81,7 +81,7 @@ def append(
     closed_at: datetime | None,
     appointed: Mapping[str, Any] | None = None,
 ) -> None:
-    """Append entries to the head they were decided on. Raises HeadMoved if it has changed.
+    """Appends entries to a session's log. Raises HeadMoved if another writer was first.
 
     `appointed` are further columns of the session's row that repeat the fold: time and place.
 

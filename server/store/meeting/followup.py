@@ -43,7 +43,7 @@ def log_entries(
 
 
 def summoned_members(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str, str]]:
-    """Member id and name, by session and pseudonym."""
+    """Maps (session id, pseudonym) to the id and name of each summoned member of a cell."""
     query = (
         select(summons.c.session_id, summons.c.person, member.c.id, member.c.name)
         .join(member, member.c.id == summons.c.member_id)

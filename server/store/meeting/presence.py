@@ -124,7 +124,7 @@ def reap(conn: Connection) -> None:
 
 
 def devices(conn: Connection, session_ids: Iterable[str]) -> list[Device]:
-    """The devices with a running lease in these sessions."""
+    """Returns the devices with a running lease in these sessions."""
     rows = conn.execute(_DEVICES, {"sessions": list(session_ids), "now": database_now(conn)})
     return [Device(*row) for row in rows.all()]
 
@@ -141,6 +141,6 @@ def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None
 
 
 def last_reminders(conn: Connection, session_ids: list[str]) -> dict[str, dict[str, datetime]]:
-    """When each person was last reminded, by session."""
+    """Returns when each person was last reminded, by session."""
     rows = fetch_grouped(conn, _REMINDED, session_ids)
     return {session_id: dict(rows[session_id]) for session_id in session_ids}

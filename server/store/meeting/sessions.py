@@ -97,7 +97,7 @@ def excuses(conn: Connection, session_ids: Sequence[str]) -> dict[str, dict[str,
 
 
 def held_since(conn: Connection, when: datetime) -> list[str]:
-    """Titles of the sessions opened after that moment, oldest first."""
+    """Returns the titles of the sessions opened after that time, oldest first."""
     query = select(session.c.title).where(session.c.opened_at > when)
     return list(conn.execute(query.order_by(session.c.opened_at)).scalars())
 
@@ -112,7 +112,7 @@ def read_marks(conn: Connection, session_ids: Sequence[str]) -> list[ReadMark]:
 
 
 def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
-    """The outbox row of the session's report, or None before it is sealed."""
+    """Returns the outbox row of the session's report, or None before it is sealed."""
     query = (
         select(outbox.c.state, outbox.c.attempts, outbox.c.next_try_at, outbox.c.error)
         .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
@@ -247,7 +247,7 @@ def active_sign_ins(
 
 
 def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]:
-    """The meeting room's devices that are paired to these sessions, the oldest first."""
+    """Returns the meeting room's devices that are paired to these sessions, the oldest first."""
     query = select(room_device).where(
         room_device.c.session_id.in_(session_ids), room_device.c.paired_at.is_not(None), _active()
     )
@@ -255,7 +255,7 @@ def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]
 
 
 def paired_room(conn: Connection, device: str) -> RoomDeviceRow | None:
-    """A meeting room's device; None if it is not paired."""
+    """Returns a meeting room's device; None if it is not paired."""
     query = select(room_device).where(
         room_device.c.id == device, room_device.c.paired_at.is_not(None), _active()
     )

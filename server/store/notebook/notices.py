@@ -130,7 +130,7 @@ def from_committee(conn: Connection, peer_id: str, ids: Collection[str]) -> Sequ
 def dispatched(
     conn: Connection, scope: AccessScope | None = None, /, **having: str
 ) -> list[NoticeDispatch]:
-    """At the committee: its notices to members, one for each cell; the newest first.
+    """Returns each cell's copy of the committee's notices to members, newest first.
 
     With a `scope`, only the copies that this officer may see.
     """

@@ -36,7 +36,7 @@ def any_alive(conn: Connection, role: str, now: datetime) -> bool:
 
 
 def is_server_running(conn: Connection, now: datetime) -> bool:
-    """Whether an application or a worker runs on this database."""
+    """Returns whether an application or a worker runs on this database."""
     return any(any_alive(conn, role, now) for role in ("app", "worker"))
 
 

@@ -226,7 +226,7 @@ def meeting_cells(conn: Connection) -> list[MeetingCell]:
 
 
 def served_cells(conn: Connection) -> Mapping[tuple[str, str], str]:
-    """The names of the cells that each installation says it serves now."""
+    """Returns the names of the cells that each installation says it serves now."""
     query = select(*told_cell.c["peer_id", "cell_id", "name"])
     return {(peer_id, cell_id): name for peer_id, cell_id, name in conn.execute(query)}
 

@@ -44,7 +44,7 @@ def put_cell(conn: Connection, row: RegisteredCell) -> None:
 def members_of(
     conn: Connection, peer_id: str, cell_id: str, former: bool = False
 ) -> Sequence[RegisteredMember]:
-    """The current members in the order of their names; with `former`, also those who left."""
+    """Returns a cell's registered members by name; with `former`, also those who left."""
     query = select(registered_member).filter_by(peer_id=peer_id, cell_id=cell_id)
     rows = fetch_all(conn, RegisteredMember, query if former else query.filter_by(left_at=None))
     return sorted(rows, key=lambda row: (name_order(row.name), row.person_id))

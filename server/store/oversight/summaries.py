@@ -101,6 +101,6 @@ def summaries_between(
 
 
 def _visible_sessions(scope: AccessScope) -> Any:
-    """Reported sessions whose figures this officer may see, the oldest first."""
+    """Returns a query for the reported sessions whose figures the officer may see."""
     query = select(summary).where(summary.c.peer_id != "", figures_filter(scope, summary))
     return query.order_by(summary.c.starts_at, summary.c.session_id)

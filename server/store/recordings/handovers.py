@@ -34,7 +34,7 @@ def mark_requested(
 
 
 def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
-    """Sessions whose recording is to go to that peer, which has their report; the newest first."""
+    """Returns the reported sessions whose recording awaits transfer to the peer, newest first."""
     query = (
         select(handover.c.session_id)
         .join(recording, recording.c.session_id == handover.c.session_id)

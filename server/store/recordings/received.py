@@ -36,6 +36,6 @@ def files(
 
 
 def sessions_heard(conn: Connection, peer_id: str, since: datetime) -> Sequence[FollowedRow]:
-    """The sessions of which that installation has sent something since then."""
+    """Returns the sessions of which that installation has sent something since then."""
     query = select(followed).where(followed.c.peer_id == peer_id, followed.c.heard_at >= since)
     return fetch_all(conn, FollowedRow, query)

@@ -43,7 +43,7 @@ def _session_filter(peer_id: str, session_id: str) -> ColumnElement[bool]:
 
 
 def _wanted(before: datetime) -> ColumnElement[bool]:
-    """Files that are not stored here and were not refused since `before`."""
+    """Returns an SQL condition for files neither stored here nor refused since `before`."""
     refused = handed_file.c.refused_at
     return and_(handed_file.c.kept_at.is_(None), or_(refused.is_(None), refused < before))
 

@@ -153,7 +153,7 @@ def all_sessions(conn: Connection) -> Sequence[str]:
 
 
 def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
-    """The payloads of the entries of that type in the log of a session of ours."""
+    """Returns the payloads of the entries of that type in the log of a session of ours."""
     same = and_(
         event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq
     )

@@ -23,7 +23,7 @@ class HeldRecording:
 
 
 def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecording | None:
-    """The newest recording that has more files than at its last sample, or is to be tried again.
+    """Returns the newest recording to sample: one with new files, or due for a retry.
 
     The first sample is taken as soon as no file is awaited; any other once none has come since
     `settled`.

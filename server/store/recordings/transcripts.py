@@ -60,7 +60,7 @@ def captions_of(conn: Connection, session_id: str) -> CaptionRow | None:
 
 
 def captioned(conn: Connection, now: datetime) -> frozenset[str]:
-    """The sessions in which somebody reads captions."""
+    """Returns the sessions in which somebody reads captions."""
     query = select(caption.c.session_id).where(caption.c.wanted_until > now)
     return frozenset(conn.execute(query).scalars())
 

@@ -38,7 +38,7 @@ def last_named_in(texts: Iterable[str]) -> str:
 
 
 def is_column_of_cells(title: str, values: Sequence[str]) -> bool:
-    """Whether a column with a title such as “Đơn vị” gives each member's present cell."""
+    """Returns whether a column with a title such as “Đơn vị” gives each member's present cell."""
     named = sum(1 for value in values if named_in(value))
     return named * 2 > len(values) and not _OTHER_COLUMN.search(fold_for_matching(title))
 

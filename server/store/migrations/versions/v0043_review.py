@@ -33,7 +33,7 @@ def upgrade() -> None:
 
 
 def _create(name: str, owner: str, key: list[tuple[str, Any]], *columns: sa.Column[Any]) -> None:
-    """A table whose primary key is a reference to `owner` and the columns of `key`."""
+    """Creates a table whose primary key is a reference to `owner` plus the `key` columns."""
     ref = f"{owner}_id"
     op.create_table(
         name,
