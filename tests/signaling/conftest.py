@@ -1,4 +1,4 @@
-"""Tests of media run on both paths, Python and native, and must not see a difference."""
+"""Fixtures that run media tests on both the Python and the native forwarding path."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from signaling.sfu.media_path import SETTING
 
 @pytest.fixture(scope="session")
 def native_library() -> None:
-    """Builds the native path if `make` has not. Skips where it cannot be built."""
+    """Builds the native forwarding library if it is missing, or skips if it cannot be built."""
     lacking = build.missing()
     if lacking:
         pytest.skip(f"the native path needs {lacking}")
@@ -22,7 +22,7 @@ def native_library() -> None:
 
 @pytest.fixture(params=["python", "native"])
 def media_path(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> str:
-    """Runs a test once on each media path."""
+    """Runs a test twice: with Python and with native packet forwarding."""
     if request.param == "native":
         request.getfixturevalue("native_library")
     monkeypatch.setenv(SETTING, "1" if request.param == "native" else "0")
@@ -31,5 +31,5 @@ def media_path(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) 
 
 @pytest.fixture
 def setting_kept(monkeypatch: pytest.MonkeyPatch) -> None:
-    """For tests that choose the path themselves: afterwards all is as before."""
+    """Restores the native-forwarding setting after a test that changes it."""
     monkeypatch.setenv(SETTING, "1")

@@ -1,4 +1,4 @@
-"""A publisher and its subscribers in memory, on the Python path or the native one."""
+"""An in-memory publisher and subscribers, using Python or native packet forwarding."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ PATHS = ("python", "native", "ingest")
 
 
 class Camera:
-    """One simulcast layer as a browser sends it, with all that may go wrong on the way."""
+    """Generates one simulcast layer's RTP packets, with random extensions and truncation."""
 
     def __init__(self, chance: random.Random, ssrc: int, rid: str) -> None:
         self.chance = chance
@@ -71,7 +71,7 @@ class Camera:
                 return bytes((first,))
 
     def frame(self, key: bool, cc: int) -> list[bytes]:
-        chance, made = self.chance, []
+        chance, packets = self.chance, []
         self.level = 0 if key else chance.randrange(3)
         for index in range(chance.choice((1, 1, 2, 3))):
             payload = self.descriptor(index == 0) + (b"\0" if key else b"\1")
@@ -85,7 +85,7 @@ class Camera:
                 extensions[8] = chance.randbytes(8)
             if chance.random() < 0.05:
                 payload = b"" if chance.random() < 0.7 else payload[:2]
-            made.append(
+            packets.append(
                 rtp.build(
                     rtp.Packet(96, 0x80, self.seq, self.timestamp, self.ssrc, extensions, payload)
                 )
@@ -94,11 +94,11 @@ class Camera:
         self.timestamp = self.timestamp + 3000 & 0xFFFFFFFF
         self.picture = self.picture + 1 & 0x7FFF
         self.tl0 = self.tl0 + 1 & 0xFF
-        return made
+        return packets
 
 
 class Engine:
-    """One publisher and its subscribers, on one path; `out` is all that leaves, in order."""
+    """One publisher and its subscribers on a forwarding path. `out` collects sent packets."""
 
     def __init__(self, path: str, redundant: bool = False) -> None:
         os.environ[SETTING] = "0" if path == "python" else "1"
@@ -153,10 +153,10 @@ class Engine:
             self.uplink.on_rtp(data, now)
 
     def figures(self, now: float) -> list[Any]:
-        found: list[Any] = [(log.counter[0], log.sizes, log.times) for log in self.logs]
+        stats: list[Any] = [(log.counter[0], log.sizes, log.times) for log in self.logs]
         for track in (self.video, self.audio):
             for layer in track.layers:
-                found += [layer.ssrc, layer.bitrate, layer.last_packet, layer.report_block(now)]
+                stats += [layer.ssrc, layer.bitrate, layer.last_packet, layer.report_block(now)]
         for down in self.downs:
-            found += [down.packets, down.octets, down.resent, down.temporal.shares]
-        return found
+            stats += [down.packets, down.octets, down.resent, down.temporal.shares]
+        return stats

@@ -1,4 +1,4 @@
-"""Clients of a media port with real sockets and real SRTP, whose keys are agreed by hand."""
+"""Test clients with real sockets and SRTP, whose keys are set directly instead of by DTLS."""
 
 from __future__ import annotations
 
@@ -39,12 +39,12 @@ class Member:
         self.rx = session(self.keys[1], Policy.SSRC_ANY_INBOUND)
 
     def check(self) -> None:
-        """A nominating ICE check, after which the engine knows the address."""
+        """Sends a nominating ICE check, so that the engine learns the client's address."""
         ice = self.peer.ice
         self.sock.send(stun.request(f"{ice.ufrag}:c", ice.password, os.urandom(12)))
 
     def begin(self) -> None:
-        """In place of DTLS."""
+        """Gives the engine's peer the SRTP keys directly, skipping the DTLS handshake."""
         rx = session(self.keys[0], Policy.SSRC_ANY_INBOUND)
         self.peer.begin(Srtp(rx, session(self.keys[1], Policy.SSRC_ANY_OUTBOUND), self.keys[1]))
 
@@ -52,15 +52,15 @@ class Member:
         self.sock.send(self.tx.protect(packet))
 
     def received(self, open: Callable[[bytes], bytes] | None = None) -> list[bytes]:
-        """All media waiting at the socket, decrypted; what cannot be decrypted raises."""
-        found = []
+        """Returns all RTP packets waiting at the socket, decrypted. Raises if one is invalid."""
+        packets = []
         while True:
             try:
                 data = self.sock.recv(2048)
             except BlockingIOError:
-                return found
+                return packets
             if 127 < data[0] < 192 and not 64 <= data[1] & 0x7F < 96:
-                found.append((open or self.rx.unprotect)(data))
+                packets.append((open or self.rx.unprotect)(data))
 
     async def close(self) -> None:
         self.sock.close()

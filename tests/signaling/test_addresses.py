@@ -1,4 +1,4 @@
-"""Which addresses an engine announces, and whom it lets in over them."""
+"""Tests which ICE candidates the engine announces and which source addresses it accepts."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from signaling.sfu.mux import Mux
 
 
 def lines(host: str, *node_ips: str) -> list[str]:
-    found = addresses.plan(host, node_ips).candidates(7882, 7881)
-    return [" ".join((line.split()[2], *line.split()[4:6])) for line in found]
+    candidates = addresses.plan(host, node_ips).candidates(7882, 7881)
+    return [" ".join((line.split()[2], *line.split()[4:6])) for line in candidates]
 
 
 def own_address() -> str:
@@ -27,7 +27,7 @@ def own_address() -> str:
         return str(probe.getsockname()[0])
 
 
-def test_an_announced_address_takes_the_place_of_the_host() -> None:
+def test_configured_node_ips_replace_host_in_ice_candidates() -> None:
     assert lines("127.0.0.1", "203.0.113.7", "2001:db8::7") == [
         "udp 203.0.113.7 7882",
         "tcp 203.0.113.7 7881",
@@ -37,20 +37,20 @@ def test_an_announced_address_takes_the_place_of_the_host() -> None:
     assert addresses.plan("0.0.0.0", ("203.0.113.7",)).admitted is None
 
 
-def test_udp_is_preferred_to_tcp_and_the_first_address_to_the_next() -> None:
-    found = addresses.plan("0.0.0.0", ("203.0.113.7", "2001:db8::7")).candidates(1, 2)
-    priorities = [int(line.split()[3]) for line in found]
+def test_candidate_priority_prefers_udp_then_first_address() -> None:
+    candidates = addresses.plan("0.0.0.0", ("203.0.113.7", "2001:db8::7")).candidates(1, 2)
+    priorities = [int(line.split()[3]) for line in candidates]
     assert priorities[0] > priorities[2] > priorities[1] > priorities[3]
-    assert len({line.split()[0] for line in found}) == 4
+    assert len({line.split()[0] for line in candidates}) == 4
 
 
-def test_an_engine_for_this_machine_alone_announces_its_network_address_for_firefox() -> None:
+def test_loopback_engine_also_announces_lan_address_for_firefox() -> None:
     own = own_address()
     expected = ["udp 127.0.0.1 7882", "tcp 127.0.0.1 7881"]
     assert lines("127.0.0.1") == expected + ([f"udp {own} 7882"] if own else [])
 
 
-async def test_on_this_machine_alone_nobody_from_outside_gets_an_answer() -> None:
+async def test_loopback_engine_ignores_stun_from_other_addresses() -> None:
     mux = Mux(time.monotonic)
     plan = addresses.plan("127.0.0.1", ())
     port = mux.bind(plan.udp_host, 0, plan.admitted)

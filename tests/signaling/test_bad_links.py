@@ -1,4 +1,4 @@
-"""What a viewer sees and hears on bad links: the real Downlink, in virtual time with seeds."""
+"""Tests a subscriber's video and audio quality on simulated bad networks, in virtual time."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ from tests.support.link_simulator import SIZES, Call, timeline
 
 
 def call(seed: int = 1, cameras: int = 1, **line: float) -> Call:
-    """A call whose line to the viewer has the given properties; `delay` and `loss` both ways."""
-    made = Call(seed, cameras)
+    """Returns a simulated call with these downlink properties; delay and loss go both ways."""
+    simulated = Call(seed, cameras)
     for name, value in line.items():
-        setattr(made.down, name, value)
+        setattr(simulated.down, name, value)
         if name in ("delay", "loss"):
-            setattr(made.up, name, value)
-    return made
+            setattr(simulated.up, name, value)
+    return simulated
 
 
-def test_a_good_link_is_never_limited() -> None:
+def test_good_link_gets_full_quality() -> None:
     good = call()
     good.run(20)
     assert good.layer() == 2
@@ -39,7 +39,7 @@ def test_a_good_link_is_never_limited() -> None:
         (0.3, 1, 16, 0.06, 0),
     ],
 )
-def test_random_loss_does_not_starve(
+def test_random_loss_keeps_video_and_audio_usable(
     seed: int, loss: float, burst: float, frames: float, sound: float, layer: int
 ) -> None:
     lossy = call(seed, loss=loss, burst=burst)
@@ -51,8 +51,8 @@ def test_random_loss_does_not_starve(
     assert not lossy.paused
 
 
-def test_pictures_seldom_stand_although_every_third_packet_is_lost() -> None:
-    """What is asked for again and again goes out twice, before clients give it up."""
+def test_video_rarely_freezes_at_thirty_percent_loss() -> None:
+    """Repeatedly NACKed packets are sent twice, before the client gives up on them."""
     stood = 0
     for seed in range(1, 8):
         lossy = call(seed, loss=0.3)
@@ -62,7 +62,7 @@ def test_pictures_seldom_stand_although_every_third_packet_is_lost() -> None:
 
 
 @pytest.mark.parametrize("properties", [{"delay": 0.15}, {"delay": 0.5}, {"jitter": 0.1}])
-def test_delay_and_jitter_alone_take_nothing_away(properties: dict[str, float]) -> None:
+def test_delay_and_jitter_alone_do_not_reduce_quality(properties: dict[str, float]) -> None:
     slow = call(**properties)
     slow.run(20)
     assert slow.layer() == 2
@@ -72,7 +72,7 @@ def test_delay_and_jitter_alone_take_nothing_away(properties: dict[str, float]) 
 
 
 @pytest.mark.parametrize("seed", range(1, 6))
-def test_jitter_that_begins_under_way_is_not_taken_for_a_queue(seed: int) -> None:
+def test_sudden_jitter_is_not_mistaken_for_congestion(seed: int) -> None:
     walking = call(seed)
     walking.run(5)
     walking.down.delay += 0.02
@@ -84,7 +84,7 @@ def test_jitter_that_begins_under_way_is_not_taken_for_a_queue(seed: int) -> Non
 
 
 @pytest.mark.parametrize(("delay", "settled"), [(0.02, 4), (0.15, 4), (0.5, 6)])
-def test_a_squeeze_to_200_kbit_is_met_at_once_and_left_within_ten_seconds(
+def test_bitrate_adapts_to_200_kbit_and_recovers_within_ten_seconds(
     delay: float, settled: float
 ) -> None:
     squeezed = call(delay=delay)
@@ -118,7 +118,7 @@ def test_a_squeeze_to_200_kbit_is_met_at_once_and_left_within_ten_seconds(
         (2, 12, {"delay": 0.5}),
     ],
 )
-def test_the_full_picture_is_back_in_nine_seconds_whatever_befalls_a_probe(
+def test_top_layer_returns_within_nine_seconds_despite_failed_probes(
     seed: int, length: int, line: dict[str, float]
 ) -> None:
     squeezed = call(seed, **line)
@@ -134,7 +134,7 @@ def test_the_full_picture_is_back_in_nine_seconds_whatever_befalls_a_probe(
 @pytest.mark.parametrize(
     ("rate", "depth", "layer"), [(600_000, 0.5, 1), (1_000_000, 0.2, 1), (300_000, 2.0, 0)]
 )
-def test_a_narrow_link_finds_its_layer_and_keeps_it(
+def test_limited_link_settles_on_stable_layer(
     seed: int, rate: float, depth: float, layer: int
 ) -> None:
     narrow = call(seed, rate=rate, depth=depth)
@@ -145,7 +145,7 @@ def test_a_narrow_link_finds_its_layer_and_keeps_it(
     assert narrow.sound_lost(12, 38) < 0.01
 
 
-def test_the_queue_of_a_narrow_link_stays_short_once_it_is_known() -> None:
+def test_queueing_delay_stays_short_once_bandwidth_is_estimated() -> None:
     narrow = call(rate=600_000, depth=2.0)
     narrow.run(12)
     narrow.down.longest_queue = 0
@@ -153,7 +153,7 @@ def test_the_queue_of_a_narrow_link_stays_short_once_it_is_known() -> None:
     assert narrow.down.longest_queue < 0.4
 
 
-def test_a_link_that_drops_instead_of_queueing_is_told_from_random_loss() -> None:
+def test_rate_policing_is_distinguished_from_random_loss() -> None:
     policed = call(rate=600_000, depth=0.06)
     policed.run(40)
     budget = policed.downlink.budget(policed.world.now)
@@ -163,7 +163,7 @@ def test_a_link_that_drops_instead_of_queueing_is_told_from_random_loss() -> Non
     assert policed.sound_lost(4, 38) < 0.02
 
 
-def test_sound_and_nothing_else_fits_64_kbit_a_second_away() -> None:
+def test_slow_64_kbit_link_pauses_video_and_keeps_audio() -> None:
     thin = call(rate=64_000, delay=0.5)
     thin.run(40)
     assert thin.paused[-1][1:] == ("TR_0", True)
@@ -171,7 +171,7 @@ def test_sound_and_nothing_else_fits_64_kbit_a_second_away() -> None:
     assert thin.sound_lost(16, 36) < 0.02
 
 
-def test_an_outage_of_thirty_seconds_ends_with_picture_and_sound_within_a_second() -> None:
+def test_media_resumes_within_second_after_long_outage() -> None:
     broken = call()
     broken.run(8)
     broken.down.down = broken.up.down = True
@@ -197,7 +197,7 @@ def test_a_short_outage_is_not_mistaken_for_congestion(seconds: float) -> None:
     assert broken.layer() == 2
 
 
-def test_pictures_come_back_after_an_outage_though_nobody_speaks() -> None:
+def test_video_resumes_after_outage_without_audio_traffic() -> None:
     quiet = call()
     quiet.downlink.set_preference("TR_a", VideoPreference(disabled=True))
     quiet.run(8)
@@ -209,7 +209,7 @@ def test_pictures_come_back_after_an_outage_though_nobody_speaks() -> None:
 
 
 @pytest.mark.parametrize("delay", [0.2, 0.5])
-def test_a_longer_route_is_not_mistaken_for_a_queue(delay: float) -> None:
+def test_latency_increase_is_not_mistaken_for_congestion(delay: float) -> None:
     moved = call()
     moved.run(8)
     moved.down.delay = delay
@@ -219,7 +219,7 @@ def test_a_longer_route_is_not_mistaken_for_a_queue(delay: float) -> None:
     assert moved.frames(9, 28) > 22
 
 
-def test_small_tiles_are_kept_fluent_and_the_speaker_is_served_first() -> None:
+def test_small_tiles_stay_smooth_while_large_tile_gets_spare_bandwidth() -> None:
     cell = call(cameras=6, rate=1_500_000)
     for index in range(6):
         width, height = SIZES[2] if index == 5 else SIZES[0]
@@ -232,23 +232,23 @@ def test_small_tiles_are_kept_fluent_and_the_speaker_is_served_first() -> None:
     assert cell.sound_lost(6, 28) < 0.01
 
 
-def test_pictures_are_paused_rather_than_all_starved_and_the_speaker_stays() -> None:
+def test_low_bandwidth_pauses_some_videos_but_not_speakers() -> None:
     cell = call(cameras=6, rate=330_000)
     for index in range(6):
         cell.set_preference(VideoPreference(width=320, height=180), index)
     cell.downlink.speaking({"TR_4"})
     cell.run(30)
-    told = {sid: paused for _, sid, paused in cell.paused}
-    assert not told.get("TR_4", False)
+    is_paused = {sid: paused for _, sid, paused in cell.paused}
+    assert not is_paused.get("TR_4", False)
     assert cell.frames(12, 30, 4) > 10
-    assert sum(told.values()) >= 2
-    shown = [index for index in range(6) if not told.get(f"TR_{index}", False)]
+    assert sum(is_paused.values()) >= 2
+    shown = [index for index in range(6) if not is_paused.get(f"TR_{index}", False)]
     for index in shown:
         assert cell.frames(15, 30, index) > 5
     assert cell.sound_lost(8, 28) < 0.01
 
 
-def test_a_requested_frame_rate_is_kept_to() -> None:
+def test_requested_frame_rate_is_respected() -> None:
     calm = call()
     calm.set_preference(VideoPreference(frames=12))
     calm.run(15)
@@ -262,7 +262,7 @@ def test_a_requested_frame_rate_is_kept_to() -> None:
     assert calm.layer() == 2
 
 
-def test_a_layer_that_falls_silent_is_replaced_within_a_second() -> None:
+def test_stopped_layer_is_replaced_within_second() -> None:
     camera = call()
     camera.run(5)
     camera.cameras[0].silent.add(2)
@@ -276,7 +276,7 @@ def test_a_layer_that_falls_silent_is_replaced_within_a_second() -> None:
 
 
 @pytest.mark.parametrize("seed", [1, 3])
-def test_without_transport_wide_feedback_a_squeeze_is_met_too_and_tried_ever_less(
+def test_bitrate_adapts_without_transport_wide_feedback(
     seed: int,
 ) -> None:
     old = Call(seed, feedback=False)
@@ -288,7 +288,7 @@ def test_without_transport_wide_feedback_a_squeeze_is_met_too_and_tried_ever_les
     assert old.changes(10, 50) <= 4, old.picture().layers
 
 
-def test_a_recorder_gets_everything_whatever_its_link_reports() -> None:
+def test_recorder_gets_top_layer_despite_reported_loss() -> None:
     recorder = call(loss=0.3)
     recorder.downlink.unlimited = True
     recorder.run(15)

@@ -4,7 +4,7 @@ from hypothesis import strategies as st
 from signaling.sfu.codecs import is_keyframe, parse_vp8
 
 
-def test_the_vp8_descriptor_in_its_forms() -> None:
+def test_vp8_payload_descriptor_variants_are_parsed() -> None:
     assert parse_vp8(b"\x10\x00").size == 1  # type: ignore[union-attr]
     full = parse_vp8(b"\x90\xf0\x81\x02\x07\x20\x00rest")
     assert full is not None
@@ -40,6 +40,6 @@ def test_keyframes_are_recognised_per_codec() -> None:
 
 
 @given(st.sampled_from(["vp8", "vp9", "h264", "av1"]), st.binary(max_size=60))
-def test_noise_never_raises(codec: str, payload: bytes) -> None:
+def test_random_payload_never_raises(codec: str, payload: bytes) -> None:
     is_keyframe(codec, payload)
     parse_vp8(payload)

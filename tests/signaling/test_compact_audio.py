@@ -1,4 +1,4 @@
-"""What a subscriber hears as compact audio: the real Downlink, in virtual time."""
+"""Tests compact audio (joined Opus frames, loudest speakers only) for slow subscribers."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def narrow(call: Call, loss: float = 0.05) -> Call:
 
 
 def listener(seed: int = 1, cameras: int = 0, saving: bool = True) -> Call:
-    """The voice has the 24 kbit/s of the web client."""
+    """Returns a simulated call whose microphone sends the web client's 24 kbit/s."""
     call = Call(seed, cameras)
     call.microphone.size = 60
     if saving:
@@ -46,8 +46,8 @@ def add_voice(call: Call, level: Callable[[float], int], number: int) -> Microph
 
 
 def heard(call: Call, voice: Microphone, first: float, last: float) -> float:
-    said = [number for number, at in voice.sent.items() if first <= at - call.start < last]
-    return sum(number in call.viewer.heard for number in said) / len(said)
+    spoken = [number for number, at in voice.sent.items() if first <= at - call.start < last]
+    return sum(number in call.viewer.heard for number in spoken) / len(spoken)
 
 
 def rate(call: Call, seconds: float) -> float:
@@ -57,7 +57,7 @@ def rate(call: Call, seconds: float) -> float:
 
 
 def subscriber(track: UpTrack, recorder: bool = False) -> tuple[Downlink, list[rtp.Packet]]:
-    """It asks for compact audio; the list fills with what it is sent."""
+    """Subscribes to the track as compact audio; returns the downlink and its sent packets."""
     packets: list[rtp.Packet] = []
     link = Downlink(lambda data: packets.extend(filter(None, [rtp.parse(data)])), lambda _: None)
     link.unlimited = recorder
@@ -69,7 +69,7 @@ def subscriber(track: UpTrack, recorder: bool = False) -> tuple[Downlink, list[r
 
 
 def repacked(payloads: list[bytes], slots: list[int] | None = None) -> list[rtp.Packet]:
-    """`slots` are the packets' places in time, in steps of 20 ms."""
+    """Returns the payloads repacked as compact audio. `slots` are their times in 20 ms steps."""
     track = UpTrack("TR_a", "audio", "opus", "", 48000, [])
     link, packets = subscriber(track)
     for seq, payload in enumerate(payloads):
@@ -98,21 +98,21 @@ def test_libopus_decodes_joined_frames_to_the_same_samples(bitrate: int) -> None
     assert decoded([opus.join(payloads[-6:])]) == decoded(payloads[-6:]) != b""
 
 
-def test_a_gap_another_mode_and_silence_each_end_a_packet() -> None:
+def test_opus_frames_are_not_joined_across_gap_mode_or_silence() -> None:
     hybrid, celt, silence = b"\x78abc", b"\xf8abc", b"\xf8"
     packets = repacked([hybrid] * 3 + [celt] * 2 + [silence, celt], [0, 1, 3, 4, 5, 6, 30])
     assert [packet.timestamp // 960 for packet in packets] == [0, 3, 4, 6, 30]
     assert packets[3].payload == silence
 
 
-def test_noise_in_place_of_opus_makes_no_oversized_packet() -> None:
+def test_random_payloads_produce_no_oversized_packet() -> None:
     chance = random.Random(1)
     sizes = (0, 1, 2, 3, 250, 1200)
     noise = [bytes((n // 8,)) + chance.randbytes(chance.choice(sizes)) for n in range(2048)]
     assert max(len(packet.payload) for packet in repacked(noise)) == 1201
 
 
-def test_saving_data_cuts_two_fifths_and_switching_loses_nothing() -> None:
+def test_data_saving_cuts_audio_bitrate_and_switches_without_loss() -> None:
     call = listener(saving=False)
     assert rate(call, 5) > 48_000
     call.downlink.set_preference("TR_a", SAVING)
@@ -123,7 +123,7 @@ def test_saving_data_cuts_two_fifths_and_switching_loses_nothing() -> None:
     assert not call.microphone.track.layers[0].fanout.state.intercept, "back on the native path"
 
 
-def test_a_request_for_compact_audio_ends_with_its_track() -> None:
+def test_compact_audio_preference_is_removed_with_its_track() -> None:
     call = listener()
     call.run(1)
     call.downlink.remove("TR_a")
@@ -131,7 +131,7 @@ def test_a_request_for_compact_audio_ends_with_its_track() -> None:
     assert rate(call, 5) > 48_000
 
 
-def test_nothing_passes_while_muted() -> None:
+def test_muted_track_forwards_no_audio() -> None:
     call = listener()
     for muted in (False, True, False):
         call.microphone.track.set_muted(muted, call.world.now)
@@ -142,7 +142,7 @@ def test_nothing_passes_while_muted() -> None:
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
 @pytest.mark.parametrize(("cameras", "saving"), [(0, True), (0, False), (1, False)])
-def test_48_kbit_lose_no_more_than_the_line_does(seed: int, cameras: int, saving: bool) -> None:
+def test_audio_fits_48_kbit_link_without_extra_loss(seed: int, cameras: int, saving: bool) -> None:
     call = listener(seed, cameras, saving)
     call.run(2)
     narrow(call).run(18)
@@ -150,7 +150,7 @@ def test_48_kbit_lose_no_more_than_the_line_does(seed: int, cameras: int, saving
     assert call.sound_lost(20, 80) < 0.07
 
 
-def test_audio_is_as_before_once_the_line_is_wide() -> None:
+def test_normal_audio_resumes_when_bandwidth_returns() -> None:
     call = narrow(listener(saving=False), loss=0)
     call.run(20)
     assert rate(call, 10) < 36_000
@@ -159,7 +159,7 @@ def test_audio_is_as_before_once_the_line_is_wide() -> None:
     assert rate(call, 5) > 48_000
 
 
-def test_a_wide_lossy_line_gets_each_compact_packet_twice() -> None:
+def test_compact_audio_uses_redundancy_on_fast_lossy_link() -> None:
     call = listener()
     call.downlink.remove("TR_a")
     call.microphone.track.take_red(63, 111)
@@ -171,12 +171,12 @@ def test_a_wide_lossy_line_gets_each_compact_packet_twice() -> None:
     assert call.sound_lost(30, 60) < 0.02
 
 
-def test_a_block_too_old_for_its_header_is_left_out() -> None:
+def test_red_block_with_oversized_timestamp_offset_is_omitted() -> None:
     assert red.unpack(red.pack(111, b"new", red.Block(1 << 14, b"old"))) == ([], b"new")
 
 
 @pytest.mark.parametrize("gap", [1.0, 0.0, -0.5])
-def test_the_next_speaker_is_heard_from_before_the_first_loud_packet(gap: float) -> None:
+def test_speaker_switch_does_not_clip_start_of_speech(gap: float) -> None:
     call = narrow(listener(), loss=0)
     call.microphone.level = lambda: LOUD if call.time < 20 - gap else NOISE
     others = [add_voice(call, lambda _: NOISE, number) for number in range(1, 5)]
@@ -187,7 +187,7 @@ def test_the_next_speaker_is_heard_from_before_the_first_loud_packet(gap: float)
     assert not any(heard(call, other, 15, 25) for other in others)
 
 
-def test_two_who_interrupt_at_once_are_both_heard_to_begin() -> None:
+def test_two_simultaneous_interrupters_are_both_briefly_forwarded() -> None:
     call = listener()
     talking = [call.microphone, *(add_voice(call, lambda _: LOUD, number) for number in (1, 2))]
     late = [add_voice(call, lambda at: LOUD if at >= 5 else NOISE, number) for number in (3, 4)]
@@ -198,7 +198,7 @@ def test_two_who_interrupt_at_once_are_both_heard_to_begin() -> None:
 
 
 @pytest.mark.parametrize(("level", "share"), [(LOUD + 7, 1), (LOUD + 15, 0)])
-def test_the_floor_displaces_a_television_but_its_own_noise_no_voice(
+def test_floor_holder_beats_slightly_louder_source_only_when_speaking(
     level: int, share: int
 ) -> None:
     call = narrow(listener(), loss=0)
@@ -211,7 +211,7 @@ def test_the_floor_displaces_a_television_but_its_own_noise_no_voice(
 
 
 def sentences(seed: int, level: int) -> Callable[[float], int]:
-    """Of 1 to 3 s, with pauses of half a second to one."""
+    """Returns an audio level function that simulates 1 to 3 s sentences with short pauses."""
     chance, levels = random.Random(seed), list[int]()
     for _ in range(60):
         levels += [level] * chance.randint(50, 150) + [NOISE] * chance.randint(23, 50)
@@ -219,7 +219,7 @@ def sentences(seed: int, level: int) -> Callable[[float], int]:
 
 
 @pytest.mark.parametrize("level", [LOUD + 2, LOUD + 17])
-def test_talk_near_two_open_microphones_leaves_the_link_to_the_floor(level: int) -> None:
+def test_background_talk_does_not_displace_floor_holder(level: int) -> None:
     call, floor = narrow(listener(), loss=0), sentences(1, LOUD)
     call.microphone.level = lambda: floor(call.time)
     call.downlink.set_preference("TR_a", VideoPreference(frames=10, priority=1))
@@ -228,11 +228,11 @@ def test_talk_near_two_open_microphones_leaves_the_link_to_the_floor(level: int)
     call.run(20)
     assert rate(call, 63) < 40_000, "votes need room too"
     times = {number: at - call.start for number, at in call.microphone.sent.items()}
-    said = {number for number, at in times.items() if 20 < at < 80 and floor(at) == LOUD}
-    assert set() < said <= call.viewer.heard.keys()
+    spoken = {number for number, at in times.items() if 20 < at < 80 and floor(at) == LOUD}
+    assert set() < spoken <= call.viewer.heard.keys()
 
 
-def test_a_chair_who_interrupts_three_times_is_heard_each_time() -> None:
+def test_repeated_interruptions_by_chair_are_all_forwarded() -> None:
     call = narrow(listener(), loss=0)
     call.microphone.level = lambda: LOUD
     call.downlink.set_preference("TR_a", VideoPreference(frames=10, priority=1))
@@ -241,7 +241,7 @@ def test_a_chair_who_interrupts_three_times_is_heard_each_time() -> None:
     assert [heard(call, chair, at, at + 0.9) for at in (20, 25, 30)] == [1, 1, 1]
 
 
-def test_who_interrupted_in_vain_is_heard_to_begin_once_the_speaker_stops() -> None:
+def test_suppressed_interrupter_is_forwarded_once_speaker_stops() -> None:
     call = narrow(listener(), loss=0)
     call.microphone.level = lambda: LOUD if call.time < 25 else NOISE
     second = add_voice(call, lambda at: LOUD if 19 <= at < 24 or at >= 25 else NOISE, 1)
@@ -250,7 +250,7 @@ def test_who_interrupted_in_vain_is_heard_to_begin_once_the_speaker_stops() -> N
     assert heard(call, second, 24.95, 28) == 1
 
 
-def test_a_faint_voice_displaces_fainter_ones() -> None:
+def test_quiet_speaker_displaces_quieter_sources() -> None:
     call = listener()
     for number in (1, 2):
         add_voice(call, lambda _: 80, number)
@@ -260,10 +260,10 @@ def test_a_faint_voice_displaces_fainter_ones() -> None:
     assert heard(call, faint, 3, 5) == 1
 
 
-def test_the_recorder_gets_every_voice_unchanged() -> None:
+def test_recorder_gets_all_audio_tracks_unchanged() -> None:
     call = narrow(listener())
     voices = [add_voice(call, lambda _: NOISE, number) for number in range(1, 6)]
     recorded = [subscriber(voice.track, recorder=True) for voice in voices]
     call.run(5)
     for voice, (_, packets) in zip(voices, recorded, strict=True):
-        assert [frame_numbers(one.payload) for one in packets] == [[n] for n in voice.sent]
+        assert [frame_numbers(packet.payload) for packet in packets] == [[n] for n in voice.sent]

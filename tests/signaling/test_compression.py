@@ -38,7 +38,7 @@ def connected(compressing: bool = True) -> tuple[ClientProtocol, ServerProtocol]
 
 
 def sent(sender: Protocol, receiver: Protocol, text: bytes) -> tuple[int, bytes]:
-    """Bytes on the wire, and what arrives."""
+    """Sends a WebSocket message and returns its size on the wire and the received data."""
     sender.send_binary(text)
     wire = b"".join(sender.data_to_send())
     receiver.receive_data(wire)
@@ -47,7 +47,7 @@ def sent(sender: Protocol, receiver: Protocol, text: bytes) -> tuple[int, bytes]
     return len(wire), bytes(frame.data)
 
 
-def test_a_description_takes_a_fraction_of_its_size_both_ways() -> None:
+def test_sdp_messages_are_compressed_in_both_directions() -> None:
     client, server = connected()
     ways: tuple[tuple[Protocol, Protocol], ...] = ((server, client), (client, server))
     for sender, receiver in ways:
@@ -57,7 +57,7 @@ def test_a_description_takes_a_fraction_of_its_size_both_ways() -> None:
             assert size < len(DESCRIPTION) / 6
 
 
-def test_small_messages_and_clients_without_it_are_served_as_before() -> None:
+def test_small_messages_and_unsupporting_clients_get_no_compression() -> None:
     client, server = connected()
     size, arrived = sent(server, client, bytes(MIN_COMPRESSED - 1))
     assert size > MIN_COMPRESSED
@@ -68,7 +68,7 @@ def test_small_messages_and_clients_without_it_are_served_as_before() -> None:
     assert arrived == DESCRIPTION
 
 
-def test_what_would_swell_beyond_a_frame_is_refused() -> None:
+def test_message_decompressing_beyond_size_limit_is_refused() -> None:
     client, server = connected()
     client.send_binary(bytes(2 * MAX_FRAME))
     server.receive_data(b"".join(client.data_to_send()))
@@ -76,7 +76,7 @@ def test_what_would_swell_beyond_a_frame_is_refused() -> None:
     assert not [event for event in server.events_received() if event.opcode is Opcode.BINARY]  # type: ignore[union-attr]
 
 
-def test_the_engine_serves_so(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_engine_enables_websocket_compression(monkeypatch: pytest.MonkeyPatch) -> None:
     from uvicorn.server import ServerState
 
     from signaling.config import MediaConfig

@@ -23,14 +23,14 @@ def test_settings_come_from_the_environment() -> None:
     assert config.video_codecs == ("vp8", "h264")
 
 
-def test_every_problem_is_named_at_once() -> None:
+def test_all_configuration_problems_are_reported_together() -> None:
     with pytest.raises(LocalError) as caught:
         MediaConfig(api_key="", api_secret="short", tls_cert="a.pem", video_codecs=("theora",))
     for word in ("API_KEY", "API_SECRET", "TLS_KEY", "theora"):
         assert word in str(caught.value)
 
 
-def test_there_is_a_worker_for_each_core_and_a_media_port_for_each_worker() -> None:
+def test_workers_default_to_core_count_with_one_port_each() -> None:
     keys = {"LIVEKIT_API_KEY": "key", "LIVEKIT_API_SECRET": SECRET}
     assert MediaConfig.from_env(keys).workers == default_workers()
     three = MediaConfig.from_env(keys | {"CHIBO_MEDIA_WORKERS": "3"})
@@ -43,10 +43,10 @@ def test_there_is_a_worker_for_each_core_and_a_media_port_for_each_worker() -> N
         MediaConfig(api_key="key", api_secret=SECRET, udp_port=65534, workers=3)
 
 
-def test_the_secret_is_never_printed() -> None:
+def test_config_repr_hides_api_secret() -> None:
     assert SECRET not in repr(MediaConfig(api_key="key", api_secret=SECRET))
 
 
-def test_a_port_that_is_no_number_is_refused() -> None:
+def test_non_numeric_port_is_refused() -> None:
     with pytest.raises(LocalError, match="CHIBO_MEDIA_PORT"):
         MediaConfig.from_env({"CHIBO_MEDIA_PORT": "http"})

@@ -7,7 +7,7 @@ ROUTE = 0.05  # seconds one way
 
 
 class Feedback:
-    """Ten feedback packets a second about 20 packets each, all delayed by a queue of that time."""
+    """Feeds a bandwidth estimator ten feedback reports a second with a given queueing delay."""
 
     def __init__(self) -> None:
         self.line = BandwidthEstimator()
@@ -18,12 +18,12 @@ class Feedback:
             self.now += 0.1
             last = self.now - ROUTE
             sent = last - ROUTE - queue
-            told = FeedbackSummary(20, 20, 0, 20_000, ROUTE + queue, last, sent, last)
-            self.line.on_summary(told, self.now)
+            summary = FeedbackSummary(20, 20, 0, 20_000, ROUTE + queue, last, sent, last)
+            self.line.on_summary(summary, self.now)
             self.line.tick(20, self.now)
 
 
-def test_a_delay_that_stays_when_less_is_sent_does_not_hold_the_link_down() -> None:
+def test_constant_extra_delay_does_not_block_bandwidth_probing() -> None:
     feedback = Feedback()
     feedback.run(3, queue=0.0)
     for tenths in range(1, 11):
@@ -34,7 +34,7 @@ def test_a_delay_that_stays_when_less_is_sent_does_not_hold_the_link_down() -> N
     assert feedback.line.probe_due(10_000_000, feedback.now) is not None
 
 
-def test_a_moment_of_delay_is_no_queue() -> None:
+def test_brief_delay_does_not_limit_bitrate() -> None:
     feedback = Feedback()
     feedback.run(3, queue=0.0)
     feedback.run(1, queue=0.05)
@@ -43,7 +43,7 @@ def test_a_moment_of_delay_is_no_queue() -> None:
     assert feedback.line.limit is None
 
 
-def test_a_queue_that_stays_is_met() -> None:
+def test_sustained_delay_limits_bitrate() -> None:
     feedback = Feedback()
     feedback.run(3, queue=0.0)
     feedback.run(0.2, queue=0.05)

@@ -1,4 +1,4 @@
-"""Participants who go without saying so: others are told, and nothing of them stays."""
+"""Tests that participants who vanish without leaving are removed and announced."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
 
 @pytest.fixture
 async def engine() -> AsyncIterator[Engine]:
-    made = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
-    await made.start()
-    yield made
-    await made.stop()
+    running = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
+    await running.start()
+    yield running
+    await running.stop()
 
 
 def joined(engine: Engine, identity: str) -> tuple[Connection, SendQueue]:
@@ -59,13 +59,13 @@ def farewells(send_queue: SendQueue) -> list[ParticipantInfo]:
 
 
 @pytest.mark.parametrize("cause", ["consent", "signalling", "never connected"])
-async def test_who_has_gone_silent_is_taken_out_and_the_others_are_told(
+async def test_timed_out_participant_is_removed_and_others_notified(
     engine: Engine, cause: str
 ) -> None:
-    (silent, silent_box), (_, witness) = joined(engine, "lan"), joined(engine, "minh")
+    (silent, silent_box), (_, observer) = joined(engine, "lan"), joined(engine, "minh")
     runtime, now = engine.rooms["r"], engine.clock()
     runtime.state.activate(silent.sid)
-    heard(witness)
+    heard(observer)
     expected = DisconnectReason.CONNECTION_TIMEOUT
     match cause:
         case "consent":
@@ -80,9 +80,9 @@ async def test_who_has_gone_silent_is_taken_out_and_the_others_are_told(
         if connection is not silent:  # whoever stays has a connection that stands
             connection.publisher.connected = True
     await runtime.tick(now + after - 0.5)
-    assert farewells(witness) == []
+    assert farewells(observer) == []
     await runtime.tick(now + after + 0.5)
-    (info,) = farewells(witness)
+    (info,) = farewells(observer)
     assert (info.identity, info.disconnect_reason) == ("lan", expected)
     assert silent.sid not in runtime.connections
     if cause != "signalling":
@@ -91,7 +91,7 @@ async def test_who_has_gone_silent_is_taken_out_and_the_others_are_told(
     await silent.closed()
 
 
-async def test_media_and_departures_pass_while_a_large_room_is_looked_after(
+async def test_large_room_tick_yields_to_media_and_departures(
     engine: Engine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people = [joined(engine, f"m{number}")[0] for number in range(40)]

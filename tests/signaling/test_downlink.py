@@ -74,9 +74,7 @@ class Rig:
         (VideoPreference(disabled=True), OFF),
     ],
 )
-def test_preferences_for_quality_or_size_choose_a_layer(
-    preference: VideoPreference, index: int
-) -> None:
+def test_quality_or_size_preference_selects_layer(preference: VideoPreference, index: int) -> None:
     rig = Rig()
     now = rig.run(10, 1)
     assert rig.layer == 2
@@ -86,10 +84,10 @@ def test_preferences_for_quality_or_size_choose_a_layer(
     assert rig.layer == (None if index == OFF else index)
 
 
-def test_on_a_narrow_link_pictures_are_chosen_anew_only_when_something_has_changed(
+def test_bandwidth_is_reallocated_rarely_unless_something_changes(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """With sixty members the choice alone would else take half of the engine's time."""
+    """Otherwise allocation alone would take half of the engine's time with sixty members."""
     rig = Rig()
     times: list[int] = []
 
@@ -116,7 +114,7 @@ def test_on_a_narrow_link_pictures_are_chosen_anew_only_when_something_has_chang
         assert times
 
 
-def test_no_keyframe_is_spent_on_a_transport_that_does_not_stand_yet() -> None:
+def test_no_layer_is_selected_before_transport_is_ready() -> None:
     rig = Rig()
     rig.downlink.ready = False
     now = rig.run(10, 1)
@@ -126,8 +124,8 @@ def test_no_keyframe_is_spent_on_a_transport_that_does_not_stand_yet() -> None:
     assert rig.layer == 2
 
 
-def test_a_layer_that_begins_when_it_is_asked_for_is_shown_from_its_first_picture() -> None:
-    """The next keyframe might be seconds away."""
+def test_resumed_layer_is_forwarded_from_its_first_keyframe() -> None:
+    """Missing that keyframe would delay the switch by seconds."""
     rig = Rig()
     rig.downlink.set_preference("TR_v", VideoPreference(quality=0))
     now = rig.run(10, 1, (0,))
@@ -138,9 +136,7 @@ def test_a_layer_that_begins_when_it_is_asked_for_is_shown_from_its_first_pictur
     assert rig.layer == 2
 
 
-def test_while_the_requested_layer_has_no_keyframe_for_long_a_smaller_one_that_has_is_shown() -> (
-    None
-):
+def test_intermediate_layer_is_used_while_target_lacks_keyframe() -> None:
     rig = Rig()
     rig.downlink.set_preference("TR_v", VideoPreference(quality=0))
     now = rig.run(10, 1)
@@ -154,7 +150,7 @@ def test_while_the_requested_layer_has_no_keyframe_for_long_a_smaller_one_that_h
         assert rig.layer == shown
 
 
-def test_a_layer_that_falls_silent_is_replaced_within_a_second_and_taken_again() -> None:
+def test_stopped_layer_is_replaced_and_restored_when_it_resumes() -> None:
     rig = Rig()
     now = rig.run(10, 2)
     assert rig.layer == 2
@@ -164,7 +160,7 @@ def test_a_layer_that_falls_silent_is_replaced_within_a_second_and_taken_again()
     assert rig.layer == 2
 
 
-def test_a_squeezed_link_gets_smaller_layers_then_pauses_and_comes_back() -> None:
+def test_falling_bandwidth_lowers_layer_pauses_video_then_recovers() -> None:
     rig = Rig()
     now = rig.run(10, 55)  # until it is sure that there are no temporal layers
     for _ in range(40):
@@ -183,7 +179,7 @@ def test_a_squeezed_link_gets_smaller_layers_then_pauses_and_comes_back() -> Non
     assert rig.layer == 2
 
 
-def test_the_clocks_of_all_publishers_are_passed_on_together() -> None:
+def test_sender_reports_are_forwarded_in_one_compound_packet() -> None:
     rig = Rig()
     other = UpTrack("TR_a", "audio", "opus", "", 48000, [])
     sound = rig.downlink.add(other, ())
@@ -204,7 +200,7 @@ def test_the_clocks_of_all_publishers_are_passed_on_together() -> None:
     ]
 
 
-def test_a_recorder_is_never_limited() -> None:
+def test_recorder_is_never_bandwidth_limited() -> None:
     rig = Rig()
     rig.downlink.unlimited = True
     now = rig.run(10, 4)
@@ -215,7 +211,7 @@ def test_a_recorder_is_never_limited() -> None:
     assert not rig.paused
 
 
-def test_many_muted_microphones_take_nothing_from_the_pictures() -> None:
+def test_muted_microphones_reserve_no_bandwidth() -> None:
     rig = Rig()
     for n in range(30):
         microphone = UpTrack(f"TR_{n}", "audio", "opus", "", 48000, [])

@@ -1,4 +1,4 @@
-"""What a subscriber's decoder gets when layers change, packets are lost, or streams restart."""
+"""Tests the RTP stream sent to a subscriber across layer switches, loss and restarts."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def vp8(picture: int, key: bool, start: bool = True, tl0: int = 0) -> bytes:
 
 
 class Feed:
-    """One incoming layer: makes packets at 10 frames a second, two packets each."""
+    """A fake incoming video layer of 10 frames a second, with two packets per frame."""
 
     def __init__(self, track: UpTrack, index: int, ssrc: int, seq: int, timestamp: int) -> None:
         self.layer = track.layers[index]
@@ -41,11 +41,11 @@ class Feed:
             self.layer.receive(packet, now)
 
     def packets(self, key: bool = False) -> list[rtp.Packet]:
-        made = []
+        packets = []
         for start in (True, False):
             payload = vp8(self.picture, key, start)
             stamp = self.timestamp & 0xFFFFFFFF
-            made.append(
+            packets.append(
                 rtp.Packet(
                     96, 0 if start else 0x80, self.seq & 0xFFFF, stamp, self.ssrc, {}, payload
                 )
@@ -53,11 +53,11 @@ class Feed:
             self.seq += 1
         self.picture += 1
         self.timestamp += 9000
-        return made
+        return packets
 
 
 class Subscriber:
-    """Collects what a down track sends, parsed."""
+    """A fake subscriber that collects and parses the packets of its down track."""
 
     def __init__(self, track: UpTrack) -> None:
         self.wire: list[bytes] = []
@@ -70,8 +70,8 @@ class Subscriber:
         return [packet for data in self.wire if (packet := rtp.parse(data)) is not None]
 
     def pictures(self) -> list[int]:
-        found = [parse_vp8(packet.payload) for packet in self.packets]
-        return [item.picture_id for item in found if item and item.picture_id is not None]
+        parsed = [parse_vp8(packet.payload) for packet in self.packets]
+        return [head.picture_id for head in parsed if head and head.picture_id is not None]
 
 
 @pytest.fixture
@@ -84,7 +84,7 @@ def clock() -> Iterator[float]:
     return (10 + n / 10 for n in range(100_000))
 
 
-def test_nothing_comes_before_a_keyframe(track: UpTrack) -> None:
+def test_forwarding_starts_at_keyframe(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9_000_000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     feed.frame(10.0)
@@ -97,7 +97,9 @@ def test_nothing_comes_before_a_keyframe(track: UpTrack) -> None:
 
 
 @pytest.mark.parametrize("reported", [True, False], ids=["with reports", "without reports"])
-def test_a_change_of_layer_looks_like_one_stream(track: UpTrack, reported: bool) -> None:
+def test_layer_switch_keeps_sequence_numbers_and_timestamps_continuous(
+    track: UpTrack, reported: bool
+) -> None:
     low, high = Feed(track, 0, 1, 65_530, 2**32 - 20_000), Feed(track, 1, 2, 9, 77)
     viewer = Subscriber(track)
     viewer.down.set_target(track.layers[0])
@@ -127,7 +129,7 @@ def test_a_change_of_layer_looks_like_one_stream(track: UpTrack, reported: bool)
     assert len(packets) == 82
 
 
-def test_a_restarted_sender_goes_on_in_the_same_stream(track: UpTrack) -> None:
+def test_sender_restart_keeps_outgoing_stream_continuous(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     for step in range(5):
@@ -141,7 +143,7 @@ def test_a_restarted_sender_goes_on_in_the_same_stream(track: UpTrack) -> None:
     assert stamps == sorted(stamps)
 
 
-def test_padding_leaves_no_gap(track: UpTrack) -> None:
+def test_dropped_padding_leaves_no_sequence_gap(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
@@ -152,8 +154,8 @@ def test_padding_leaves_no_gap(track: UpTrack) -> None:
 
 
 @pytest.mark.parametrize("then", ["padding", "another layer"])
-def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: str) -> None:
-    """Two texts under one number would give away the key of an AEAD cipher."""
+def test_late_packets_sequence_number_is_not_reused(track: UpTrack, then: str) -> None:
+    """Two payloads under one sequence number would reuse an AEAD nonce and leak its key."""
     feed, other = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 7000, 9000)
     viewer = Subscriber(track)
     viewer.down.bind(100, {rtp.TRANSPORT_CC: 3})
@@ -172,7 +174,7 @@ def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: 
     assert len(viewer.wire) > 4
 
 
-def test_reordering_is_passed_on_and_duplicates_are_not(track: UpTrack) -> None:
+def test_reordered_packets_are_forwarded_and_duplicates_dropped(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
@@ -182,7 +184,7 @@ def test_reordering_is_passed_on_and_duplicates_are_not(track: UpTrack) -> None:
     assert [p.seq for p in viewer.packets] == [500, 501, 503, 502]
 
 
-def test_a_lost_packet_is_repeated_byte_for_byte(track: UpTrack) -> None:
+def test_nacked_packet_is_retransmitted_unchanged(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.bind(100, {rtp.ABS_SEND_TIME: 3})
     viewer.down.set_target(track.layers[0])
@@ -194,7 +196,7 @@ def test_a_lost_packet_is_repeated_byte_for_byte(track: UpTrack) -> None:
 
 
 @pytest.mark.parametrize("numbered", [3, 20], ids=["one byte", "two bytes"])
-def test_packets_carry_transport_wide_numbers_and_repeated_ones_are_marked(
+def test_transport_wide_numbers_are_added_and_retransmissions_flagged(
     track: UpTrack, numbered: int
 ) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
@@ -203,8 +205,8 @@ def test_packets_carry_transport_wide_numbers_and_repeated_ones_are_marked(
     viewer.down.set_target(track.layers[0])
     for step in range(5):
         feed.frame(10 + step / 10, key=step == 0)
-    told = [packet.extensions for packet in viewer.packets]
-    assert told == [{numbered: (n & 0xFFFF).to_bytes(2, "big")} for n in range(65_530, 65_540)]
+    sent = [packet.extensions for packet in viewer.packets]
+    assert sent == [{numbered: (n & 0xFFFF).to_bytes(2, "big")} for n in range(65_530, 65_540)]
     before = viewer.wire[7]
     viewer.down.on_nack((507,), 20.0)
     assert viewer.wire[-1] == before
@@ -214,7 +216,7 @@ def test_packets_carry_transport_wide_numbers_and_repeated_ones_are_marked(
     assert {o.sent for o in outcomes} == {10 + step / 10 for step in range(5)}
 
 
-def test_what_is_no_longer_kept_is_not_repeated_and_nobody_can_amplify(track: UpTrack) -> None:
+def test_retransmission_skips_evicted_packets_and_is_rate_limited(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 0, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     for step in range(RING["video"]):
@@ -229,8 +231,8 @@ def test_what_is_no_longer_kept_is_not_repeated_and_nobody_can_amplify(track: Up
     assert rtp.parse(viewer.wire[-1]).seq == 1000  # type: ignore[union-attr]
 
 
-def test_streams_begin_where_a_receiver_guesses_no_wrap(track: UpTrack) -> None:
-    """Its guess (RFC 3711 §3.3.1) is wrong for good if those before the wrap are lost."""
+def test_initial_sequence_number_is_far_from_wraparound(track: UpTrack) -> None:
+    """Losing the packets before a wrap breaks SRTP's rollover guess (RFC 3711 §3.3.1)."""
     rtx = 0x7FFF_FFFF
     for first in (65_530, 32_768, 40_000, 0, 65_535):
         feed, viewer = Feed(track, 0, first + 1, first, 9000), Subscriber(track)
@@ -248,7 +250,7 @@ def test_streams_begin_where_a_receiver_guesses_no_wrap(track: UpTrack) -> None:
         viewer.down.close()
 
 
-def test_where_agreed_lost_packets_come_again_in_a_stream_of_their_own(track: UpTrack) -> None:
+def test_retransmissions_use_rtx_stream_when_negotiated(track: UpTrack) -> None:
     low, high = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 9, 77)
     viewer = Subscriber(track)
     viewer.down = DownTrack(track, 4242, viewer.wire.append, viewer.log, 65_535)
@@ -282,7 +284,7 @@ def test_where_agreed_lost_packets_come_again_in_a_stream_of_their_own(track: Up
     assert not [outcome for outcome in outcomes if outcome.repeated]
 
 
-def test_a_slow_stream_is_kept_for_a_few_seconds_only(track: UpTrack) -> None:
+def test_retransmission_buffer_expires_after_few_seconds(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     frames = int(KEEP) * 10 + 20
@@ -295,8 +297,8 @@ def test_a_slow_stream_is_kept_for_a_few_seconds_only(track: UpTrack) -> None:
     assert len(viewer.wire) == sent + 1
 
 
-def test_lost_sound_is_repeated_while_it_can_still_be_played() -> None:
-    """What was missed in a second of silence would only make all that follows late."""
+def test_lost_audio_is_retransmitted_only_while_still_playable() -> None:
+    """Retransmitting older audio would only delay everything after it."""
     sound = UpTrack("TR_a", "audio", "opus", "", 48000, [])
     sound.layers[0].reset(9)
     listener = Subscriber(sound)
@@ -313,7 +315,7 @@ def test_lost_sound_is_repeated_while_it_can_still_be_played() -> None:
     assert [packet.seq for packet in listener.packets] == list(range(74, 98))
 
 
-def test_a_packet_asked_for_again_and_again_is_sent_twice_then_the_picture_begins_anew(
+def test_repeated_nacks_double_retransmission_then_request_keyframe(
     track: UpTrack,
 ) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
@@ -336,16 +338,16 @@ def test_sender_reports_keep_the_publishers_clock(track: UpTrack) -> None:
     feed.frame(10.0, key=True)
     assert viewer.down.take_report(10.1) is None
     feed.layer.on_sender_report(rtcp.SenderReport(1, NTP, 12_345), 10.1)
-    made = viewer.down.take_report(10.2)
-    assert made is not None
-    assert list(rtcp.parse(made)) == [rtcp.SenderReport(4242, NTP, 12_345)]
+    report = viewer.down.take_report(10.2)
+    assert report is not None
+    assert list(rtcp.parse(report)) == [rtcp.SenderReport(4242, NTP, 12_345)]
     assert viewer.down.take_report(10.3) is None
     block = rtcp.Report(4242, 0.0, 0, 0, NTP >> 16 & 0xFFFFFFFF, 0.5)
     viewer.down.on_report(block, 10.8)
     assert viewer.down.round_trip == pytest.approx(0.1)
 
 
-def test_extensions_are_renumbered_and_others_dropped(track: UpTrack) -> None:
+def test_header_extensions_are_remapped_or_dropped(track: UpTrack) -> None:
     track.extension_ids = {rtp.ABS_CAPTURE_TIME: 4, rtp.MID: 1}
     viewer = Subscriber(track)
     viewer.down.bind(100, {rtp.ABS_CAPTURE_TIME: 9})
@@ -357,7 +359,7 @@ def test_extensions_are_renumbered_and_others_dropped(track: UpTrack) -> None:
 
 
 @pytest.mark.parametrize("size", [16, 17, 80], ids=["one-byte", "two-byte", "first-picture"])
-def test_a_dependency_descriptor_passes_whole_whatever_its_size(size: int) -> None:
+def test_dependency_descriptor_of_any_size_is_forwarded_intact(size: int) -> None:
     track = UpTrack("TR_1", "video", "av1", "", 90000, [])
     track.extension_ids = {rtp.DEPENDENCY: 12}
     viewer = Subscriber(track)
@@ -374,13 +376,13 @@ def test_a_dependency_descriptor_passes_whole_whatever_its_size(size: int) -> No
     assert packet.payload == b"\x18obu"
 
 
-def test_a_keyframe_is_asked_for_until_it_comes(track: UpTrack) -> None:
+def test_keyframe_request_repeats_until_keyframe_arrives(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     layer = track.layers[0]
-    asked = [step for step in range(40) if layer.keyframe_due(step * 0.05)]
-    assert asked == [0, 10, 20, 30]
-    assert (asked[1] - asked[0]) * 0.05 == pytest.approx(KEYFRAME_INTERVAL)
+    due = [step for step in range(40) if layer.keyframe_due(step * 0.05)]
+    assert due == [0, 10, 20, 30]
+    assert (due[1] - due[0]) * 0.05 == pytest.approx(KEYFRAME_INTERVAL)
     feed.frame(2.0, key=True)
     assert not layer.keyframe_due(10.0)
     viewer.down.on_keyframe_request()
@@ -389,7 +391,7 @@ def test_a_keyframe_is_asked_for_until_it_comes(track: UpTrack) -> None:
     assert layer.keyframe_due(10.5)
 
 
-def test_while_muted_nothing_passes_and_then_a_keyframe_opens(track: UpTrack) -> None:
+def test_muted_video_stops_and_resumes_at_keyframe(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
@@ -404,7 +406,7 @@ def test_while_muted_nothing_passes_and_then_a_keyframe_opens(track: UpTrack) ->
     assert seqs == [500, 501, 502, 503]
 
 
-def test_after_an_interruption_in_the_middle_of_a_change_nothing_comes_twice(
+def test_mute_during_layer_switch_duplicates_no_packets(
     track: UpTrack,
 ) -> None:
     low, high = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 9, 77)
@@ -421,14 +423,14 @@ def test_after_an_interruption_in_the_middle_of_a_change_nothing_comes_twice(
     assert [p.seq for p in viewer.packets] == list(range(500, 512))
 
 
-def test_a_layer_counts_as_stopped_after_a_silence(track: UpTrack) -> None:
+def test_layer_is_inactive_after_packet_timeout(track: UpTrack) -> None:
     feed = Feed(track, 0, 1, 500, 9000)
     feed.frame(10.0)
     assert track.layers[0].alive(10.0 + SILENT / 2)
     assert not track.layers[0].alive(10.0 + SILENT)
 
 
-def test_loss_and_layer_changes_never_break_the_numbering(track: UpTrack) -> None:
+def test_loss_and_layer_switches_never_repeat_sequence_numbers(track: UpTrack) -> None:
     chance = random.Random(3)
     feeds = [Feed(track, 0, 1, 3, 7), Feed(track, 1, 2, 60_000, 2**31)]
     viewer = Subscriber(track)

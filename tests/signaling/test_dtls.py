@@ -1,4 +1,4 @@
-"""What we build on in aiortc and pylibsrtp beyond their public names."""
+"""Checks the private attributes of aiortc and pylibsrtp that the engine relies on."""
 
 import importlib
 from pathlib import Path
@@ -9,7 +9,7 @@ from signaling.dtls import CONTRACT
 
 
 @pytest.mark.parametrize("names", CONTRACT.items(), ids=lambda item: item[0])
-def test_the_private_names_we_use_are_there(names: tuple[str, tuple[str, ...]]) -> None:
+def test_private_library_attributes_we_use_still_exist(names: tuple[str, tuple[str, ...]]) -> None:
     """If this fails, a new version of the library has changed what dtls.py builds on."""
     path, attributes = names
     module, _, last = path.rpartition(".")

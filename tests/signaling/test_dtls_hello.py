@@ -1,4 +1,4 @@
-"""The first word of DTLS: large and in pieces from browsers, small from us.
+"""Tests the DTLS ClientHello: large and fragmented from browsers, small from us.
 
 Browsers offer post-quantum keys, which alone take 1,216 bytes, and OpenSSL 4.1 does by itself.
 """
@@ -45,15 +45,15 @@ in_any_order = pytest.mark.parametrize("order", ORDERS.values(), ids=ORDERS)
 
 
 def records(datagram: bytes) -> list[bytes]:
-    """Fails if one of them is not whole."""
-    found = []
+    """Splits a datagram into its DTLS records, asserting that none is truncated."""
+    parts = []
     while datagram:
         end = flights.RECORD_HEADER + int.from_bytes(datagram[11:13])
         assert datagram[0] in range(20, 24)
         assert len(datagram) >= end, "a record was cut"
-        found.append(datagram[:end])
+        parts.append(datagram[:end])
         datagram = datagram[end:]
-    return found
+    return parts
 
 
 def is_hello(datagram: bytes) -> bool:
@@ -66,7 +66,7 @@ def sized(data: bytes, width: int = 2) -> bytes:
 
 
 def browser_hello(padding: int = 0) -> bytes:
-    """As Chromium and Firefox offer DTLS 1.3 with post-quantum keys, and 1.2 beside it."""
+    """Builds a ClientHello that offers DTLS 1.2 and 1.3 with post-quantum keys, as browsers do."""
     chance = random.Random(9)
     words = lambda *numbers: b"".join(number.to_bytes(2) for number in numbers)  # noqa: E731
     shares = words(X25519_MLKEM768) + sized(chance.randbytes(1216))
@@ -95,25 +95,25 @@ def browser_hello(padding: int = 0) -> bytes:
 
 
 def pieces(hello: bytes, size: int) -> list[bytes]:
-    """Its fragments, each in a record of its own."""
-    found = []
+    """Splits a ClientHello into fragments of that size, one per DTLS record."""
+    fragments = []
     for number, at in enumerate(range(0, len(hello), size)):
         part = hello[at : at + size]
         head = bytes((CLIENT_HELLO,)) + len(hello).to_bytes(3) + bytes(2)
         message = head + at.to_bytes(3) + len(part).to_bytes(3) + part
-        found.append(b"\x16\xfe\xff" + number.to_bytes(8) + sized(message))
-    return found
+        fragments.append(b"\x16\xfe\xff" + number.to_bytes(8) + sized(message))
+    return fragments
 
 
 async def answer(datagrams: list[bytes]) -> bytes:
-    """What our server's side says to them first, when they come all at once."""
-    said: asyncio.Queue[bytes] = asyncio.Queue()
-    wire = RecordChannel(said.put_nowait)
+    """Feeds the datagrams to our DTLS server and returns its first reply."""
+    replies: asyncio.Queue[bytes] = asyncio.Queue()
+    wire = RecordChannel(replies.put_nowait)
     server = asyncio.create_task(Handshake(wire).connect([("sha-256", "00")], client=False))
     for datagram in datagrams:
         wire.push(datagram)
     try:
-        return await asyncio.wait_for(said.get(), 5)
+        return await asyncio.wait_for(replies.get(), 5)
     finally:
         wire.close()
         await asyncio.gather(server, return_exceptions=True)
@@ -121,23 +121,25 @@ async def answer(datagrams: list[bytes]) -> bytes:
 
 @in_any_order
 @pytest.mark.parametrize("size", [100, 231, 1150])
-async def test_a_browser_that_offers_post_quantum_keys_is_answered(size: int, order: Order) -> None:
-    said = await answer(order(pieces(browser_hello(), size)))
-    assert said[flights.RECORD_HEADER] == SERVER_HELLO
-    body = said[flights.RECORD_HEADER + HEADER :]
+async def test_fragmented_post_quantum_client_hello_gets_server_hello(
+    size: int, order: Order
+) -> None:
+    reply = await answer(order(pieces(browser_hello(), size)))
+    assert reply[flights.RECORD_HEADER] == SERVER_HELLO
+    body = reply[flights.RECORD_HEADER + HEADER :]
     assert body[:2] == DTLS_1_2
     assert b"DOWNGRD" not in body[2:34]  # a browser that has 1.3 would take it for an attack
 
 
-async def test_a_hello_may_fill_the_queue() -> None:
-    """What comes beyond it is dropped, and is its sender's to repeat."""
+async def test_client_hello_as_large_as_receive_queue_is_answered() -> None:
+    """Datagrams beyond the queue's size are dropped, and the sender must repeat them."""
     datagrams = pieces(browser_hello(padding=13_000), 231)
     assert len(datagrams) == MAX_QUEUED - 1
     assert (await answer(datagrams))[flights.RECORD_HEADER] == SERVER_HELLO
 
 
-async def test_a_hello_without_measure_ends_the_handshake() -> None:
-    """No memory is kept for what it promises."""
+async def test_oversized_client_hello_aborts_handshake() -> None:
+    """No memory may be reserved for the length that the hello declares."""
     wire = RecordChannel(lambda data: None)
     first = pieces(browser_hello(), 231)[0]
     wire.push(first[:14] + (102_401).to_bytes(3) + first[17:])
@@ -146,7 +148,7 @@ async def test_a_hello_without_measure_ends_the_handshake() -> None:
 
 
 class Pieces(Wire):
-    """Holds the hello back until it is whole; then its records arrive one by one, in `order`."""
+    """A fake network link that buffers a ClientHello and delivers its records in `order`."""
 
     def __init__(self, receiver: Peer, order: Order) -> None:
         super().__init__(receiver)
@@ -161,9 +163,9 @@ class Pieces(Wire):
         self.seen.append(copy)
         self.held += records(copy)
         length = int.from_bytes(copy[14:17])
-        if sum(len(each) - flights.RECORD_HEADER - HEADER for each in self.held) >= length:
-            for each in self.order(self.held):
-                asyncio.get_running_loop().call_soon(self.deliver, each)
+        if sum(len(record) - flights.RECORD_HEADER - HEADER for record in self.held) >= length:
+            for record in self.order(self.held):
+                asyncio.get_running_loop().call_soon(self.deliver, record)
             self.held = []
 
 
@@ -173,15 +175,15 @@ def talkative(monkeypatch: pytest.MonkeyPatch) -> None:
     plain = RTCCertificate._create_ssl_context
 
     def context(self: RTCCertificate, *args: Any, **options: Any) -> SSL.Context:
-        made = plain(self, *args, **options)
-        made.set_alpn_protos([bytes((65 + number,)) * 250 for number in range(7)])
-        return made
+        tls = plain(self, *args, **options)
+        tls.set_alpn_protos([bytes((65 + number,)) * 250 for number in range(7)])
+        return tls
 
     monkeypatch.setattr(RTCCertificate, "_create_ssl_context", context)
 
 
 async def shaken(order: Order = ORDERS["in order"]) -> list[bytes]:
-    """Connects two peers; returns what the one that sends first has sent."""
+    """Runs a DTLS handshake between two peers and returns the datagrams that the client sent."""
     mux = Mux(time.monotonic)
     server, client = Peer(mux), Peer(mux)
     to_client, to_server = Wire(client), Pieces(server, order)
@@ -197,15 +199,15 @@ async def shaken(order: Order = ORDERS["in order"]) -> list[bytes]:
 
 @in_any_order
 @pytest.mark.usefixtures("talkative")
-async def test_a_large_hello_leads_to_keys(order: Order) -> None:
+async def test_handshake_succeeds_with_large_client_hello(order: Order) -> None:
     """Before, it left as a stream cut every 1,500 bytes, and nobody answered."""
     hello = [datagram for datagram in await shaken(order) if is_hello(datagram)]
     assert len(hello) > 1
     assert max(map(len, hello)) <= flights.MAX_DATAGRAM
 
 
-async def test_our_own_hello_is_one_small_record() -> None:
-    """Whatever OpenSSL offers by itself: any peer takes that, and one datagram is seldom lost."""
+async def test_own_client_hello_is_one_small_record() -> None:
+    """Any peer accepts such a hello, and a single datagram is seldom lost."""
     first = (await shaken())[0]
     assert is_hello(first)
     assert len(records(first)) == 1

@@ -41,7 +41,7 @@ LOCAL = sdp.Transport(
 )
 
 
-def test_the_offer_tells_which_stream_carries_which_track() -> None:
+def test_offer_parsing_yields_codecs_ssrcs_and_track_ids() -> None:
     offer = negotiation.parse(OFFER)
     _, sound, picture = offer.sections
     assert offer.ice_lite
@@ -54,12 +54,12 @@ def test_the_offer_tells_which_stream_carries_which_track() -> None:
     assert offer.transport().fingerprints == [("sha-256", "AA:BB")]
 
 
-def test_a_server_may_name_more_tracks_than_a_client() -> None:
+def test_server_offer_may_have_thousand_media_sections() -> None:
     many = "".join(f"m=audio 9 UDP/TLS/RTP/SAVPF 111\na=mid:{n}\n" for n in range(1000))
     assert len(negotiation.parse(many).sections) == 1000
 
 
-def test_the_answer_keeps_order_and_accepts_one_codec_a_section() -> None:
+def test_sdp_answer_keeps_section_order_with_one_codec_each() -> None:
     answer = sdp.parse(negotiation.answer(sdp.parse(OFFER), LOCAL, 2))
     assert [s.kind for s in answer.sections] == ["application", "audio", "video"]
     assert answer.bundle == [s.mid for s in answer.sections] == ["0", "1", "2"]
@@ -70,13 +70,13 @@ def test_the_answer_keeps_order_and_accepts_one_codec_a_section() -> None:
     assert negotiation.udp_addresses(answer) == [("127.0.0.1", 4000)]
 
 
-def test_media_that_cannot_be_handed_over_is_answered_inactive() -> None:
+def test_section_with_unsupported_codec_is_answered_inactive() -> None:
     text = OFFER.replace("a=rtpmap:96 VP8/90000\n", "")
     picture = sdp.parse(negotiation.answer(sdp.parse(text), LOCAL, 2)).sections[2]
     assert (picture.direction, list(picture.codecs)) == ("inactive", [98])
 
 
-def test_an_offer_names_each_track_by_its_cid() -> None:
+def test_offer_names_each_track_by_client_id() -> None:
     tracks = [
         negotiation.Outgoing("0", "audio", "cid-a", 7),
         negotiation.Outgoing("1", "video", "cid-v", 9),
@@ -88,7 +88,7 @@ def test_an_offer_names_each_track_by_its_cid() -> None:
     ]
 
 
-def test_candidates_that_cannot_be_reached_are_left_out() -> None:
+def test_mdns_tcp_and_malformed_candidates_are_ignored() -> None:
     assert negotiation.udp_address("candidate:1 1 udp 5 abc.local 4000 typ host") is None
     assert negotiation.udp_address("candidate:1 1 tcp 5 127.0.0.1 4000 typ host") is None
     assert negotiation.udp_address("nonsense") is None

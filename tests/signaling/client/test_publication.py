@@ -22,7 +22,7 @@ PICTURE = Asset(
 
 
 def play(publication: Publication, start: float, stop: float) -> list[tuple[float, rtp.Packet]]:
-    """Drives a publication as its owner would; (moment, packet) of all it sent."""
+    """Runs a publication in virtual time and returns (time, packet) for each packet sent."""
     sent, now = [], start
     while now < stop:
         packets, again = publication.due(now)
@@ -33,7 +33,7 @@ def play(publication: Publication, start: float, stop: float) -> list[tuple[floa
     return sent
 
 
-def test_sound_loops_without_a_break_in_its_clock() -> None:
+def test_looped_audio_has_continuous_timestamps() -> None:
     sent = [packet for _, packet in play(Publication(SOUND, "microphone", muted=False), 0, 0.5)]
     assert [p.payload[0] for p in sent[:7]] == [0, 1, 2, 3, 4, 0, 1]
     assert {b.timestamp - a.timestamp for a, b in itertools.pairwise(sent)} == {960}
@@ -41,14 +41,14 @@ def test_sound_loops_without_a_break_in_its_clock() -> None:
     assert {rtp.audio_level(p, LEVEL_ID) for p in sent} == {20}
 
 
-def test_a_picture_begins_with_a_keyframe_wherever_it_is_joined() -> None:
+def test_video_starts_at_keyframe_from_any_offset() -> None:
     sent = play(Publication(PICTURE, "camera", muted=False), 0.27, 0.6)
     moment, first = sent[0]
     assert abs(moment - 0.5) < 0.001
     assert first.payload[4] == 5
 
 
-def test_after_an_unmute_sound_and_picture_are_where_the_time_is() -> None:
+def test_timestamps_after_unmute_reflect_elapsed_time() -> None:
     sound = Publication(SOUND, "microphone", muted=False)
     before = play(sound, 0, 0.1)
     sound.set_muted(True)
@@ -59,13 +59,13 @@ def test_after_an_unmute_sound_and_picture_are_where_the_time_is() -> None:
     assert abs(ahead - (moment - before[0][0])) < 0.021
 
 
-def test_a_muted_microphone_announces_itself_with_a_moment_of_silence() -> None:
+def test_muted_microphone_sends_only_few_silence_packets() -> None:
     sent = play(Publication(SOUND, "microphone", muted=True), 0, 9)
     assert [p.payload for _, p in sent] == [OPUS_SILENCE] * 5
     assert {rtp.audio_level(p, LEVEL_ID) for _, p in sent} == {rtp.SILENT}
 
 
-def test_the_report_dates_the_packets_on_the_media_clock() -> None:
+def test_sender_report_matches_rtp_timestamps() -> None:
     sound = Publication(SOUND, "microphone", muted=False)
     moment, packet = play(sound, 3.0, 3.1)[0]
     (report,) = rtcp.parse(sound.sender_report(moment, 0))
@@ -74,7 +74,7 @@ def test_the_report_dates_the_packets_on_the_media_clock() -> None:
     assert report.ssrc == packet.ssrc
 
 
-def test_a_lost_packet_can_be_sent_again_exactly() -> None:
+def test_lost_packet_is_resent_unchanged() -> None:
     sound = Publication(SOUND, "microphone", muted=False)
     packets, _ = sound.due(0)
     parsed = rtp.parse(packets[0])
@@ -84,7 +84,7 @@ def test_a_lost_packet_can_be_sent_again_exactly() -> None:
 
 
 @given(st.integers(1, 20_000), st.integers(0, 40_000))
-def test_a_frame_is_split_into_packets_that_fit_and_join_to_it(size: int, picture: int) -> None:
+def test_vp8_frame_splits_into_bounded_packets_that_reassemble(size: int, picture: int) -> None:
     frame = bytes(n & 0xFF for n in range(size))
     pieces = list(split_vp8(frame, picture))
     assert b"".join(piece[4:] for piece, _ in pieces) == frame

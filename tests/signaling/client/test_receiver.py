@@ -17,7 +17,7 @@ def report(receiver: StreamReceiver, now_ns: int) -> rtcp.Report:
     return read
 
 
-def test_a_hole_is_asked_for_at_once_then_every_110_ms_then_given_up() -> None:
+def test_missing_packet_is_nacked_every_110_ms_until_timeout() -> None:
     receiver = receiving(10, 11, 14)
     now = 40 * MS
     assert receiver.due_nacks(now) == [12, 13]
@@ -30,17 +30,17 @@ def test_a_hole_is_asked_for_at_once_then_every_110_ms_then_given_up() -> None:
     assert (receiver.given_up, receiver.waiting) == (1, False)
 
 
-def test_a_hole_over_the_wrap_is_asked_for_with_16_bit_numbers() -> None:
+def test_nack_handles_sequence_number_wraparound() -> None:
     assert receiving(65534, 65538).due_nacks(MS) == [65535, 0, 1]
 
 
-def test_a_long_interruption_is_not_asked_for() -> None:
+def test_large_sequence_gap_is_not_nacked() -> None:
     receiver = receiving(1, 2000)
     assert not receiver.waiting
     assert receiver.given_up == 1998
 
 
-def test_the_report_tells_the_loss_since_the_last_report() -> None:
+def test_receiver_report_gives_loss_since_last_report() -> None:
     receiver = receiving(*range(100), *range(125, 150))
     first = report(receiver, 0)
     assert (first.total_lost, first.lost) == (25, 25 * 256 // 150 / 256)
@@ -49,12 +49,12 @@ def test_the_report_tells_the_loss_since_the_last_report() -> None:
     assert report(receiver, 0).lost == 0
 
 
-def test_the_highest_number_is_reported_as_it_came() -> None:
-    """Servers take one that begins a cycle up for nonsense."""
+def test_extended_highest_sequence_number_starts_at_cycle_zero() -> None:
+    """Servers reject a number that starts one cycle too high."""
     assert int.from_bytes(receiving(65534, 65537).report_block(0)[8:12]) == 65537
 
 
-def test_the_report_says_how_long_ago_the_sender_reported() -> None:
+def test_receiver_report_gives_delay_since_last_sender_report() -> None:
     receiver = receiving(1)
     receiver.sender_report(0x11112222_33334444, 1000 * MS)
     read = report(receiver, 1500 * MS)

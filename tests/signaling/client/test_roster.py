@@ -8,7 +8,7 @@ def person(muted: bool = False, state: str = "ACTIVE") -> ParticipantInfo:
     return ParticipantInfo(sid="PA_1", identity="an", state=state, tracks=[track])
 
 
-def test_a_mute_is_told_once() -> None:
+def test_track_mute_is_reported_once() -> None:
     roster = Roster("PA_me")
     assert roster.update([person()]) == []
     assert roster.update([person(muted=True)]) == [("TR_1", True)]
@@ -16,7 +16,7 @@ def test_a_mute_is_told_once() -> None:
     assert roster.participants()[0].tracks == (("TR_1", "microphone", True),)
 
 
-def test_whoever_left_is_gone_with_the_tracks() -> None:
+def test_disconnected_participant_is_removed_with_tracks() -> None:
     roster = Roster("PA_me")
     roster.update([person()])
     roster.update([person(state="DISCONNECTED")])
@@ -24,7 +24,7 @@ def test_whoever_left_is_gone_with_the_tracks() -> None:
     assert roster.track("TR_1") is None
 
 
-def test_the_client_itself_is_not_listed() -> None:
+def test_roster_excludes_own_participant() -> None:
     roster = Roster("PA_1")
     roster.update([person()])
     assert roster.participants() == []

@@ -1,4 +1,4 @@
-"""What the client says when no media connection comes about."""
+"""Tests the client's error when no media connection can be established."""
 
 import pytest
 
@@ -6,9 +6,11 @@ from signaling.client import transport
 from signaling.client.errors import ConnectionLost
 
 
-@pytest.mark.parametrize(("found", "reason"), [(False, "no media path"), (True, "no DTLS answer")])
-async def test_a_silent_handshake_is_not_taken_for_a_closed_path(
-    found: bool, reason: str, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("has_path", "reason"), [(False, "no media path"), (True, "no DTLS answer")]
+)
+async def test_dtls_timeout_is_distinguished_from_ice_failure(
+    has_path: bool, reason: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(transport, "CONNECT_WITHIN", 0.05)
     client = transport.MediaTransport(
@@ -18,7 +20,7 @@ async def test_a_silent_handshake_is_not_taken_for_a_closed_path(
         on_rtcp=lambda data, arrival: None,
         on_lost=lambda why: None,
     )
-    if found:
+    if has_path:
         client._selected.set()
     with pytest.raises(ConnectionLost, match=reason):
         await client.connect([("sha-256", "00")], dtls_client=True)
