@@ -2,7 +2,7 @@
 
 Each ballot names the hash of its member's previous one in the session, so that a ballot dropped by
 the server leaves a visible gap. It also names the log head that its device had seen, and so
-witnesses the log.
+attests to the log.
 """
 
 import re
@@ -44,7 +44,7 @@ _CHOICE_VI = {
 
 @dataclass(frozen=True, slots=True)
 class Ballot:
-    """The statement that the device signs. `choice` stays text until `accept` has judged it."""
+    """One member's vote, as the device signs it. `accept` validates `choice`."""
 
     installation: str
     session: str
@@ -61,15 +61,12 @@ class Ballot:
     purpose: str = PURPOSE
 
     def to_statement(self) -> dict[str, Any]:
-        """The JSON object whose canonical bytes are hashed and signed."""
+        """Returns the JSON object whose canonical bytes are hashed and signed."""
         return {name: getattr(self, name) for name in _FIELDS}
 
     @classmethod
     def from_statement(cls, statement: Mapping[str, Any]) -> Self:
-        """Read a statement strictly: every field, no other, right types.
-
-        Raises MalformedStatement. What the values mean is for `accept` to judge.
-        """
+        """Parses a ballot, checking only its fields and types. Raises MalformedStatement."""
         if set(statement) != set(_FIELDS):
             raise MalformedStatement("a ballot has exactly its fields")
         for name, value in statement.items():
@@ -92,7 +89,7 @@ _FIELDS = tuple(f.name for f in fields(Ballot))
 
 @lru_cache(maxsize=4096)
 def _hash_of(ballot: Ballot) -> str:
-    """Cached, because every screen of a session asks for it again."""
+    """Hashes a ballot; cached, because every view of a session needs the hash again."""
     return statement_hash(ballot.to_statement())
 
 
@@ -104,7 +101,7 @@ class SignedBallot:
 
 @dataclass(frozen=True, slots=True)
 class DeviceKey:
-    """A device key as certified in the log. `revoked_at` in UTC, None while it holds."""
+    """A member's device key as certified in the log. `revoked_at` is in UTC, None if valid."""
 
     member: str
     key: PublicKey
@@ -113,7 +110,7 @@ class DeviceKey:
 
 @dataclass(frozen=True, slots=True)
 class Motion:
-    """A motion as it was opened: its text's hash, its rule and its base do not change after."""
+    """A motion put to the vote, with its text hash, rule and base fixed when it was opened."""
 
     installation: str
     session: str
@@ -131,16 +128,16 @@ class Ledger(Protocol):
     """The queries that `accept` makes about earlier ballots and about the log."""
 
     def find(self, ballot_hash: str) -> Ballot | None:
-        """The accepted ballot with that hash."""
+        """Returns the accepted ballot with that hash, if any."""
 
     def last_of(self, member: str) -> Ballot | None:
-        """The last ballot accepted from that member in this session, over all motions."""
+        """Returns the member's last accepted ballot in this session, on any motion."""
 
     def counted(self, motion: str, member: str) -> Ballot | None:
-        """The ballot that now counts for that member on that motion."""
+        """Returns the member's ballot that currently counts for that motion, if any."""
 
     def head_hash(self, seq: int) -> str | None:
-        """The hash of the log head at that seq, None when the log has no such seq."""
+        """Returns the hash of log entry `seq`, or None if there is no such entry."""
 
 
 class Refusal(StrEnum):
@@ -198,8 +195,7 @@ _REFUSAL_VI = {
 
 @dataclass(frozen=True, slots=True)
 class Accepted:
-    """The ballot counts. If `repeated`, it was accepted before: append nothing and acknowledge it
-    again."""
+    """The verdict that a ballot counts. A `repeated` one is acknowledged but not logged again."""
 
     ballot_hash: str
     choice: Choice
@@ -208,7 +204,7 @@ class Accepted:
 
 @dataclass(frozen=True, slots=True)
 class Received:
-    """As `Accepted`, of a ballot whose choice is not known."""
+    """The verdict that an encrypted ballot counts; like `Accepted`, but without the choice."""
 
     ballot_hash: str
     repeated: bool
@@ -225,7 +221,7 @@ Refused = Rejected  # its name in release 0.1.0
 def accept(
     signed: SignedBallot, ledger: Ledger, motion: Motion, key: DeviceKey | None, now: datetime
 ) -> Accepted | Rejected:
-    """Judge one ballot for one motion.
+    """Decides whether to accept a signed ballot for a motion.
 
     `key` is the certified key whose id the ballot names as its device, None when there is none.
     `now` is UTC. Append the ballot in the same transaction that read the ledger.
@@ -240,7 +236,7 @@ def accept(
 def accept_encrypted(
     signed: SignedBallot, ledger: Ledger, motion: Motion, key: DeviceKey | None, now: datetime
 ) -> Received | Rejected:
-    """As `accept`, for a statement whose `choice` is the SHA-256 of an encrypted ballot."""
+    """Decides whether to accept a ballot whose `choice` is an encrypted ballot's SHA-256."""
     return _judge(signed, bool(_HASH.fullmatch(signed.ballot.choice)), ledger, motion, key, now)
 
 
@@ -257,7 +253,7 @@ def _judge(
     if refusal is not None:
         return Rejected(refusal)
     ballot_hash = ballot.ballot_hash
-    # Before the closing is looked at: an acknowledgement lost on the way is given again.
+    # Checked before whether the vote has closed, so that a lost acknowledgement is repeated.
     if ledger.find(ballot_hash) is not None:
         counted = ledger.counted(ballot.motion, ballot.member)
         if counted is None or counted.ballot_hash != ballot_hash:
@@ -342,7 +338,7 @@ class MemoryLedger:
         return self.heads.get(seq)
 
     def with_ballot(self, ballot: Ballot) -> Self:
-        """This ledger after a ballot that `accept` has accepted for the first time."""
+        """Returns a copy of this ledger with a newly accepted ballot added."""
         return type(self)(
             {**self.ballots, ballot.ballot_hash: ballot},
             self.heads,
@@ -354,6 +350,6 @@ class MemoryLedger:
         return type(self)(self.ballots, {**self.heads, seq: head}, self._last, self._counted)
 
     def on_motion(self, motion: str) -> tuple[Ballot, ...]:
-        """The counting ballots of one motion, by member."""
+        """Returns the ballots that count for a motion, sorted by member."""
         pairs = sorted(self._counted.items(), key=lambda pair: pair[0])
         return tuple(ballot for (of, _), ballot in pairs if of == motion)

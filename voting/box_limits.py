@@ -1,4 +1,4 @@
-"""How small and how large an encrypted ballot may be."""
+"""The minimum number of ballots and the maximum number of voters in an encrypted vote."""
 
 from voting import belenios
 from voting.paper import Slip
@@ -6,10 +6,10 @@ from voting.ruleset import RuleSet
 
 
 def fewest_ballots(needed: int, rules: RuleSet) -> int:
-    """Fewer are never decrypted: they decide nothing, and say too much about each voter."""
+    """Returns the minimum of ballots to decrypt; fewer decide nothing and expose the voters."""
     return max(needed, rules.number("box.fewest_ballots"))
 
 
 def most_voters(slip: Slip, rules: RuleSet) -> int:
-    """The largest base whose ballots on this slip can be checked while a session waits."""
+    """Returns the most voters whose ballots on this slip can be checked during a session."""
     return rules.number("box.most_marks") // belenios.cells(slip)

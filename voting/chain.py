@@ -16,7 +16,7 @@ class Break(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class ChainBreak:
-    """`at` is the hash of the ballot at which the member's chain does not hold."""
+    """A fault in a member's hash chain of ballots, at the ballot with the hash `at`."""
 
     member: str
     at: str
@@ -24,10 +24,10 @@ class ChainBreak:
 
 
 def chain_breaks(ballots: Iterable[Ballot]) -> tuple[ChainBreak, ...]:
-    """Every place where a member's chain of one session's ballots fails; order is irrelevant.
+    """Finds all faults in the members' ballot chains of one session, given in any order.
 
-    The end of a chain cannot testify to itself: a member's last ballot, if dropped, shows by the
-    signed acknowledgement in the device or by the member's next ballot.
+    A dropped last ballot leaves no break. It shows only through the signed acknowledgement on the
+    device, or through the member's next ballot.
     """
     of_member: defaultdict[str, dict[str, Ballot]] = defaultdict(dict)
     for ballot in ballots:

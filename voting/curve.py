@@ -20,7 +20,7 @@ Secret = ec.EllipticCurvePrivateKey
 
 
 def normal_spki(spki: bytes) -> bytes:
-    """The canonical encoding of that key. Raises KeyUnusable."""
+    """Re-encodes a P-256 public key as canonical SPKI. Raises KeyUnusable."""
     try:
         key = serialization.load_der_public_key(spki)
     except (ValueError, TypeError, UnsupportedAlgorithm) as error:
@@ -31,7 +31,7 @@ def normal_spki(spki: bytes) -> bytes:
 
 
 def spki_at(x: int, y: int) -> bytes:
-    """The SPKI of a point. Raises ValueError if the point is not on the curve."""
+    """Encodes a P-256 point as SPKI. Raises ValueError if it is not on the curve."""
     return spki_of(ec.EllipticCurvePublicNumbers(x, y, ec.SECP256R1()).public_key())
 
 

@@ -85,7 +85,7 @@ class DecisionRule:
 
 
 def decision_rule(kind: DecisionKind, rules: RuleSet) -> DecisionRule:
-    """The rule for that kind. Raises RuleMissing when none is in force."""
+    """Returns the majority, base and ballot form for a kind of decision. Raises RuleMissing."""
     prefix = f"decision.{kind.value}"
     return DecisionRule(
         kind=kind,
@@ -98,7 +98,7 @@ def decision_rule(kind: DecisionKind, rules: RuleSet) -> DecisionRule:
 
 
 def online_bars(contents: Collection[Content], rules: RuleSet) -> tuple[OnlineBar, ...]:
-    """Which of these contents may not be held online; empty when none is barred."""
+    """Returns which of these subjects the rules bar from online sessions."""
     names = (*rules.names("online.barred_by_law"), *rules.names("online.barred_contents"))
     barred = {Content(name) for name in names}  # an unknown name raises rather than bars nothing
     return tuple(OnlineBar(content.value) for content in sorted(barred & set(contents)))
@@ -107,7 +107,7 @@ def online_bars(contents: Collection[Content], rules: RuleSet) -> tuple[OnlineBa
 def motion_bars(
     kind: DecisionKind, contents: Collection[Content], rules: RuleSet
 ) -> tuple[OnlineBar, ...]:
-    """Why a motion of that kind, on an item of those contents, may not be voted online."""
+    """Returns the reasons, if any, why a motion may not be voted on online."""
     rule = decision_rule(kind, rules)
     if rule.ballot is BallotForm.SECRET:
         return device_bars(kind, contents, rules)
@@ -117,7 +117,7 @@ def motion_bars(
 def device_bars(
     kind: DecisionKind, contents: Collection[Content], rules: RuleSet
 ) -> tuple[OnlineBar, ...]:
-    """Why such a motion may not be voted by encrypted ballot, even in a hybrid session."""
+    """Returns the reasons why a motion may not use encrypted ballots, even if hybrid."""
     bars = online_bars(frozenset(contents) | decision_rule(kind, rules).contents, rules)
     allowed = rules.flag("online.secret_ballot_allowed")
     if allowed and kind not in rules.names("online.paper_only"):
@@ -128,7 +128,7 @@ def device_bars(
 def bars_in(
     mode: str, kind: DecisionKind, contents: Collection[Content], rules: RuleSet
 ) -> tuple[OnlineBar, ...]:
-    """Why such a motion may not be voted in a session held that way.
+    """Returns the reasons why a motion may not be voted on in a session of this mode.
 
     A hybrid session has a room for paper, but is still heard over the network; nothing is barred
     where all sit in one room.

@@ -18,7 +18,7 @@ class Category(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class MemberStanding:
-    """A member as the rules see them on the day. `member` is any stable id."""
+    """A member's status for voting on a given day. `member` is any stable id."""
 
     member: str
     category: Category = Category.OFFICIAL
@@ -34,7 +34,7 @@ class MemberStanding:
 
 
 class Exclusion(StrEnum):
-    """Why a member is outside a base."""
+    """A reason why a member is not in the voting base."""
 
     PROBATIONARY = "probationary"
     TEMPORARY_HERE = "temporary_here"
@@ -66,9 +66,9 @@ _EXCLUSION_VI = {
 
 @dataclass(frozen=True, slots=True)
 class Base:
-    """A voting base: member ids in order, and each member left out with the reason.
+    """The members over whom a majority is counted, and the excluded ones with their reasons.
 
-    Those `if_voting` leave it again when they do not vote.
+    Members in `if_voting` count only if they vote.
     """
 
     members: tuple[str, ...]
@@ -84,7 +84,7 @@ class Base:
 
 
 def exclusion_always(member: MemberStanding, rules: RuleSet) -> Exclusion | None:
-    """Why this member may not vote here even when present, or None."""
+    """Returns why this member may not vote even when present, or None."""
     if not member.official:
         return Exclusion.PROBATIONARY
     if member.temporary_here:
@@ -101,7 +101,7 @@ def exclusion_always(member: MemberStanding, rules: RuleSet) -> Exclusion | None
 
 
 def barred_from_attending(member: MemberStanding, rules: RuleSet) -> Exclusion | None:
-    """Why this member is neither summoned nor checked in, or None.
+    """Returns why this member may be neither summoned nor checked in, or None.
 
     Exempt members are summoned: they need not come, and count when they do. Rule sets from before
     the rule was written down bar nobody.
@@ -118,10 +118,9 @@ def barred_from_attending(member: MemberStanding, rules: RuleSet) -> Exclusion |
 
 
 def not_expected(member: MemberStanding) -> Exclusion | None:
-    """Why this member, official or probationary, need not or may not come, or None.
+    """Returns why a member is not expected to attend, or None.
 
-    Who is in no voting base may still be expected: probationary members, and those of another
-    cell who are here on temporary activities.
+    Probationary members and those here on temporary activities are expected, without a vote.
     """
     standings = (
         (member.exempt, Exclusion.EXEMPT),
@@ -129,7 +128,7 @@ def not_expected(member: MemberStanding) -> Exclusion | None:
         (member.prosecuted, Exclusion.PROSECUTED),
         (member.temporary_elsewhere, Exclusion.TEMPORARY_ELSEWHERE),
     )
-    return next((why for holds, why in standings if holds), None)
+    return next((reason for holds, reason in standings if holds), None)
 
 
 def may_vote(member: MemberStanding, rules: RuleSet) -> bool:
@@ -145,7 +144,7 @@ def voting_base(
     excused_throughout: Collection[str] = (),
     came: Collection[str] = (),
 ) -> Base:
-    """The base for one motion. Take it when the motion opens and keep it with the motion.
+    """Computes who counts towards a motion's majority. Call it when the motion opens and keep it.
 
     `present` are the ids of those here now; an official member who is absent stays in the base.
     `excused_throughout` are members absent for the whole sitting with a reason that was accepted;
@@ -176,7 +175,7 @@ def voting_base(
 
 
 def _until_left(rules: RuleSet) -> bool:
-    """Rule sets from before the rule was written down count only who is here at that moment."""
+    """Returns whether disconnected exempt members still count as attending; old rules say no."""
     try:
         return rules.flag("base.exempt_attends_until_left")
     except RuleMissing:
@@ -212,15 +211,16 @@ def _in_order(members: Iterable[MemberStanding]) -> list[MemberStanding]:
 
 
 def official_members(members: Iterable[MemberStanding], rules: RuleSet | None = None) -> int:
-    """How many official members the cell has to decide with: no guests on temporary activities,
-    and nobody who may not take part unless the rule set says so.
+    """Counts the cell's own official members; barred ones count only if the rules say so.
 
     Without `rules`, those who may not take part are counted, as in release 0.1.0.
     """
     barred_too = rules is None or rules.flag("cell.min_counts_barred")
     return sum(
-        m.official and not m.temporary_here and (barred_too or not (m.suspended or m.prosecuted))
-        for m in _in_order(members)
+        member.official
+        and not member.temporary_here
+        and (barred_too or not (member.suspended or member.prosecuted))
+        for member in _in_order(members)
     )
 
 
@@ -231,7 +231,7 @@ def can_decide(members: Iterable[MemberStanding], rules: RuleSet) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """Who of the base is here, against what each kind of decision needs.
+    """The number of voters present, compared with what each kind of majority needs.
 
     `floor_needed` is the attendance that the kind of session or a ruling asks for, if any.
     """
@@ -257,7 +257,7 @@ class Quorum:
 
 
 def quorum(base: Base, present: Iterable[str], rules: RuleSet) -> Quorum:
-    """Count those of the base who are present; ids outside the base and repeats do not count."""
+    """Computes the quorum from the present members of the base, ignoring others and repeats."""
     here = len(frozenset(present) & frozenset(base.members))
     half = Threshold.MORE_THAN_HALF.compare(here, base.size)
     two_thirds = Threshold.AT_LEAST_TWO_THIRDS.compare(here, base.size)
@@ -266,7 +266,7 @@ def quorum(base: Base, present: Iterable[str], rules: RuleSet) -> Quorum:
     if share := rules.share("quorum.of_summoned"):
         # An excuse takes a member out of a congress's base, but not out of those summoned.
         away = (Exclusion.EXCUSED_THROUGHOUT, Exclusion.ABSENT)
-        summoned = base.size + sum(why in away for _, why in base.excluded)
+        summoned = base.size + sum(reason in away for _, reason in base.excluded)
         floor_needed = max(floor_needed or 0, _at_least(share, summoned))
     return Quorum(
         present=here,

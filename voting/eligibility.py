@@ -64,7 +64,7 @@ class NotCounted(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Eligibility:
-    """The test as the sum it is: total - excluded = denominator; cannot_meet against needed."""
+    """The result of the test for meeting online: how many members cannot meet in one place."""
 
     total: int
     excluded: tuple[tuple[str, NotCounted], ...]
@@ -95,7 +95,7 @@ class Eligibility:
 def eligibility(
     members: Iterable[MemberCircumstance], rules: RuleSet, day: date | None = None
 ) -> Eligibility:
-    """Compute the test from the roster, for a session on that day; exactly one half is not enough.
+    """Tests whether enough members cannot meet in one place to meet online; half is too few.
 
     Without `day`, a student's summer break counts in any month, as in release 0.1.0.
     Raises ValueError when a member is named twice.

@@ -65,7 +65,7 @@ BoxReason = Literal[
 
 
 class BoxInvalid(VotingError):
-    """Carries only its reason, so that it can be logged."""
+    """An invalid key, ballot or share of an encrypted vote. It holds only a loggable reason."""
 
     code = "box_invalid"
 

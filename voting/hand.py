@@ -31,7 +31,7 @@ _REFUSAL_VI = {
 
 @dataclass(frozen=True, slots=True)
 class Hand:
-    """A hand that counts. Once its event has a seq, `vote` makes it a line of the tally."""
+    """An accepted show-of-hands vote; `vote` turns it into a tally entry once it is logged."""
 
     member: str
     choice: Choice
@@ -48,7 +48,7 @@ class HandRefused:
 def accept_hand(
     member: str, choice: str, ledger: Ledger, motion: Motion, in_room: Collection[str]
 ) -> Hand | HandRefused:
-    """Judge one hand. `in_room` are those whose presence in the room the roll has recorded."""
+    """Decides whether to accept a member's raised hand; `in_room` is from the roll call."""
     if not motion.is_open:
         return HandRefused(HandRefusal.MOTION_CLOSED)
     if choice not in set(Choice):

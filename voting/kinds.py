@@ -18,7 +18,7 @@ SessionKind = Literal[
 # No draft can have this kind, so a session never becomes a rehearsal.
 LoggedKind = Literal[SessionKind, "rehearsal"]
 REHEARSAL: Final = "rehearsal"
-ONE_ROOM = "in_room"  # the mode of a session in which nobody takes part over a line
+ONE_ROOM = "in_room"  # the mode of a session without remote members
 
 REGULAR = frozenset({"monthly", "monthly_thematic"})
 THEMATIC = frozenset({"thematic", "monthly_thematic"})
@@ -38,8 +38,7 @@ _REHEARSED: dict[str, RuleValue] = {
 
 
 def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
-    """The rules for such a session, under the same version. Code that counts a base or a quorum
-    uses these and need not know the kind."""
+    """Returns the rules adjusted for a session's kind and mode, under the same version."""
     values = dict(_REHEARSED) if kind == REHEARSAL else {}
     if mode == ONE_ROOM:
         values |= {"recording.required": False, "online.authorisation_required": False}
@@ -56,12 +55,12 @@ def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
 
 
 def may_decide(kind: str, decision: str, rules: RuleSet) -> bool:
-    """Whether such a session may take that decision: a part cannot decide for the whole cell."""
+    """Returns whether this kind of session may take a decision; parts of a cell are limited."""
     return kind not in PARTIAL or decision in rules.names("kind.part_decisions")
 
 
 def least_minutes(kind: str, rules: RuleSet) -> int:
-    """How long such a session must last; 0 where nothing is asked."""
+    """Returns the minimum length of this kind of session in minutes; 0 if there is none."""
     if kind == "monthly_thematic":
         return rules.number("session.min_minutes_with_theme")
     return rules.number("session.min_minutes") if kind in MONTHLY else 0

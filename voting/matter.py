@@ -54,12 +54,12 @@ KINDS: dict[Purpose, DecisionKind] = {
     Purpose.EXPULSION: DecisionKind.EXPULSION,
 }
 # Kinds that are never put as a mere text.
-ON_PAPER = frozenset(KINDS[one] for one in Purpose if one not in (*OFFICES, *PROCEDURE))
+ON_PAPER = frozenset(KINDS[purpose] for purpose in Purpose if purpose not in (*OFFICES, *PROCEDURE))
 
 
 @dataclass(frozen=True, slots=True)
 class Matter:
-    """`of` is the motion that a matter of procedure is about, or the round before."""
+    """A motion's purpose and named people; `of` is the motion or earlier round it refers to."""
 
     purpose: Purpose
     names: tuple[str, ...] = ()
@@ -81,7 +81,7 @@ class Matter:
 
 
 def list_sizes(election: Matter, rules: RuleSet) -> tuple[int, int | None]:
-    """The fewest and the most names on the slip of an election; None where any number may be."""
+    """Returns the minimum and maximum number of candidates in an election (None: no limit)."""
     seats = election.seats
     if election.purpose in LEADERS or election.of is not None:
         return seats, None

@@ -32,7 +32,7 @@ class Outcome(Protocol):
 
 class Method(Protocol[Evidence_contra]):
     def voters(self, base: Base, present: Collection[str], in_room: Collection[str]) -> list[str]:
-        """Those of the base who can vote this way now. The others stay in the base."""
+        """Returns who can vote by this method now. The others remain in the voting base."""
 
     def count(self, base: Base, threshold: Threshold, evidence: Evidence_contra) -> Outcome:
         """Counts the evidence. Raises a VotingError if it is impossible."""
@@ -40,7 +40,7 @@ class Method(Protocol[Evidence_contra]):
 
 @dataclass(frozen=True, slots=True)
 class OpenBallot:
-    """By name: signed on a device, or a hand in the room."""
+    """Open voting by name: signed on a device, or by a raised hand in the room."""
 
     def voters(self, base: Base, present: Collection[str], in_room: Collection[str]) -> list[str]:
         return [member for member in base.members if member in present]
@@ -51,7 +51,7 @@ class OpenBallot:
 
 @dataclass(frozen=True, slots=True)
 class PaperBallot:
-    """Secret, in the meeting room, counted by a board."""
+    """Secret voting on paper in the meeting room, counted by a counting board."""
 
     slip: Slip
     rules: RuleSet
@@ -66,7 +66,7 @@ class PaperBallot:
 
 @dataclass(frozen=True, slots=True)
 class EncryptedBallot:
-    """Secret, on a device anywhere. `voting.belenios.sheet` gives the sheet from decrypted sums."""
+    """Secret voting on devices. `voting.belenios.sheet` makes its sheet from decrypted sums."""
 
     slip: Slip
     rules: RuleSet

@@ -19,7 +19,7 @@ RESPONSE_TIMEOUT = 5.0
 
 
 class WorkerHandle:
-    """Lives from the fork until `on_end`. Methods raise OSError once the worker has died."""
+    """The control process's link to one worker. Methods raise OSError once it has died."""
 
     def __init__(
         self,
@@ -69,16 +69,16 @@ class WorkerHandle:
     async def send_request(
         self, method: str, path: str, headers: dict[str, str] | None = None, body: bytes = b""
     ) -> Response:
-        """One HTTP request. Raises OSError or TimeoutError."""
-        ours, theirs = socket.socketpair()
-        ours.setblocking(False)
+        """Sends one HTTP request to the worker. Raises OSError or TimeoutError."""
+        local_end, worker_end = socket.socketpair()
+        local_end.setblocking(False)
         try:
-            self.hand_over(theirs, b"")
+            self.hand_over(worker_end, b"")
         except OSError:
-            ours.close()
-            theirs.close()
+            local_end.close()
+            worker_end.close()
             raise
-        return await send_request(ours, method, path, headers or {}, body, RESPONSE_TIMEOUT)
+        return await send_request(local_end, method, path, headers or {}, body, RESPONSE_TIMEOUT)
 
     def send_signal(self, number: signal.Signals) -> None:
         if self.ready is not None:

@@ -49,18 +49,18 @@ class Claim(NamedTuple):
 
 
 def combine(ciphertexts: Sequence[Ciphertext]) -> Ciphertext:
-    """The encryption of the sum."""
-    alphas, betas = [one.alpha for one in ciphertexts], [one.beta for one in ciphertexts]
+    """Adds ciphertexts homomorphically, giving the encryption of their sum."""
+    alphas, betas = [term.alpha for term in ciphertexts], [term.beta for term in ciphertexts]
     return Ciphertext(multiply(alphas), multiply(betas))
 
 
 def make_credential(random: Random) -> str:
-    """The secret that signs a voter's ballots in one box."""
+    """Generates the secret key that signs a voter's ballots in one ballot box."""
     return str(random_scalar(random))
 
 
 def make_ballot(box: Box, marks: Marks, credential: str, random: Random) -> str:
-    """With surplus names, a mark of 0 keeps a name and None strikes it."""
+    """Encrypts, proves and signs a voter's marks. On a surplus list, 0 keeps and None strikes."""
     secret = secret_scalar(credential)
     public = power(G, secret)
     answers = [
@@ -83,14 +83,14 @@ def sign_ballot(box: Box, answers: object, secret: int, random: Random) -> str:
 
 
 def check_ballot(box: Box, ballot: str) -> str:
-    """Checks its form, its signature and all its proofs, and gives its public credential."""
+    """Verifies an encrypted ballot's form, signature and proofs; returns its credential."""
     value = read_ballot(box, ballot)
     credential, signature = value["credential"], value.pop("signature")
     hashed = fingerprint(write(value))
     require(signature["hash"] == hashed, "signature")
     require(logarithm_holds(f"sig|{hashed}", [(G, credential)], signature["proof"]), "signature")
     for question, answer in zip(box.questions, value["answers"], strict=True):
-        choices = [Ciphertext(**one) for one in answer["choices"]]
+        choices = [Ciphertext(**choice) for choice in answer["choices"]]
         proofs = [*answer["individual_proofs"], answer["overall_proof"]]
         proofs += [answer["blank_proof"]] if question.blank else []
         for claim, proof in zip(_claims(box, credential, question, choices), proofs, strict=True):
@@ -99,12 +99,12 @@ def check_ballot(box: Box, ballot: str) -> str:
 
 
 def credential_of(ballot: str) -> str:
-    """The public credential that a ballot names. Nothing is proved about it."""
+    """Returns the public credential in a ballot, without verifying the ballot."""
     return str(read(ballot, _BALLOT)["credential"])
 
 
 def read_ballot(box: Box, ballot: str) -> Any:
-    """A ballot of this box in the exact form, with all its points in the group."""
+    """Parses a ballot, checking its form, its election and that its points are in the group."""
     value = read(ballot, _BALLOT)
     named = (value["election_uuid"], value["election_hash"])
     require(named == (box.id, box.fingerprint), "election")
@@ -122,7 +122,7 @@ def _answer_shape(question: Question) -> dict[str, object]:
 
 
 def _bits(box: Box, marks: Marks) -> list[list[int]]:
-    """For each question, a 0 or a 1 for each of its ciphertexts."""
+    """Converts marks to the plaintext bits of each question, one for each ciphertext."""
     columns = range(len(box.slip.columns))
     require(len(marks) == box.slip.rows, "malformed")
     require(all(mark is None or mark in columns for mark in marks), "malformed")
@@ -135,11 +135,11 @@ def _bits(box: Box, marks: Marks) -> list[list[int]]:
 def _claims(
     box: Box, credential: str, question: Question, choices: Sequence[Ciphertext]
 ) -> Iterator[Claim]:
-    """Those of the individual proofs, of the overall proof and, if any, of the blank proof."""
+    """Yields the statements that an answer's individual, overall and blank proofs must prove."""
     voter = f"{box.fingerprint}|{credential}"
-    for one in choices:
-        yield Claim(f"prove|{voter}|{one.alpha},{one.beta}", [Case(*one, 0), Case(*one, 1)])
-    whole = f"{voter}|" + ",".join(f"{one.alpha},{one.beta}" for one in choices)
+    for bit in choices:
+        yield Claim(f"prove|{voter}|{bit.alpha},{bit.beta}", [Case(*bit, 0), Case(*bit, 1)])
+    whole = f"{voter}|" + ",".join(f"{bit.alpha},{bit.beta}" for bit in choices)
     total = combine(choices[question.blank :])
     allowed = [Case(*total, value) for value in range(question.least, question.most + 1)]
     if question.blank:
@@ -169,7 +169,7 @@ def _make_answer(
         for claim, witness in zip(claims, witnesses, strict=True)
     ]
     return {
-        "choices": [one._asdict() for one in choices],
+        "choices": [choice._asdict() for choice in choices],
         "individual_proofs": proofs[: len(bits)],
         "overall_proof": proofs[len(bits)],
         **({"blank_proof": proofs[-1]} if question.blank else {}),

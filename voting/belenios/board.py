@@ -45,12 +45,12 @@ _VERIFICATION_KEY = {**KEY, "signature": PROOF}
 
 
 def threshold(size: int) -> int:
-    """How many of a board must give their share: a majority, and never one alone."""
+    """Returns how many board members are needed to decrypt: a majority, and at least two."""
     return max(2, size // 2 + 1)
 
 
 def make_seed(random: Random) -> str:
-    """The one secret from which a member's keys for these rounds are derived."""
+    """Generates the secret seed from which a board member's key generation keys are derived."""
     number = int.from_bytes(random(32))
     return "".join(BASE58[number // 58**place % 58] for place in range(22))
 
@@ -60,7 +60,7 @@ def make_cert(seed: str, index: int, size: int, random: Random) -> str:
 
 
 def check_cert(cert: str, index: int, size: int) -> dict[str, Any]:
-    """The member's keys, `verification` and `encryption`."""
+    """Verifies a board member's certificate; returns its verification and encryption keys."""
     outer = read(cert, SIGNED)
     keys: dict[str, Any] = read(
         outer["message"], {"context": None, "verification": point, "encryption": point}
@@ -78,7 +78,7 @@ def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
     exponentials = [power(G, coefficient) for coefficient in coefficients]
     secrets = []
     for place, member in enumerate(members, 1):
-        value = sum(one * place**degree for degree, one in enumerate(coefficients)) % Q
+        value = sum(factor * place**degree for degree, factor in enumerate(coefficients)) % Q
         secrets.append(send({"secret": str(value)}, signing, member["encryption"], random))
     return write(
         {
@@ -91,7 +91,10 @@ def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
 
 
 def check_polynomial(polynomial: str, index: int, certs: Sequence[str]) -> list[str]:
-    """Its exponentiated coefficients. Only its recipient can check each encrypted secret."""
+    """Verifies a member's signed polynomial and returns its coefficient commitments.
+
+    Only its recipient can check each encrypted secret.
+    """
     value = _read_polynomial(polynomial, len(certs))
     return _exponentials(value["coefexps"], value["signature"], index, certs)
 
@@ -99,7 +102,7 @@ def check_polynomial(polynomial: str, index: int, certs: Sequence[str]) -> list[
 def make_verification_key(
     seed: str, certs: Sequence[str], polynomials: Sequence[str], random: Random
 ) -> tuple[str, str]:
-    """A member's secret for decrypting, and what the member publishes."""
+    """Combines a member's received secrets; returns its decryption key and public message."""
     members = _members(certs)
     index, secret = _own_index(seed, members), 0
     committed = _all_exponentials(certs, polynomials)
@@ -116,7 +119,7 @@ def make_verification_key(
 def check_verification_key(
     key: str, index: int, certs: Sequence[str], polynomials: Sequence[str]
 ) -> str:
-    """The public key in it, if it is the one that the polynomials give this member."""
+    """Verifies a member's published key against all polynomials; returns the public key."""
     committed = _all_exponentials(certs, polynomials)
     return _verification_key(read(key), index, certs, committed)
 
@@ -124,7 +127,7 @@ def check_verification_key(
 def parameters(
     certs: Sequence[str], polynomials: Sequence[str], verification_keys: Sequence[str]
 ) -> dict[str, object]:
-    """What an election publishes of the three rounds."""
+    """Assembles the board's public Pedersen parameters from the three key generation rounds."""
     values = [_read_polynomial(polynomial, len(certs)) for polynomial in polynomials]
     return {
         "threshold": threshold(len(certs)),
@@ -136,7 +139,7 @@ def parameters(
 
 
 def check_parameters(value: Any) -> tuple[str, list[str]]:
-    """The board's part of the election's key, and each member's public key."""
+    """Verifies the board's parameters; returns its joint public key and each member's key."""
     require(isinstance(value, dict) and isinstance(value.get("certs"), list), "malformed")
     size = len(value["certs"])
     shape = {
@@ -199,7 +202,7 @@ def _signer(index: int, certs: Sequence[str]) -> str:
 
 
 def _view_of_certs(certs: Sequence[str], exponentials: Sequence[str]) -> str:
-    """Signed by each member, so that the server cannot show two members different boards."""
+    """Returns the text that members sign so that the server cannot show them different boards."""
     return "certs_sig|" + write({"certs": [read(cert) for cert in certs], "coefexps": exponentials})
 
 
@@ -221,13 +224,13 @@ def _exponentials(
 
 def _all_exponentials(certs: Sequence[str], polynomials: Sequence[str]) -> list[list[str]]:
     require(len(polynomials) == len(certs), "malformed")
-    return [check_polynomial(one, index, certs) for index, one in enumerate(polynomials)]
+    return [check_polynomial(text, index, certs) for index, text in enumerate(polynomials)]
 
 
 def _evaluate(committed: Sequence[Sequence[str]], index: int) -> str:
-    """g to the sum of these polynomials at a member's place."""
+    """Evaluates the sum of the committed polynomials, in the exponent, at a member's index."""
     by_degree = (multiply(points) for points in zip(*committed, strict=True))
-    return product(*((one, (index + 1) ** degree) for degree, one in enumerate(by_degree)))
+    return product(*((term, (index + 1) ** degree) for degree, term in enumerate(by_degree)))
 
 
 def _verification_key(

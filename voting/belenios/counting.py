@@ -18,7 +18,7 @@ BOUND = "bound_proofs"
 
 
 def add_up(box: Box, ballots: Iterable[str]) -> str:
-    """The encrypted tally of ballots that passed `check_ballot`, each voter's last one."""
+    """Sums ballots into the encrypted tally. Pass each voter's last one, already checked."""
     columns: list[list[list[Ciphertext]]] = [[[] for _ in range(q.width)] for q in box.questions]
     credentials = set()
     for ballot in ballots:
@@ -32,9 +32,9 @@ def add_up(box: Box, ballots: Iterable[str]) -> str:
 
 
 def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
-    """A trustee's partial decryption. A trustee passes only a tally that it added up itself."""
+    """Makes a trustee's partial decryption with proofs. It must have summed the tally itself."""
     context, key = _context(box, box.owner_of(secret)), secret_scalar(secret)
-    rows = [[(one, power(one.alpha, key)) for one in row] for row in _read_tally(box, tally)]
+    rows = [[(total, power(total.alpha, key)) for total in row] for row in _read_tally(box, tally)]
 
     def prove(context: str, one: Ciphertext) -> Proof:
         return prove_logarithm(context, [G, one.alpha], key, random)
@@ -42,8 +42,10 @@ def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
     return write(
         {
             "decryption_factors": [[factor for _, factor in row] for row in rows],
-            "decryption_proofs": [[prove(context, one) for one, _ in row] for row in rows],
-            BOUND: [[prove(_bound(context, one, its), one) for one, its in row] for row in rows],
+            "decryption_proofs": [[prove(context, total) for total, _ in row] for row in rows],
+            BOUND: [
+                [prove(_bound(context, total, part), total) for total, part in row] for row in rows
+            ],
         }
     )
 
@@ -53,7 +55,7 @@ def check_share(box: Box, tally: str, owner: int, share: str) -> None:
 
 
 def partial_decryption(share: str) -> str:
-    """A checked share as the specification has it: without its bound proofs."""
+    """Converts a checked share to Belenios's own format by dropping our extra bound proofs."""
     return write({name: rows for name, rows in read(share).items() if name != BOUND})
 
 
@@ -63,9 +65,11 @@ def result(box: Box, tally: str, shares: Mapping[int, str], ballots: int) -> str
 
 
 def decrypt(box: Box, tally: str, shares: Mapping[int, str], ballots: int, *, bound: bool) -> str:
-    """Without `bound`, for the partial decryptions of other programs."""
+    """Verifies shares and decrypts the tally; other programs' shares lack the `bound` proofs."""
     sums = _read_tally(box, tally)
-    factors = {owner: _factors(box, sums, owner, one, bound=bound) for owner, one in shares.items()}
+    factors = {
+        owner: _factors(box, sums, owner, text, bound=bound) for owner, text in shares.items()
+    }
     board = sorted(owner for owner in shares if owner >= BOARD)[: box.threshold]
     require({CELL, COMMITTEE} <= set(shares) and len(board) == box.threshold, "shares_missing")
     weights = {CELL: 1, COMMITTEE: 1} | {owner: _lagrange(owner, board) for owner in board}
@@ -78,16 +82,18 @@ def decrypt(box: Box, tally: str, shares: Mapping[int, str], ballots: int, *, bo
         require(plain in logarithms, "sum")
         return logarithms[plain]
 
-    found = [[votes(row, column) for column in range(len(one))] for row, one in enumerate(sums)]
-    return write({"result": found})
+    counts = [[votes(row, column) for column in range(len(line))] for row, line in enumerate(sums)]
+    return write({"result": counts})
 
 
 def sheet(slip: Slip, result: str, issued: int, returned: int) -> Sheet:
-    """What a board would write for the same papers. A slip with every name struck is invalid."""
+    """Converts a decrypted result to a tally sheet. A slip with every name struck is invalid."""
     rows = read(result, {"result": [[natural] * q.width for q in questions(slip)]})["result"]
     if has_surplus(slip):
         invalid, *kept = rows[0]
-        return Sheet(issued, returned, returned - invalid, invalid, tuple((one,) for one in kept))
+        return Sheet(
+            issued, returned, returned - invalid, invalid, tuple((votes,) for votes in kept)
+        )
     return Sheet(issued, returned, returned, 0, tuple(map(tuple, rows)))
 
 
@@ -97,15 +103,15 @@ def _for_each_sum(box: Box, shape: object) -> list[list[object]]:
 
 def _read_tally(box: Box, tally: str) -> list[list[Ciphertext]]:
     rows = read(tally, _for_each_sum(box, {"alpha": any_point, "beta": any_point}))
-    return [[Ciphertext(**one) for one in row] for row in rows]
+    return [[Ciphertext(**total) for total in row] for row in rows]
 
 
 def _context(box: Box, owner: int) -> str:
     return f"decrypt|{box.fingerprint}|{box.keys[owner - 1]}"
 
 
-def _bound(context: str, one: Ciphertext, factor: str) -> str:
-    return f"chibo|{context}|{one.alpha},{one.beta}|{factor}"
+def _bound(context: str, total: Ciphertext, factor: str) -> str:
+    return f"chibo|{context}|{total.alpha},{total.beta}|{factor}"
 
 
 def _factors(
@@ -119,13 +125,13 @@ def _factors(
     factors: list[list[str]] = value["decryption_factors"]
     for kind in kinds:
         for row in zip(sums, factors, value[kind], strict=True):
-            for one, factor, proof in zip(*row, strict=True):
-                hashed = _bound(context, one, factor) if kind == BOUND else context
-                require(logarithm_holds(hashed, [(G, key), (one.alpha, factor)], proof), "share")
+            for total, factor, proof in zip(*row, strict=True):
+                hashed = _bound(context, total, factor) if kind == BOUND else context
+                require(logarithm_holds(hashed, [(G, key), (total.alpha, factor)], proof), "share")
     return factors
 
 
 def _lagrange(owner: int, board: Sequence[int]) -> int:
-    """Places count from 1 within the board."""
+    """Returns a board member's Lagrange coefficient; positions on the board count from 1."""
     others = (other for other in board if other != owner)
     return prod((other - COMMITTEE) * pow(other - owner, -1, Q) for other in others) % Q

@@ -1,4 +1,4 @@
-"""A box: the election that a slip gives, under the key of cell, committee and board."""
+"""A ballot box: the Belenios election for a slip, under the key of cell, committee and board."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ class Question:
 
     @property
     def width(self) -> int:
-        """Its ciphertexts: one for each answer, after the blank flag if it has one."""
+        """The number of ciphertexts: one for each answer, plus the blank flag if there is one."""
         return self.blank + len(self.answers)
 
 
@@ -52,7 +52,7 @@ class Box:
         return threshold(self.board)
 
     def owner_of(self, secret: str) -> int:
-        """The number of the trustee with this secret, whose part must be in the key."""
+        """Returns the number of the trustee with this secret key. Raises BoxInvalid if none."""
         public = public_key(secret)
         require(public in self.keys, "key")
         return self.keys.index(public) + 1
@@ -80,7 +80,7 @@ def questions(slip: Slip) -> tuple[Question, ...]:
 
 
 def cells(slip: Slip) -> int:
-    """The ciphertexts of one ballot, by which its size and the time to check it grow."""
+    """Returns the number of ciphertexts in a ballot, which sets its size and checking time."""
     return sum(question.width for question in questions(slip))
 
 
@@ -115,7 +115,7 @@ def check_owner(box: Box, owner: int, key: str) -> None:
 
 
 def _check_trustees(trustees: str) -> tuple[str, tuple[str, ...]]:
-    """The election's key, and the public key of each trustee."""
+    """Verifies the trustees' keys; returns the election's public key and each trustee's."""
     cell, committee, board = read(trustees, [[None, KEY], [None, KEY], [None, None]])
     require((cell[0], committee[0], board[0]) == ("Single", "Single", "Pedersen"), "malformed")
     servers = (known_key(cell[1]), known_key(committee[1]))
@@ -126,7 +126,7 @@ def _check_trustees(trustees: str) -> tuple[str, tuple[str, ...]]:
 
 
 def _election(box_id: str, description: str, slip: Slip, key: str) -> str:
-    asked = [
+    entries = [
         {
             "answers": question.answers,
             **({"blank": True} if question.blank else {}),
@@ -143,7 +143,7 @@ def _election(box_id: str, description: str, slip: Slip, key: str) -> str:
             "name": "chibo",
             "group": GROUP,
             "public_key": key,
-            "questions": asked,
+            "questions": entries,
             "uuid": box_id,
         }
     )

@@ -23,12 +23,12 @@ def require(condition: bool, reason: BoxReason) -> None:
 
 
 def digest(text: str) -> str:
-    """The hash by which the log and the archive name an object."""
+    """Returns the hex SHA-256 by which the log and the archive identify an object."""
     return sha256(text).hex()
 
 
 def fingerprint(text: str) -> str:
-    """The same hash as ballots and proofs spell it."""
+    """Returns a text's SHA-256 in unpadded base64, as ballots and proofs use it."""
     return base64.b64encode(sha256(text)).decode().rstrip("=")
 
 
@@ -37,7 +37,7 @@ def write(value: object) -> str:
 
 
 def read(text: str, shape: object = None) -> Any:
-    """The JSON value of the text, which must be spelled as `write` does and have this shape."""
+    """Parses JSON that must be in canonical form and have this shape. Raises BoxInvalid."""
     try:
         value = json.loads(text)
         exact = write(value) == text
@@ -49,7 +49,7 @@ def read(text: str, shape: object = None) -> Any:
 
 
 def check_shape(value: Any, shape: object) -> None:
-    """A shape is a dict or a list of shapes, a function that checks a value, or None for any."""
+    """Raises BoxInvalid unless the value fits the shape: a dict, list, checker or None (any)."""
     if isinstance(shape, dict):
         require(isinstance(value, dict) and list(value) == list(shape), "malformed")
         for name, inner in shape.items():
@@ -81,7 +81,7 @@ def any_point(value: object) -> None:
 
 
 def point(value: object) -> None:
-    """Not the identity, which as a key or in a ciphertext hides nothing."""
+    """Requires a group element other than the identity, which would hide nothing."""
     any_point(value)
     require(value != IDENTITY, "point")
 

@@ -27,7 +27,7 @@ def multiply(points: Iterable[str]) -> str:
 
 
 def random_scalar(random: Random) -> int:
-    """Twice the bytes of the order, so that the reduction leaves no usable bias."""
+    """Returns a random scalar, reduced from 64 bytes so that its bias is negligible."""
     return int.from_bytes(random(64)) % Q
 
 

@@ -15,13 +15,13 @@ def public_key(secret: str) -> str:
 
 
 def make_key(random: Random) -> tuple[str, str]:
-    """A server's part of a new key: its secret, and what it publishes."""
+    """Generates a server trustee's key; returns the secret and the public key with its proof."""
     secret = random_scalar(random)
     return str(secret), write(proved_key(secret, random))
 
 
 def check_key(key: str) -> str:
-    """The public key in what a server published, if that proves knowledge of the secret."""
+    """Verifies a published key's proof of knowledge, and returns the public key."""
     return known_key(read(key, KEY))
 
 

@@ -33,7 +33,7 @@ def prove_logarithm(context: str, bases: Sequence[str], secret: int, random: Ran
 
 
 def logarithm_holds(context: str, powers: Sequence[tuple[str, str]], proof: Proof) -> bool:
-    """`powers` pairs each base with its power."""
+    """Verifies a proof of one discrete logarithm shared by all (base, power) pairs."""
     challenge, response = _numbers(proof)
     commitments = [product((base, response), (raised, challenge)) for base, raised in powers]
     return challenge == _challenge(context, commitments)

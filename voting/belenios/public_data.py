@@ -11,13 +11,16 @@ _BLOCK = 512
 
 
 def archive(box: Box, ballots: Sequence[str], shares: Mapping[int, str], timestamp: int) -> bytes:
-    """The counted ballots, whose credentials stand for the list of voters, and their result."""
+    """Builds the Belenios archive of the counted ballots, shares and result.
+
+    The ballots' credentials serve as the list of voters.
+    """
     tally = add_up(box, ballots)
     return pack(box, ballots, tally, shares, result(box, tally, shares, len(ballots)), timestamp)
 
 
 def empty_archive(box: Box, ballots: Sequence[str], timestamp: int) -> bytes:
-    """The same archive before its first ballot, against which the tool checks single ballots."""
+    """Builds the archive with only its setup, against which Belenios checks single ballots."""
     return _set_up(box, ballots, timestamp).tar()
 
 
@@ -29,7 +32,7 @@ def pack(
     result: str,
     timestamp: int,
 ) -> bytes:
-    """Writes what it is given, unchecked."""
+    """Writes a Belenios archive from the given parts without checking them."""
     chain = _set_up(box, ballots, timestamp)
     for ballot in ballots:
         chain.event("Ballot", ballot)
@@ -44,7 +47,7 @@ def pack(
 
 
 class _Chain:
-    """Files named by their hashes; each event follows its payload and names the event before."""
+    """Builds a Belenios archive: data files and hash-chained events, named by their hashes."""
 
     def __init__(self, timestamp: int) -> None:
         self._timestamp = timestamp
@@ -71,14 +74,14 @@ def _set_up(box: Box, ballots: Sequence[str], timestamp: int) -> _Chain:
     setup = {
         "election": chain.data(box.election),
         "trustees": chain.data(box.trustees),
-        "credentials": chain.data(write(sorted({credential_of(one) for one in ballots}))),
+        "credentials": chain.data(write(sorted({credential_of(text) for text in ballots}))),
     }
     chain.event("Setup", write(setup))
     return chain
 
 
 def _member(name: str, text: str, timestamp: int) -> bytes:
-    """A file in the old tar format without magic, which `tarfile` reads but cannot write."""
+    """Encodes a file in the old tar format without magic, which `tarfile` cannot write."""
     content = text.encode()
     numbers = f"0000644\0{0:07o}\0{0:07o}\0{len(content):011o}\0{timestamp:011o}\0"
     before = name.encode().ljust(100, b"\0") + numbers.encode()
