@@ -1,4 +1,4 @@
-"""That a record outlives disks, upgrades and years: scheduled backups, copies, the way back."""
+"""Scheduled and interim backups, their retention, and restoring backups of old releases."""
 
 import datetime as dt
 import os
@@ -56,7 +56,7 @@ NIGHT = dt.datetime(2027, 3, 1, 2, 30, tzinfo=VIETNAM)
 DAY = dt.timedelta(days=1)
 
 
-def test_one_a_day_at_its_hour_or_as_soon_as_the_server_is_back() -> None:
+def test_backup_is_due_daily_or_immediately_after_missed_time() -> None:
     at, hour = dt.time(2, 30), dt.timedelta(hours=1)
     good = BackupStatus(NIGHT, "", NIGHT)
     assert due(NIGHT, at, BackupStatus())
@@ -67,13 +67,13 @@ def test_one_a_day_at_its_hour_or_as_soon_as_the_server_is_back() -> None:
     assert [due(NIGHT + n * hour / 2, at, failed) for n in (1, 2)] == [False, True]
 
 
-def test_old_ones_become_fewer_and_a_pause_loses_nothing() -> None:
-    made = [NIGHT + n * DAY for n in range(800)]
-    stay = backups_to_keep(made, 7)
-    assert set(made[-7:]) <= stay
-    assert len(stay) <= 7 + 5 + 12
-    assert min(stay) < made[-1] - 300 * DAY
-    assert backups_to_keep(made[:5], 7) == set(made[:5])
+def test_backup_retention_thins_old_backups_and_keeps_recent() -> None:
+    dates = [NIGHT + n * DAY for n in range(800)]
+    retained = backups_to_keep(dates, 7)
+    assert set(dates[-7:]) <= retained
+    assert len(retained) <= 7 + 5 + 12
+    assert min(retained) < dates[-1] - 300 * DAY
+    assert backups_to_keep(dates[:5], 7) == set(dates[:5])
 
 
 @pytest.fixture(scope="module")
@@ -92,12 +92,12 @@ def restored(tmp_path_factory: pytest.TempPathFactory, passphrase: Path) -> Path
 
 @pytest.fixture
 def config(restored: Path, tmp_path: Path) -> Config:
-    """An installation as the released version left it."""
+    """The settings of an installation restored from a released version's backup."""
     shutil.copytree(restored, tmp_path / "one")
     return installation(tmp_path / "one")
 
 
-def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
+def test_backup_from_earlier_release_restores_intact(config: Config) -> None:
     database = Database(config.database_url)
     database.write_blocking(schema.require_current)
     assert database.write_blocking(check_integrity) == ""
@@ -109,7 +109,7 @@ def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
     assert (config.data_dir / "blobs/report" / f"{HELD}-minutes.pdf").read_bytes()[:4] == b"%PDF"
 
 
-def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config) -> None:
+def test_attachments_from_before_upgrade_are_not_sent_to_committee(config: Config) -> None:
     database = Database(config.database_url)
     (committee,) = database.write_blocking(peers.committees)
     sessions = database.write_blocking(subjects.reported_sessions, committee.id)
@@ -119,14 +119,14 @@ def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config
     assert not any(map(may_forward, reported))
 
 
-def test_what_the_released_version_sealed_is_made_anew_to_the_byte(config: Config) -> None:
-    """Reworded since: the sentences of then are kept, so that no old report looks altered."""
+def test_report_from_earlier_release_regenerates_byte_for_byte(config: Config) -> None:
+    """The old wording is kept, so that later rewording makes no old report look altered."""
     package = unpack_report((config.data_dir / "blobs/report" / f"{HELD}.zip").read_bytes())
     log = read_log(package.files[LOG].splitlines(), Findings())
-    assert [one.level for one in check_documents_against_log(package, log)] == ["ok"]
+    assert [row.level for row in check_documents_against_log(package, log)] == ["ok"]
 
 
-async def test_a_restored_copy_asks_before_it_acts(config: Config) -> None:
+async def test_restored_copy_refuses_to_start_before_take_over(config: Config) -> None:
     site = Site(config.data_dir)
     with pytest.raises(StillACopy, match="chibo take-over"):
         async with site.running():
@@ -136,13 +136,11 @@ async def test_a_restored_copy_asks_before_it_acts(config: Config) -> None:
         assert (await again.browser()("GET", "/healthz")).status_code == 200
 
 
-def test_a_copy_without_its_keys_neither_takes_over_nor_makes_new_ones(
-    config: Config, tmp_path: Path
-) -> None:
-    kept = config.keys_dir.rename(tmp_path / "kept")
-    for begins in (take_over, lambda config, _: build_core(config)):
+def test_restored_copy_without_its_keys_refuses_take_over(config: Config, tmp_path: Path) -> None:
+    saved = config.keys_dir.rename(tmp_path / "kept")
+    for start in (take_over, lambda config, _: build_core(config)):
         with pytest.raises(KeysUnusable, match=r"chưa có khóa.*chibo replace-lost-keys"):
-            begins(config, NIGHT)
+            start(config, NIGHT)
     with pytest.raises(KeysUnusable, match="chưa có khóa"):
         with_secrets({"CHIBO_DATA": str(config.data_dir)})
     assert not config.keys_dir.exists()
@@ -150,18 +148,18 @@ def test_a_copy_without_its_keys_neither_takes_over_nor_makes_new_ones(
     with pytest.raises(KeysUnusable, match="của máy chủ khác"):
         take_over(config, NIGHT)
     shutil.rmtree(config.keys_dir)
-    kept.rename(config.keys_dir)
+    saved.rename(config.keys_dir)
     assert "thay máy gốc" in take_over(config, NIGHT)
 
 
 def outcome(config: Config) -> BackupStatus:
     database = Database(config.database_url)
-    found = database.write_blocking(backup_status)
+    status = database.write_blocking(backup_status)
     database.close()
-    return found
+    return status
 
 
-def test_every_night_a_backup_that_restores_and_recordings_only_once(
+def test_nightly_backups_are_restorable_and_deduplicate_recordings(
     config: Config, tmp_path: Path, passphrase: Path
 ) -> None:
     assert "khôi phục thử" in back_up(config, NIGHT)
@@ -181,7 +179,7 @@ def test_every_night_a_backup_that_restores_and_recordings_only_once(
     assert (new.keys_dir / "seal.pem").read_bytes() == (config.keys_dir / "seal.pem").read_bytes()
 
 
-async def test_the_worker_backs_up_when_it_is_due_and_then_rests(
+async def test_worker_backs_up_once_when_due(
     config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("CHIBO_DATA", str(config.data_dir))
@@ -194,7 +192,7 @@ async def test_the_worker_backs_up_when_it_is_due_and_then_rests(
     assert outcome(config).problem == ""
 
 
-async def test_the_worker_copies_a_changed_database_after_an_hour_and_an_idle_one_never(
+async def test_worker_makes_interim_backup_only_after_changes(
     config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder, now = tmp_path / "one/backups", dt.datetime.now(dt.UTC)
@@ -215,35 +213,35 @@ async def test_the_worker_copies_a_changed_database_after_an_hour_and_an_idle_on
 @pytest.mark.parametrize(
     ("overlapping", "minutes"), [(True, [0, 58, 73]), (False, [0, 15, 30, 45, 60])]
 )
-def test_24_closes_in_an_hour_share_a_few_interim_backups(
+def test_many_closing_sessions_trigger_few_interim_backups(
     config: Config, overlapping: bool, minutes: list[int]
 ) -> None:
     closes = {round(n * 2.5) for n in range(24)}
 
     def evening(conn: Connection) -> dict[int, str]:
-        made = {}
+        backups = {}
         record_outcome(conn, "", NIGHT)
         conn.execute(session.update().values(stage="closed", closed_at=None))
-        held = session.update().filter_by(id=HELD)
+        change = session.update().filter_by(id=HELD)
         for minute in range(300):
             now = NIGHT + DAY / 2 + dt.timedelta(minutes=minute)
             if minute in closes:
                 stage = GOING_ON[0] if overlapping and minute < max(closes) else "closed"
-                conn.execute(held.values(stage=stage))
+                conn.execute(change.values(stage=stage))
                 closed = {"cell_id": conn.scalar(select(session.c.cell_id)), "stage": "closed"}
                 times = dict.fromkeys(("starts_at", "created_at", "closed_at"), now)
                 conn.execute(session.insert().values(id=new_id(), mode="online", **closed, **times))
                 key_values.put(conn, CHANGED, {}, now)
             if kind := due_backup(conn, now, NIGHT.time()):
-                made[minute] = kind
+                backups[minute] = kind
                 record_interim(conn, "", now)
-        return made
+        return backups
 
     with closing(Database(config.database_url)) as database:
         assert database.write_blocking(evening) == dict.fromkeys(minutes, "interim")
 
 
-def test_interim_backups_restore_whole_and_give_way_to_the_next_night(
+def test_interim_backups_restore_fully_and_nightly_backup_replaces_them(
     config: Config, tmp_path: Path
 ) -> None:
     folder, new = tmp_path / "one/backups", installation(tmp_path / "two")
@@ -251,23 +249,23 @@ def test_interim_backups_restore_whole_and_give_way_to_the_next_night(
     for hour in range(1, 6):
         (config.recording_dir / "later").write_text("x" * hour)
         back_up(config, NIGHT + hour * DAY / 24, interim=True)
-    made = sorted(folder.glob("*.tar"))
-    assert [path.stem[-4:] for path in made] == ["0230", "0530", "0630", "0730"]
-    restore_backup(new, made[-1], None)
+    archives = sorted(folder.glob("*.tar"))
+    assert [path.stem[-4:] for path in archives] == ["0230", "0530", "0630", "0730"]
+    restore_backup(new, archives[-1], None)
     before, after = ({name: path.read_bytes() for name, path in files(at)} for at in (config, new))
     assert before == after
     back_up(config, NIGHT + DAY)
     assert [path.stem[-4:] for path in folder.glob("*.tar")] == ["0230", "0230"]
 
 
-def test_an_interim_backup_leaves_old_files_and_the_end_of_an_alarm_to_the_night(
+def test_interim_backup_neither_verifies_old_files_nor_clears_alarm(
     config: Config, tmp_path: Path
 ) -> None:
     back_up(config, NIGHT)
     pooled = max((tmp_path / "one/backups").glob("*-files/*/*"), key=os.path.getsize)
-    seen = pooled.stat()
-    pooled.write_bytes(bytes(seen.st_size))
-    os.utime(pooled, ns=(seen.st_atime_ns, seen.st_mtime_ns))
+    stats = pooled.stat()
+    pooled.write_bytes(bytes(stats.st_size))
+    os.utime(pooled, ns=(stats.st_atime_ns, stats.st_mtime_ns))
     (config.recording_dir / "link").symlink_to(tmp_path / "unmounted")
     with pytest.raises(BackupFailed):
         back_up(config, NIGHT + DAY / 4, interim=True)
@@ -278,43 +276,39 @@ def test_an_interim_backup_leaves_old_files_and_the_end_of_an_alarm_to_the_night
         back_up(config, NIGHT + DAY)
 
 
-def test_two_in_one_minute_are_no_fault_and_the_later_one_stays(
-    config: Config, tmp_path: Path
-) -> None:
+def test_later_backup_in_same_minute_replaces_earlier(config: Config, tmp_path: Path) -> None:
     for seconds in (0, 20):
         back_up(config, NIGHT + dt.timedelta(seconds=seconds))
     (left,) = (tmp_path / "one/backups").glob("*.tar")
     assert left.stem.endswith("023020")
 
 
-def test_a_restored_machine_knows_the_backup_it_came_from_and_no_older_trouble(
-    config: Config, tmp_path: Path
-) -> None:
+def test_restore_resets_backup_status_to_good(config: Config, tmp_path: Path) -> None:
     with closing(Database(config.database_url)) as database:
         database.write_blocking(record_outcome, "Ổ đầy", NIGHT - DAY)
     back_up(config, NIGHT)
-    (made,), new = (tmp_path / "one/backups").glob("*.tar"), installation(tmp_path / "two")
-    restore_backup(new, made, None)
+    (tar,), new = (tmp_path / "one/backups").glob("*.tar"), installation(tmp_path / "two")
+    restore_backup(new, tar, None)
     assert outcome(new).good_at
     assert outcome(new).problem == ""
 
 
-def test_a_backup_that_was_copied_by_half_is_called_so(tmp_path: Path) -> None:
+def test_restore_reports_truncated_backup(tmp_path: Path) -> None:
     whole = RELEASED.read_bytes()
     (tmp_path / "half.tar").write_bytes(whole[: len(whole) // 2])
     with pytest.raises(BackupFailed, match=r"half\.tar bị cụt"):
         restore_backup(installation(tmp_path), tmp_path / "half.tar", None)
 
 
-def test_who_takes_over_is_told_which_sessions_may_have_been_held_since(config: Config) -> None:
+def test_take_over_lists_sessions_possibly_held_since_backup(config: Config) -> None:
     with closing(Database(config.database_url)) as database:
         summoned = "UPDATE session SET stage = 'convened' WHERE id = :id"
         database.write_blocking(lambda conn: conn.execute(text(summoned), {"id": HELD}))
-    said = take_over(config, NIGHT + 400 * DAY)
-    assert "mà máy này không biết: Sinh hoạt thường kỳ" in said
+    output = take_over(config, NIGHT + 400 * DAY)
+    assert "mà máy này không biết: Sinh hoạt thường kỳ" in output
 
 
-def test_a_backup_by_hand_counts(
+def test_manual_backup_updates_backup_status(
     config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("CHIBO_DATA", str(config.data_dir))
@@ -322,7 +316,7 @@ def test_a_backup_by_hand_counts(
     assert outcome(config).good_at
 
 
-def test_a_rotten_backup_is_told_of_and_mended_by_the_next(config: Config, tmp_path: Path) -> None:
+def test_bit_rot_in_backup_is_reported_and_then_repaired(config: Config, tmp_path: Path) -> None:
     back_up(config, NIGHT)
     segment = next(config.recording_dir.rglob("*.webm")).read_bytes()
     folder = tmp_path / "one/backups"
@@ -339,7 +333,7 @@ def test_a_rotten_backup_is_told_of_and_mended_by_the_next(config: Config, tmp_p
     assert copy.read_bytes() == segment
 
 
-def test_a_database_that_is_damaged_makes_no_good_backup(config: Config) -> None:
+def test_backup_of_corrupt_database_fails(config: Config) -> None:
     file = config.data_dir / "chibo.db"
     with sqlite3.connect(file) as conn:
         conn.execute("UPDATE event SET actor = 'p99' WHERE seq = 7")
@@ -348,7 +342,7 @@ def test_a_database_that_is_damaged_makes_no_good_backup(config: Config) -> None
         back_up(config, NIGHT)
 
 
-def test_a_clock_that_was_ahead_neither_stops_backups_nor_thins_them(
+def test_future_dated_backups_do_not_block_or_displace_new_ones(
     config: Config, tmp_path: Path
 ) -> None:
     config = replace(config, upkeep=replace(config.upkeep, backup_keep=2))
@@ -361,22 +355,20 @@ def test_a_clock_that_was_ahead_neither_stops_backups_nor_thins_them(
     assert len(list((tmp_path / "one/backups").glob("*-2027*.tar"))) == 2
 
 
-def test_a_backup_that_the_operator_renamed_stays_and_restores(
-    config: Config, tmp_path: Path
-) -> None:
+def test_renamed_backup_is_kept_and_restorable(config: Config, tmp_path: Path) -> None:
     config = replace(config, upkeep=replace(config.upkeep, backup_keep=1))
     back_up(config, NIGHT)
-    (made,) = (tmp_path / "one/backups").glob("*.tar")
-    kept = made.rename(made.with_stem(f"{made.stem}-truoc-nang-cap"))
+    (archive,) = (tmp_path / "one/backups").glob("*.tar")
+    renamed = archive.rename(archive.with_stem(f"{archive.stem}-truoc-nang-cap"))
     next(config.recording_dir.rglob("*.webm")).unlink()
     back_up(config, NIGHT + DAY)
     new = installation(tmp_path / "two")
-    restore_backup(new, kept, None)
+    restore_backup(new, renamed, None)
     assert list(new.recording_dir.rglob("*.webm"))
 
 
 @pytest.mark.parametrize("which", [0, 1], ids=["an older one", "the last"])
-def test_a_backup_that_is_cut_short_is_told_of_once_and_stops_no_other(
+def test_truncated_old_backup_is_reported_once_and_set_aside(
     config: Config, tmp_path: Path, which: int
 ) -> None:
     folder = tmp_path / "one/backups"
@@ -390,7 +382,7 @@ def test_a_backup_that_is_cut_short_is_told_of_once_and_stops_no_other(
     assert cut.with_suffix(".damaged").exists()
 
 
-def test_backups_go_on_after_the_way_back_from_an_upgrade(
+def test_backups_continue_after_upgrade_rollback(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with monkeypatch.context() as later:
@@ -401,7 +393,7 @@ def test_backups_go_on_after_the_way_back_from_an_upgrade(
 
 
 @pytest.mark.parametrize("kind", ["recordings", "blobs"])
-def test_a_disk_that_is_not_mounted_makes_no_good_backup_and_costs_no_old_one(
+def test_unmounted_data_disk_fails_backup_and_keeps_last_good_one(
     config: Config, tmp_path: Path, kind: str
 ) -> None:
     config = replace(config, upkeep=replace(config.upkeep, backup_keep=1))
@@ -421,14 +413,14 @@ def test_a_disk_that_is_not_mounted_makes_no_good_backup_and_costs_no_old_one(
     assert "đang giữ 1 bản" in back_up(config, NIGHT + 3 * DAY)
 
 
-def test_what_was_removed_on_purpose_is_not_missed(config: Config) -> None:
+def test_deliberately_deleted_files_do_not_fail_backup(config: Config) -> None:
     back_up(config, NIGHT)
     shutil.rmtree(config.recording_dir / HELD / "segments")
     shutil.rmtree(config.data_dir / "blobs")  # none of which the database lists
     assert "khôi phục thử" in back_up(config, NIGHT + DAY)
 
 
-def test_deleting_an_old_backup_makes_room_on_a_full_disk(
+def test_deleting_old_backup_frees_space_for_next(
     config: Config, small_disk: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config, size = replace(config, upkeep=replace(config.upkeep, backup_dir=small_disk)), 2**23
@@ -448,9 +440,7 @@ def test_deleting_an_old_backup_makes_room_on_a_full_disk(
     assert (new.recording_dir / "kept").stat().st_size == size
 
 
-def test_after_the_clock_is_set_back_the_latest_name_has_the_latest_data(
-    config: Config, tmp_path: Path
-) -> None:
+def test_newest_backup_sorts_last_after_clock_is_set_back(config: Config, tmp_path: Path) -> None:
     for hour in (8, 9, 3):
         (config.recording_dir / "hour").write_text("x" * hour)
         back_up(config, NIGHT + hour * DAY / 24, interim=True)
@@ -459,7 +449,7 @@ def test_after_the_clock_is_set_back_the_latest_name_has_the_latest_data(
     assert (new.recording_dir / "hour").read_text() == "xxx"
 
 
-def test_a_lost_recordings_disk_does_not_displace_the_interim_backup_that_has_its_files(
+def test_interim_backup_with_lost_recordings_is_not_rotated_out(
     config: Config, tmp_path: Path
 ) -> None:
     shutil.rmtree(config.recording_dir)
@@ -472,7 +462,7 @@ def test_a_lost_recordings_disk_does_not_displace_the_interim_backup_that_has_it
         with suppress(BackupFailed):
             back_up(config, NIGHT + hour * DAY / 24, interim=hour < 24)
         assert str(config.recording_dir) in outcome(config).problem
-    made = sorted((tmp_path / "one/backups").glob("*-interim-*.tar"))
-    assert [path.stem[-4:] for path in made] == ["0330", "0530", "0630", "0730"]
-    restore_backup(new := installation(tmp_path / "two"), made[0], None)
+    archives = sorted((tmp_path / "one/backups").glob("*-interim-*.tar"))
+    assert [path.stem[-4:] for path in archives] == ["0330", "0530", "0630", "0730"]
+    restore_backup(new := installation(tmp_path / "two"), archives[0], None)
     assert (new.recording_dir / "today/manifest.jsonl").read_text() == "recorded"

@@ -7,7 +7,7 @@ from server.ops.copy_blobs import CopyFailed, copy_blobs
 from server.store.blobs import open_blobs
 
 
-async def test_a_store_is_copied_and_nothing_is_overwritten(tmp_path: Path) -> None:
+async def test_blob_store_copy_never_overwrites_different_file(tmp_path: Path) -> None:
     config = Config.load({"CHIBO_DATA": str(tmp_path / "data")}, at_work=False)
     url = (tmp_path / "old").as_uri()
     old, new = open_blobs(url), open_blobs(config.blob_url)
@@ -23,7 +23,7 @@ async def test_a_store_is_copied_and_nothing_is_overwritten(tmp_path: Path) -> N
     assert [await new.get("report/a"), await new.get("report/b")] == [b"sealed", b"later"]
 
 
-async def test_a_store_that_fails_is_named(tmp_path: Path) -> None:
+async def test_blob_copy_error_names_failing_store(tmp_path: Path) -> None:
     config = Config.load({"CHIBO_DATA": str(tmp_path)}, at_work=False)
     url = (tmp_path / "old").as_uri()
     await open_blobs(url).put("report/a", b"sealed")

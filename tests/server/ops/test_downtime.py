@@ -7,7 +7,7 @@ from server.store.ops.downtime import Downtime, all_downtimes
 from tests.support.site import Site
 
 
-async def test_a_start_long_after_the_last_sign_of_life_is_downtime(tmp_path: Path) -> None:
+async def test_long_gap_before_restart_is_recorded_as_downtime(tmp_path: Path) -> None:
     site = Site(tmp_path)
     async with site.running():
         site.clock.forward(hours=3)

@@ -29,13 +29,13 @@ Pair = Callable[..., Awaitable[Any]]
 
 @pytest.fixture
 async def sites(tmp_path: Path) -> AsyncIterator[list[Installation]]:
-    named = [("committee", "Tỉnh ủy"), ("committee", "Xã Một"), ("cell", "Các chi bộ xã Hai")]
-    found = [Installation.prepare(tmp_path / name, kind, name) for kind, name in named]
-    for one in found:
-        await one.start()
-    yield found
-    for one in found:
-        await one.stop()
+    kinds = [("committee", "Tỉnh ủy"), ("committee", "Xã Một"), ("cell", "Các chi bộ xã Hai")]
+    sites = [Installation.prepare(tmp_path / name, kind, name) for kind, name in kinds]
+    for site in sites:
+        await site.start()
+    yield sites
+    for site in sites:
+        await site.stop()
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ def pair(capsys: pytest.CaptureFixture[str]) -> Pair:
     return run
 
 
-async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
+async def test_command_line_pairs_installations_and_reports_their_health(
     sites: list[Installation], pair: Pair
 ):
     province, commune, cells = sites
@@ -64,20 +64,20 @@ async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
         await pair(cells, *joining, "--body", "Xã Ba")
     assert await pair(province, "list") == []
     prints = []
-    for site, one in zip((commune, cells), codes, strict=True):
-        args = one["url"], one["code"], "--fingerprint", one["fingerprint"]
+    for site, row in zip((commune, cells), codes, strict=True):
+        args = row["url"], row["code"], "--fingerprint", row["fingerprint"]
         args += ("--all",) if site is cells else ()
         assert (await pair(site, "join", *args))[0]["state"] == "confirmed"
         prints.append((await pair(site, "fingerprint"))[0]["fingerprint"])
 
-    ours = await cells.services.database.read(tree_on, NOW.date())
-    assert ours.bodies[ours.root].peer_id == services.keys.installation_id
+    tree = await cells.services.database.read(tree_on, NOW.date())
+    assert tree.bodies[tree.root].peer_id == services.keys.installation_id
 
     with pytest.raises(Refused, match="pair_fingerprint"):
         await pair(province, "confirm", prints[0], "ABCD EFGH")
-    assert {one["state"] for one in await pair(province, "list")} == {"waiting"}
+    assert {row["state"] for row in await pair(province, "list")} == {"waiting"}
     confirmed = await pair(province, "confirm", *prints)
-    assert [(one["kind"], one["body"], one["state"]) for one in confirmed] == [
+    assert [(row["kind"], row["body"], row["state"]) for row in confirmed] == [
         ("lower_committee", "Đảng bộ 01", "confirmed"),
         ("cell", "Đảng bộ 02", "confirmed"),
     ]
@@ -89,44 +89,44 @@ async def test_a_script_pairs_many_bodies_and_the_committee_sees_their_health(
     assert "đã có cấp trên" in refused.value.message
 
     before = await pair(province, "health", status=NEEDS_ATTENTION)
-    assert {one["state"] for one in before} == {"unreported"}
+    assert {row["state"] for row in before} == {"unreported"}
     for site in (commune, cells):
         await send_once(site.services, "formats", "health")
     async with await province.officer("administrator") as administrator:
         first, second = ok(await administrator.get("/api/admin/peers/health"))["installations"]
         audit = ok(await administrator.get("/api/admin/audit"))["lines"]
     assert (
-        sum(one["action"] == "peer.confirm" and "dòng lệnh" in one["subject"] for one in audit) == 2
+        sum(row["action"] == "peer.confirm" and "dòng lệnh" in row["subject"] for row in audit) == 2
     )
     assert (first["name"], first["state"], first["release"]) == (
         cells.config.name,
         "urgent",
         VERSION,
     )
-    assert "media_away" in [one["code"] for one in first["alarms"]]
-    assert "backup_none" in [one["code"] for one in second["alarms"]]
+    assert "media_away" in [row["code"] for row in first["alarms"]]
+    assert "backup_none" in [row["code"] for row in second["alarms"]]
     assert second["disk_free"] > 0
 
     later = datetime.now(UTC) + timedelta(hours=2)
     shown = await services.database.read(fleet_health, later, {})
-    assert {one.state for one in shown.installations} == {"silent"}
+    assert {row.state for row in shown.installations} == {"silent"}
     for since, count in ((later, 0), (later - timedelta(hours=1), 1)):  # just restarted, or not
         seen = await check_health(services, ProbeState(listening_since=since), later)
-        assert [one.code for one in evaluate_alarms(seen, later)].count("peers_silent") == count
+        assert [row.code for row in evaluate_alarms(seen, later)].count("peers_silent") == count
 
 
-def test_a_report_carries_no_text_of_an_alarm():
-    seen = HealthStatus(
+def test_health_report_contains_alarm_codes_but_no_text():
+    health = HealthStatus(
         backups=BackupStatus(problem="/srv/Chi bộ Bản Mé"),
         failing_channels={"email": "lan@example.vn"},
         silent_peers=("Xã Bản Mé",),
     )
-    report = build_report(seen, NOW)
+    report = build_report(health, NOW)
     assert set(report.warnings) == {"backup_bad", "email_failing", "peers_silent"}
     assert not any(word in report.model_dump_json() for word in ("Bản Mé", "lan@"))
 
 
-def test_only_a_fresh_report_without_alarms_is_good():
+def test_peer_is_healthy_only_with_recent_alarm_free_report():
     report = build_report(HealthStatus(), NOW).model_dump(mode="json")
     well = PeerContact("p", "Xã", NOW - timedelta(days=9), NOW, NOW, report)
 

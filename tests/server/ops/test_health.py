@@ -21,12 +21,12 @@ from tests.support.waiting import until
 @pytest.fixture
 async def site(tmp_path: Path) -> AsyncIterator[Site]:
     async with answering() as address:
-        made = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
-        async with made.running():
-            yield made
+        site = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
+        async with site.running():
+            yield site
 
 
-async def test_alive_and_ready(site: Site) -> None:
+async def test_healthz_and_readyz_report_component_status(site: Site) -> None:
     browser = site.browser()
     assert await browser.ok("GET", "/healthz") == {"status": "ok"}
     ready = await browser.ok("GET", "/readyz")
@@ -39,7 +39,7 @@ async def test_alive_and_ready(site: Site) -> None:
     }
 
 
-async def test_a_bad_file_in_the_trust_folder_is_an_alarm_until_it_is_gone(site: Site) -> None:
+async def test_corrupt_trust_file_raises_alarm_until_removed(site: Site) -> None:
     async def is_raised() -> bool:
         return "trust_file_bad" in (await site.browser().ok("GET", "/readyz"))["warnings"]
 
@@ -52,7 +52,7 @@ async def test_a_bad_file_in_the_trust_folder_is_an_alarm_until_it_is_gone(site:
     assert not await is_raised()
 
 
-async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
+async def test_readyz_tracks_recorder_and_worker_heartbeats(site: Site) -> None:
     browser, write = site.browser(), site.services.database.write
     await write(heartbeats.beat, "worker", "w1", site.clock())
     key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
@@ -67,7 +67,7 @@ async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
 
 
-async def test_the_supervisor_gets_a_brief_answer_only_while_nothing_is_amiss(site: Site) -> None:
+async def test_supervisor_readiness_response_is_brief_only_when_healthy(site: Site) -> None:
     browser, write = site.browser(), site.services.database.write
     key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
 
@@ -87,7 +87,7 @@ async def test_the_supervisor_gets_a_brief_answer_only_while_nothing_is_amiss(si
     assert (await checks())["recorder"] == "away"
 
 
-async def test_without_media_or_with_an_old_schema_it_is_alive_but_not_ready(
+async def test_missing_media_or_old_schema_fails_readiness_not_liveness(
     tmp_path: Path,
 ) -> None:
     with socket.socket() as free:
@@ -108,7 +108,7 @@ async def test_without_media_or_with_an_old_schema_it_is_alive_but_not_ready(
         assert (await browser("GET", "/healthz")).status_code == 200
 
 
-async def test_a_port_that_is_only_held_open_or_an_engine_without_workers_is_not_ready(
+async def test_unresponsive_or_workerless_media_engine_fails_readiness(
     tmp_path: Path,
 ) -> None:
     with socket.create_server(("127.0.0.1", 0)) as held:
@@ -120,14 +120,14 @@ async def test_a_port_that_is_only_held_open_or_an_engine_without_workers_is_not
                     assert (answer.status_code, answer.json()["why"]) == (503, ["media_away"])
 
 
-async def test_a_frozen_database_is_waited_for_once(
+async def test_health_check_skips_further_queries_when_database_hangs(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Monitors give up after five seconds, and then learn no cause."""
-    asked = []
+    """External monitors give up after five seconds, and would then not see the cause."""
+    queries = []
 
     async def frozen(work: Any, *_: Any) -> None:
-        asked.append(work)
+        queries.append(work)
         await asyncio.sleep(5)
 
     monkeypatch.setattr("server.ops.monitoring.health_checks.TIMEOUT", 0.2)
@@ -138,10 +138,10 @@ async def test_a_frozen_database_is_waited_for_once(
         is_any_address_throttled,
         counts.all_counts,
         health_checks._read_stored_health,
-    } & set(asked)
+    } & set(queries)
 
 
-async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:
+async def test_metrics_require_localhost_or_token(site: Site, tmp_path: Path) -> None:
     page = await site.browser("127.0.0.1")("GET", "/metrics")
     assert page.status_code == 200
     assert "chibo_http_requests_total" in page.text
@@ -156,19 +156,17 @@ async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: P
         assert (await guarded.browser("127.0.0.1")("GET", "/metrics")).status_code == 401
 
 
-async def test_strangers_do_not_have_the_api_described_anew_each_time(
-    site: Site, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """It takes a tenth of a second: ten strangers a second would have held up every ballot."""
-    made = 0
+async def test_openapi_document_is_cached(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Building it takes 0.1 s, so ten anonymous requests a second would stall all ballots."""
+    builds = 0
 
-    def counted(*given: Any) -> dict[str, Any]:
-        nonlocal made
-        made += 1
-        return document(*given)
+    def counted(*args: Any) -> dict[str, Any]:
+        nonlocal builds
+        builds += 1
+        return document(*args)
 
     monkeypatch.setattr(routes, "document", counted)
     routes._document.cache_clear()
     answers = [await site.browser()("GET", "/api/openapi.json") for _ in range(5)]
     assert [answer.json()["openapi"] for answer in answers] == ["3.1.0"] * 5
-    assert made == 1
+    assert builds == 1

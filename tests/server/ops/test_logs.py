@@ -21,12 +21,12 @@ __all__ = ["lines"]
 
 @pytest.fixture
 async def site(tmp_path: Path) -> AsyncIterator[Site]:
-    made = Site(tmp_path)
-    async with made.running():
-        yield made
+    site = Site(tmp_path)
+    async with site.running():
+        yield site
 
 
-def test_a_line_is_json_with_process_and_time(lines: io.StringIO) -> None:
+def test_log_line_is_json_with_process_and_timestamp(lines: io.StringIO) -> None:
     structlog.get_logger().info("started", port=8000)
     line = json.loads(lines.getvalue())
     assert (line["event"], line["process"], line["port"]) == ("started", "app", 8000)
@@ -45,9 +45,7 @@ def test_a_line_is_json_with_process_and_time(lines: io.StringIO) -> None:
         "46Obc9HYs5cI92ksYqfRdjBl05ukHUO7E_VAMP_iW_I",
     ],
 )
-def test_what_could_identify_or_let_in_is_masked_wherever_it_stands(
-    lines: io.StringIO, private: str
-) -> None:
+def test_phones_emails_and_tokens_are_masked_in_logs(lines: io.StringIO, private: str) -> None:
     structlog.get_logger().info("done", why=f"for {private} it was so")
     logging.getLogger("library").warning("saw %s", private)
     try:
@@ -61,31 +59,31 @@ def test_what_could_identify_or_let_in_is_masked_wherever_it_stands(
 @pytest.mark.parametrize(
     "word", ["A-", "eyJ-", "eyJa.", "0 ", "1-", "input_value=", "ế-", "a@", "a.", "a@a."]
 )
-def test_a_long_text_is_masked_in_time_that_grows_with_it(word: str) -> None:
-    """Anybody may make us log one, and everybody waits meanwhile."""
+def test_log_masking_runs_in_linear_time(word: str) -> None:
+    """Anyone can get a long text logged, and masking it blocks the event loop."""
     began = time.process_time()
     logs.masked_text(word * (60_000 // len(word)))
     assert time.process_time() - began < 1  # some milliseconds; it was two minutes
 
 
-def test_fields_that_are_private_by_name_are_masked(lines: io.StringIO) -> None:
+def test_sensitive_log_fields_are_masked_by_name(lines: io.StringIO) -> None:
     structlog.get_logger().info("x", name="Lò Văn Chung", password="a", text="ý kiến")
     assert not any(word in lines.getvalue() for word in ("Chung", '"a"', "ý kiến"))
 
 
-def test_what_helps_an_operator_stays(lines: io.StringIO) -> None:
+def test_log_masking_keeps_ports_ids_and_timestamps(lines: io.StringIO) -> None:
     text = "port 18880, seq 150, session n4x7q2, 2026-11-22T16:55:45Z, 12.5 ms"
     structlog.get_logger().info("x", what=text)
     assert json.loads(lines.getvalue())["what"] == text
 
 
-def test_why_a_delivery_failed_can_be_read(lines: io.StringIO) -> None:
+def test_delivery_failure_reason_is_not_masked_in_log(lines: io.StringIO) -> None:
     refused = PeerRefused(409, "report_differs", {})
     structlog.get_logger().warning("delivery_failed", kind="report", reason=str(refused))
     assert json.loads(lines.getvalue())["reason"] == "409 report_differs"
 
 
-async def test_signing_in_leaves_nothing_private_in_the_log(site: Site, lines: io.StringIO) -> None:
+async def test_sign_in_logs_no_private_data(site: Site, lines: io.StringIO) -> None:
     await site.person("0900000101", "Lò Văn Chung")
     browser = await site.signed_in("0900000101")
     wrong = {"phone": "0900000101", "password": "nhầm mật khẩu"}
@@ -98,14 +96,14 @@ async def test_signing_in_leaves_nothing_private_in_the_log(site: Site, lines: i
         assert private not in log
 
 
-async def test_a_strangers_own_words_stay_out_of_log_and_metrics(
+async def test_unknown_http_method_is_not_echoed_in_log_or_metrics(
     site: Site, lines: io.StringIO
 ) -> None:
     assert (await site.browser()("SESAME", "/api/me")).status_code == 405
     assert "SESAME" not in lines.getvalue() + site.services.metrics.render().decode()
 
 
-async def test_live_sockets_leave_neither_address_nor_session_in_the_log(
+async def test_websocket_log_omits_client_address_and_session_id(
     tmp_path: Path, lines: io.StringIO
 ) -> None:
     async with application(Site(tmp_path).config) as address:

@@ -1,4 +1,4 @@
-"""The disk with the keys is gone, and nobody had kept a copy: the installation comes back."""
+"""Recovering an installation whose key files are lost and have no backup."""
 
 from pathlib import Path
 
@@ -17,7 +17,9 @@ from tests.support.village import ADMINISTRATOR, SECRETARY, Village
 NEW_PASSWORD = "mat khau moi 2"
 
 
-async def test_who_lost_the_keys_keeps_the_id_and_people_begin_anew(tmp_path: Path) -> None:
+async def test_replacing_lost_keys_keeps_installation_id_and_resets_credentials(
+    tmp_path: Path,
+) -> None:
     before = Village(tmp_path)
     async with before.running():
         await before.settle()
@@ -29,14 +31,14 @@ async def test_who_lost_the_keys_keeps_the_id_and_people_begin_anew(tmp_path: Pa
     with pytest.raises(KeysUnusable, match="replace-lost-keys"):
         async with Village(tmp_path).running():
             pass
-    said = replace_lost_keys(before.config, before.clock())
+    output = replace_lost_keys(before.config, before.clock())
 
     after = Village(tmp_path)
     after.clock.now = before.clock.now
     async with after.running():
         keys = after.services.keys
         assert keys.installation_id == before.services.keys.installation_id
-        assert fingerprint(keys.seal.public.spki) in said
+        assert fingerprint(keys.seal.public.spki) in output
         browser = after.browser()
         browser.http.cookies = thief.http.cookies
         assert (await browser("GET", "/api/me")).status_code == 401
@@ -54,7 +56,7 @@ async def test_who_lost_the_keys_keeps_the_id_and_people_begin_anew(tmp_path: Pa
         assert (await browser.ok("POST", "/api/sign-in/password", signing_in))["enrol"]
 
 
-async def test_no_key_is_replaced_under_a_running_chibo(tmp_path: Path) -> None:
+async def test_lost_keys_cannot_be_replaced_while_server_runs(tmp_path: Path) -> None:
     site = Village(tmp_path)
     async with site.running():
         await site.services.database.write(heartbeats.beat, "app", "one", site.clock())

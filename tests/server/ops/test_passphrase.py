@@ -1,4 +1,4 @@
-"""That a passphrase typed again opens the keys, whatever editor and keyboard it is typed with."""
+"""A backup passphrase decrypts the keys in any file encoding and Unicode form."""
 
 from pathlib import Path
 from unicodedata import normalize
@@ -13,7 +13,7 @@ WORDS = "một câu thật dài để giữ khóa"
 APART = normalize("NFD", WORDS)
 
 
-def test_its_letters_count(tmp_path: Path) -> None:
+def test_backup_passphrase_ignores_encoding_and_unicode_form(tmp_path: Path) -> None:
     file = tmp_path / "passphrase"
     file.write_text(f"{APART}\r\n", "utf-8-sig")
     sealed = encrypt_keys(file, b"keys")
@@ -23,13 +23,15 @@ def test_its_letters_count(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("then", [APART, f"\ufeff{WORDS}"], ids=["accents apart", "marked"])
-def test_keys_that_an_earlier_version_sealed_open(tmp_path: Path, then: str) -> None:
+def test_keys_encrypted_with_unnormalised_passphrase_still_decrypt(
+    tmp_path: Path, then: str
+) -> None:
     file = tmp_path / "passphrase"
     file.write_text(WORDS)
     assert decrypt_keys(pyrage.passphrase.encrypt(b"keys", then), file) == b"keys"
 
 
-def test_a_file_that_is_not_unicode_is_named(tmp_path: Path) -> None:
+def test_non_unicode_passphrase_file_is_refused(tmp_path: Path) -> None:
     file = tmp_path / "passphrase"
     file.write_text("chìa khóa này dài", "cp1252")
     with pytest.raises(BackupFailed, match=str(file)):

@@ -1,4 +1,4 @@
-"""`chibo serve` as its administrator sees it: ready only when it is, and plain when it cannot."""
+"""`chibo serve`: its readiness message, and its errors when it cannot start."""
 
 import signal
 import socket
@@ -18,7 +18,7 @@ from tests.support.ports import free_port
 
 
 def refusal(folder: Path, **settings: str) -> str:
-    """What a start that cannot succeed says."""
+    """Starts `chibo serve`, expects it to fail promptly, and returns its error output."""
     begun = time.monotonic()
     process = serve(folder, **settings)
     assert process.wait(SOON) == 1
@@ -26,18 +26,18 @@ def refusal(folder: Path, **settings: str) -> str:
     return (folder / "log").read_text()
 
 
-def test_it_is_ready_when_a_test_client_has_heard_itself(tmp_path: Path) -> None:
+def test_serve_reports_ready_after_audio_echo_test(tmp_path: Path) -> None:
     process = serve(tmp_path)
     assert process.stdout is not None
-    said = [process.stdout.readline() for _ in range(3)]
+    lines = [process.stdout.readline() for _ in range(3)]
     process.send_signal(signal.SIGTERM)
     assert process.wait(SOON) == 0
-    assert said[0].startswith("Sẵn sàng: http://localhost:")
-    assert "/mot-lan?dau-tien#" in said[1]
-    assert "nghe lại được tiếng của mình qua ws://localhost:" in said[2]
+    assert lines[0].startswith("Sẵn sàng: http://localhost:")
+    assert "/mot-lan?dau-tien#" in lines[1]
+    assert "nghe lại được tiếng của mình qua ws://localhost:" in lines[2]
 
 
-def test_a_start_can_be_broken_off(tmp_path: Path) -> None:
+def test_serve_exits_cleanly_on_sigterm_during_startup(tmp_path: Path) -> None:
     process = serve(tmp_path)
     deadline = time.monotonic() + SOON
     while '"process": "cell/' not in (tmp_path / "log").read_text():  # its children have begun
@@ -48,18 +48,18 @@ def test_a_start_can_be_broken_off(tmp_path: Path) -> None:
     assert "Sẵn sàng" not in process.communicate()[0]
 
 
-def test_a_missing_certificate_is_named(tmp_path: Path) -> None:
+def test_serve_names_missing_certificate_file(tmp_path: Path) -> None:
     files = {"CHIBO_TLS_CERT": "/nowhere/cert.pem", "CHIBO_TLS_KEY": "/nowhere/key.pem"}
     assert "Không có tệp /nowhere/cert.pem" in refusal(tmp_path, **files)
 
 
-def test_a_taken_port_is_named(tmp_path: Path) -> None:
+def test_serve_names_port_in_use(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = str(other.getsockname()[1])
         assert f"{port} (CHIBO_PORT)" in refusal(tmp_path, CHIBO_PORT=port)
 
 
-def test_a_port_that_only_the_service_may_open_is_not_called_taken(
+def test_privileged_port_is_not_reported_as_in_use(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(launch, "bind_errno", lambda host, port, kind: EACCES * (port == 443))
@@ -74,17 +74,17 @@ def test_a_port_that_only_the_service_may_open_is_not_called_taken(
     assert not list(check_free_ports(plan)), "the service may open it"
 
 
-def test_a_database_that_is_away_is_named_without_its_password(tmp_path: Path) -> None:
+def test_serve_reports_unreachable_database_without_password(tmp_path: Path) -> None:
     url = f"postgresql://chibo:hidden-word@127.0.0.1:{free_port()}/chibo"
-    said = refusal(tmp_path, CHIBO_DATABASE_URL=url)
-    assert "Không vào được cơ sở dữ liệu" in said
-    assert "refused" in said
-    assert "hidden-word" not in said
+    output = refusal(tmp_path, CHIBO_DATABASE_URL=url)
+    assert "Không vào được cơ sở dữ liệu" in output
+    assert "refused" in output
+    assert "hidden-word" not in output
 
 
-def test_a_file_of_somebody_else_is_named_with_who_may_not_read_it() -> None:
-    said = explain_error(PermissionError(13, "Permission denied", "/etc/ssl/private/hop.key"))
-    assert "/etc/ssl/private/hop.key" in said
+def test_permission_error_message_names_file() -> None:
+    text = explain_error(PermissionError(13, "Permission denied", "/etc/ssl/private/hop.key"))
+    assert "/etc/ssl/private/hop.key" in text
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_a_file_of_somebody_else_is_named_with_who_may_not_read_it() -> None:
         ),
     ],
 )
-def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine(
+def test_public_media_engine_is_reachable_by_clients_and_local_recorder(
     given: dict[str, str], host: str | None, seen: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.ops.launch.local_address", lambda: "10.0.0.5")
@@ -114,7 +114,9 @@ def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine
 
 
 @pytest.mark.parametrize(("host", "ours"), [("0.0.0.0", True), ("", False)])
-def test_the_application_knows_whose_engine_has_the_public_address(host: str, ours: bool) -> None:
+def test_application_knows_whether_media_engine_is_bundled_or_external(
+    host: str, ours: bool
+) -> None:
     env = {"LIVEKIT_URL": "wss://media.example.vn", "CHIBO_MEDIA_HOST": host}
     plan = plan_from_environment(env, at_work=False)
     app = launch.Plan(launch.programs(plan)[0].env, plan.media, at_work=False).config

@@ -1,5 +1,4 @@
-"""The operator's log of a whole session: what happened to the machine, nothing of what was said,
-by whom, or how anybody voted."""
+"""The server log of a whole session contains no speech, names or votes."""
 
 import asyncio
 import io
@@ -25,7 +24,7 @@ NOTED = "Giao đồng chí Bạc Cầm Minh làm trước ngày 20"
 CONCLUSION = "Nhất trí với ý kiến của đồng chí Quàng Văn Thịnh"
 
 
-async def test_the_log_of_a_whole_session_holds_nothing_private(
+async def test_server_log_of_whole_session_contains_nothing_private(
     tmp_path: Path, lines: io.StringIO, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with inhabited(Config.load(settings(tmp_path))) as (people, services):
@@ -89,8 +88,8 @@ async def hold(people: dict[str, Person]) -> None:
     assert (await chair.view())["stage"] == "abandoned"
 
 
-def test_what_a_body_held_is_not_told_by_the_error_about_it(lines: io.StringIO) -> None:
-    """A library's message may quote its input."""
+def test_logged_validation_error_omits_request_content(lines: io.StringIO) -> None:
+    """Pydantic's error messages quote their input."""
 
     class Body(pydantic.BaseModel):
         text: int

@@ -1,4 +1,4 @@
-"""A slow machine makes the start slow, never fatal. The children are one-line programs."""
+"""The supervisor tolerates slow starts. Its children here are one-line programs."""
 
 import asyncio
 import os
@@ -19,7 +19,7 @@ SLEEPS, EXITS = "import time; time.sleep(200)", "raise SystemExit(1)"
 
 @dataclass
 class Answer:
-    """A probe whose answer the test sets."""
+    """A fake health probe whose result the test sets, and which counts its calls."""
 
     value: bool
     asked: int = 0
@@ -30,7 +30,7 @@ class Answer:
 
 
 class Clock:
-    """Each reading is an hour after the last."""
+    """A fake monotonic clock that advances an hour on each reading."""
 
     now = 0.0
 
@@ -49,7 +49,7 @@ def short_intervals(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def stop(monkeypatch: pytest.MonkeyPatch) -> asyncio.Event:
-    """Stands for Ctrl-C. `run_until_stopped` now takes programs in place of plans."""
+    """An event that simulates Ctrl-C. Also makes `run_until_stopped` take programs as plans."""
     event = asyncio.Event()
     monkeypatch.setattr(launch, "stop_event", lambda: event)
     monkeypatch.setattr(launch, "check_ports", lambda plans: None)
@@ -57,7 +57,7 @@ def stop(monkeypatch: pytest.MonkeyPatch) -> asyncio.Event:
     return event
 
 
-async def test_a_start_that_takes_hours_names_what_is_awaited_and_succeeds(
+async def test_very_slow_start_reports_pending_processes_and_succeeds(
     stop: asyncio.Event, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ):
     monkeypatch.setattr(supervisor, "time", Clock())
@@ -78,7 +78,7 @@ async def test_a_start_that_takes_hours_names_what_is_awaited_and_succeeds(
     assert await running == 0
 
 
-async def test_a_slow_start_can_be_interrupted(stop: asyncio.Event):
+async def test_slow_start_can_be_interrupted(stop: asyncio.Event):
     ready = Answer(False)
     program = Program("cell/app", (SLEEPS,), {}, ready)
     running = asyncio.create_task(launch.run_until_stopped([program], None))
@@ -87,12 +87,12 @@ async def test_a_slow_start_can_be_interrupted(stop: asyncio.Event):
     assert await running == 0
 
 
-async def test_a_process_that_keeps_exiting_ends_the_start(stop: asyncio.Event):
+async def test_crash_looping_process_aborts_startup(stop: asyncio.Event):
     with pytest.raises(launch.CannotStart, match="cell/app dừng ngay"):
         await launch.run_until_stopped([Program("cell/app", (EXITS,), {}, Answer(False))], None)
 
 
-async def test_an_exception_after_the_start_stops_everything(stop: asyncio.Event, tmp_path: Path):
+async def test_exception_after_startup_stops_all_children(stop: asyncio.Event, tmp_path: Path):
     log, tasks = tmp_path / "log", asyncio.all_tasks()
 
     async def after() -> None:
@@ -110,7 +110,7 @@ async def test_an_exception_after_the_start_stops_everything(stop: asyncio.Event
 
 @dataclass
 class Restarted:
-    """A restarted child that does not answer yet, and its processor time."""
+    """A restarted child process that is still unresponsive, with a fake CPU time counter."""
 
     child: supervisor.Child
     used: float = 0.0
@@ -138,7 +138,9 @@ async def restarted(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Restarted]
 
 
 @pytest.mark.parametrize("then", ["blocks", "loops", "answers and hangs"])
-async def test_a_restarted_process_is_spared_only_while_it_loads(restarted: Restarted, then: str):
+async def test_unresponsive_restarted_process_is_killed_unless_still_loading(
+    restarted: Restarted, then: str
+):
     child = restarted.child
     process, hangs = child.process, child.program.hangs
     await until(lambda: hangs.asked > 5 * HUNG)
@@ -154,7 +156,7 @@ async def test_a_restarted_process_is_spared_only_while_it_loads(restarted: Rest
     assert await until(lambda: process.returncode) == -signal.SIGKILL
 
 
-def test_processor_time_is_read_from_the_system():
+def test_process_cpu_time_matches_operating_system():
     before, read, after = os.times(), supervisor.cpu_seconds(os.getpid()), os.times()
     assert before.user + before.system - 0.001 <= read <= after.user + after.system + 0.001
     assert supervisor.cpu_seconds(-1) == 0

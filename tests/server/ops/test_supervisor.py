@@ -60,14 +60,14 @@ def media(port: int) -> Program:
 async def supervisor(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Supervisor]:
     monkeypatch.setattr("server.ops.supervisor.CHIBO", (sys.executable, "-S", "-c", HTTP_SERVER))
     with (tmp_path / "log").open("wb") as log:
-        made = Supervisor([media(free_port())], log)
-        await made.start()
-        await made.wait_until_ready(60)
-        yield made
-        await made.stop()
+        started = Supervisor([media(free_port())], log)
+        await started.start()
+        await started.wait_until_ready(60)
+        yield started
+        await started.stop()
 
 
-async def test_a_killed_child_comes_back_by_itself(supervisor: Supervisor) -> None:
+async def test_supervisor_restarts_killed_child(supervisor: Supervisor) -> None:
     child = supervisor.children[0]
     assert child.process is not None
     first = child.process.pid
@@ -79,7 +79,7 @@ async def test_a_killed_child_comes_back_by_itself(supervisor: Supervisor) -> No
     assert child.restarts == 1
 
 
-async def test_so_does_one_that_hangs(
+async def test_supervisor_restarts_hung_child(
     supervisor: Supervisor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.ops.supervisor.WATCH_EVERY", 0.05)
@@ -109,26 +109,26 @@ async def test_so_does_one_that_hangs(
         (None, False),
     ],
 )
-async def test_nobody_is_blamed_for_a_silence_that_has_another_cause(
+async def test_missing_heartbeat_means_hung_only_if_database_is_healthy(
     said: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout, query: said)
     assert await launch.missing_heartbeat_probe("", "worker")() == hangs
 
 
-async def test_a_program_that_cannot_be_begun_is_given_up_at_once(
+async def test_supervisor_gives_up_at_once_on_missing_executable(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setattr("server.ops.supervisor.CHIBO", (str(tmp_path / "gone"),))
     supervisor = Supervisor([media(free_port())])
     await supervisor.start()
-    with pytest.raises(NotHealthy) as why:
+    with pytest.raises(NotHealthy) as error:
         await supervisor.wait_until_ready(20)
     await supervisor.stop()
-    assert why.value.ended
+    assert error.value.ended
 
 
-def test_a_steady_child_is_restarted_at_once_and_a_dying_one_ever_more_slowly() -> None:
+def test_restart_backoff_grows_only_for_crash_looping_child() -> None:
     assert restart_backoff(lived=60, pause=5) == 0
     pauses = [0.0]
     for _ in range(9):
@@ -137,7 +137,7 @@ def test_a_steady_child_is_restarted_at_once_and_a_dying_one_ever_more_slowly() 
     assert pauses[-1] == 10
 
 
-async def test_who_connects_while_a_child_is_down_waits_until_it_is_back(tmp_path: Path) -> None:
+async def test_connections_wait_while_child_process_restarts(tmp_path: Path) -> None:
     port = free_port()
     with (tmp_path / "log").open("wb") as log:
         supervisor = Supervisor([replace(media(port), port=("127.0.0.1", port))], log)
@@ -155,7 +155,7 @@ async def test_who_connects_while_a_child_is_down_waits_until_it_is_back(tmp_pat
 
 
 async def answered(port: int) -> None:
-    """Connects once, at the first attempt, and waits for the answer."""
+    """Requests /healthz once, without retrying the connection, and asserts a 200."""
     reader, writer = await asyncio.open_connection("127.0.0.1", port)
     writer.write(b"GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
     async with asyncio.timeout(60):
@@ -163,7 +163,7 @@ async def answered(port: int) -> None:
     writer.close()
 
 
-async def test_stopping_leaves_nobody_behind(supervisor: Supervisor) -> None:
+async def test_stopping_supervisor_ends_children(supervisor: Supervisor) -> None:
     child = supervisor.children[0]
     assert child.process is not None
     pid = child.process.pid
@@ -173,7 +173,7 @@ async def test_stopping_leaves_nobody_behind(supervisor: Supervisor) -> None:
         os.kill(pid, 0)
 
 
-def test_children_end_when_the_supervisor_is_killed(tmp_path: Path) -> None:
+def test_children_exit_when_supervisor_is_killed(tmp_path: Path) -> None:
     port = free_port()
     code = (
         "import asyncio\n"
@@ -202,7 +202,7 @@ def is_free(port: int) -> bool:
         return probe.connect_ex(("127.0.0.1", port)) != 0
 
 
-async def test_a_child_that_cannot_start_is_named(tmp_path: Path) -> None:
+async def test_supervisor_names_child_that_fails_to_start(tmp_path: Path) -> None:
     broken = media(free_port())
     program = Program(
         "media", ("media",), {**broken.env, "LIVEKIT_API_SECRET": "short"}, broken.ready
@@ -219,7 +219,7 @@ async def test_a_child_that_cannot_start_is_named(tmp_path: Path) -> None:
         await supervisor.stop()
 
 
-def test_a_taken_port_is_seen_before_the_start() -> None:
+def test_port_in_use_is_detected_before_start() -> None:
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
         other.listen()
@@ -227,7 +227,7 @@ def test_a_taken_port_is_seen_before_the_start() -> None:
     assert not bind_errno("127.0.0.1", free_port())
 
 
-def test_a_port_that_one_may_not_open_is_not_taken_unless_it_is(
+def test_port_probe_distinguishes_permission_denied_from_in_use(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     free = free_port()
@@ -241,7 +241,7 @@ def test_a_port_that_one_may_not_open_is_not_taken_unless_it_is(
         assert bind_errno("127.0.0.1", free) == EACCES
 
 
-async def test_a_restart_finds_compiled_code_also_where_python_is_told_to_keep_none(
+async def test_restarted_child_caches_bytecode_despite_dont_write_bytecode(
     monkeypatch: pytest.MonkeyPatch, supervisor: Supervisor
 ) -> None:
     monkeypatch.setattr(sys, "dont_write_bytecode", True)
@@ -259,7 +259,7 @@ async def test_a_restart_finds_compiled_code_also_where_python_is_told_to_keep_n
 
 def check_compiled_code_of(pid: int) -> None:
     environment = Path(f"/proc/{pid}/environ").read_bytes().split(b"\0")
-    (kept,) = (each for each in environment if each.startswith(b"PYTHONPYCACHEPREFIX="))
-    folder = Path(kept.partition(b"=")[2].decode())
+    (prefix,) = (var for var in environment if var.startswith(b"PYTHONPYCACHEPREFIX="))
+    folder = Path(prefix.partition(b"=")[2].decode())
     assert any(folder.rglob("*.pyc"))
     assert folder.stat().st_mode & 0o077 == 0, "somebody else could put code there"

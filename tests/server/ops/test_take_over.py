@@ -32,7 +32,7 @@ OPENS_NOTHING = {
 }
 
 
-def test_every_table_that_may_hold_a_credential_is_ended_or_kept_on_purpose() -> None:
+def test_take_over_revokes_or_exempts_every_credential_table() -> None:
     suspects = {
         name
         for name, table in metadata.tables.items()
@@ -42,7 +42,9 @@ def test_every_table_that_may_hold_a_credential_is_ended_or_kept_on_purpose() ->
 
 
 @pytest.mark.parametrize("phone", [SECRETARY, ADMINISTRATOR])
-async def test_cookies_and_links_end_and_leaders_get_a_checklist(village: Village, phone: str):
+async def test_take_over_revokes_cookies_and_links_and_notifies_leaders(
+    village: Village, phone: str
+):
     leader, invite = await village.signed_in(phone), f"/api/members/{village.members[MEMBER]}"
 
     async def use(invitation: dict[str, str]) -> int:

@@ -1,4 +1,4 @@
-"""That an upgrade can be undone, and that neither way loses what people wrote."""
+"""Upgrading the database and rolling back, without losing data."""
 
 import os
 import subprocess
@@ -34,7 +34,7 @@ def write(database: Database, *lines: str) -> None:
         database.write_blocking(lambda conn, line=line: conn.execute(text(line)))
 
 
-def made(folder: Path, version: str) -> tuple[Config, Database]:
+def at_version(folder: Path, version: str) -> tuple[Config, Database]:
     config = installation(folder)
     config.data_dir.mkdir(parents=True)
     database = Database(config.database_url)
@@ -44,8 +44,8 @@ def made(folder: Path, version: str) -> tuple[Config, Database]:
 
 @pytest.fixture
 def old(tmp_path: Path) -> Iterator[tuple[Config, Database]]:
-    """An installation of an earlier version."""
-    config, database = made(tmp_path, "0008")
+    """The settings and database of an installation with an old schema version."""
+    config, database = at_version(tmp_path, "0008")
     yield config, database
     database.close()
 
@@ -54,15 +54,17 @@ def version(database: Database) -> str | None:
     return database.write_blocking(schema.current)
 
 
-def test_an_upgrade_waits_for_the_session_and_can_be_undone(old: tuple[Config, Database]) -> None:
+def test_upgrade_is_refused_during_session_and_can_be_rolled_back(
+    old: tuple[Config, Database],
+) -> None:
     config, database = old
     write(database, CELL, HELD)
     for refuses in (require_idle, partial(upgrade_database, config)):
         with pytest.raises(UpgradeRefused, match="Họp tháng 3"):
             refuses(database)
     assert version(database) == "0008"
-    said = upgrade_database(config, database, at_once=True)
-    assert "chibo migrate --back" in said
+    output = upgrade_database(config, database, at_once=True)
+    assert "chibo migrate --back" in output
     assert version(database) == schema.head()
     write(database, "UPDATE session SET opened_at = '2099-01-01 12:00:00'")
     with pytest.raises(UpgradeRefused, match=r"Họp tháng 3.*--back --now"):
@@ -71,7 +73,7 @@ def test_an_upgrade_waits_for_the_session_and_can_be_undone(old: tuple[Config, D
     assert version(database) == "0008"
 
 
-def test_going_back_again_loses_nothing_that_was_written_since(
+def test_second_rollback_is_refused_and_keeps_new_data(
     old: tuple[Config, Database],
 ) -> None:
     config, database = old
@@ -85,10 +87,10 @@ def test_going_back_again_loses_nothing_that_was_written_since(
     assert database.write_blocking(lambda conn: conn.execute(text("SELECT id FROM cell")).all())
 
 
-def test_an_upgrade_on_a_full_disk_leaves_no_copy_that_could_be_put_back(
+def test_upgrade_on_full_disk_leaves_no_partial_rollback_copy(
     small_disk: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    config, database = made(small_disk, "0008")
+    config, database = at_version(small_disk, "0008")
     monkeypatch.setenv("CHIBO_DATA", str(config.data_dir))
     with (small_disk / "filler").open("wb") as file:
         room = os.statvfs(small_disk)
@@ -102,21 +104,21 @@ def test_an_upgrade_on_a_full_disk_leaves_no_copy_that_could_be_put_back(
     assert not list(config.data_dir.glob("scratch/*/files"))
 
 
-def test_a_copy_that_is_no_database_of_ours_is_never_put_back(
+def test_rollback_refuses_corrupt_database_copy(
     old: tuple[Config, Database],
 ) -> None:
     config, database = old
     upgrade_database(config, database)
-    (kept,) = (config.data_dir / "before-upgrade").iterdir()
-    for left in (b"", kept.read_bytes()[:20_000], b"not a database" * 1000):
-        kept.write_bytes(left)
+    (copy,) = (config.data_dir / "before-upgrade").iterdir()
+    for corrupt in (b"", copy.read_bytes()[:20_000], b"not a database" * 1000):
+        copy.write_bytes(corrupt)
         with pytest.raises(BackupFailed, match="chibo restore"):
             roll_back_upgrade(config)
         assert version(database) == schema.head()
 
 
 @pytest.mark.postgres
-def test_with_postgres_it_says_what_to_do_by_hand(
+def test_postgres_rollback_prints_working_pg_restore_command(
     tmp_path: Path, postgres_cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PATH", str(Path(postgres_program("pg_dump")).parent), prepend=":")
@@ -126,15 +128,15 @@ def test_with_postgres_it_says_what_to_do_by_hand(
     database = Database(url)
     schema.upgrade(database, "0008")
     upgrade_database(config, database)
-    kept = config.data_dir / "before-upgrade/chibo.dump"
-    with pytest.raises(BackupFailed, match="pg_restore") as told:
+    dump = config.data_dir / "before-upgrade/chibo.dump"
+    with pytest.raises(BackupFailed, match="pg_restore") as error:
         roll_back_upgrade(config)
     database.close()
     postgres_cluster.drop("upgraded")
     postgres_cluster.create("upgraded")
-    subprocess.run(str(told.value).partition("rồi chạy ")[2], shell=True, check=True)
+    subprocess.run(str(error.value).partition("rồi chạy ")[2], shell=True, check=True)
     assert database.write_blocking(schema.current) == "0008"
-    kept.write_bytes(kept.read_bytes()[:2000])
+    dump.write_bytes(dump.read_bytes()[:2000])
     with pytest.raises(BackupFailed, match="chibo restore"):
         roll_back_upgrade(config)
     database.close()
@@ -142,7 +144,7 @@ def test_with_postgres_it_says_what_to_do_by_hand(
 
 
 @pytest.mark.postgres
-def test_of_several_that_start_together_one_upgrades(
+def test_only_one_of_concurrent_instances_migrates_database(
     tmp_path: Path, postgres_cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PATH", str(Path(postgres_program("pg_dump")).parent), prepend=":")
@@ -150,9 +152,9 @@ def test_of_several_that_start_together_one_upgrades(
     config.data_dir.mkdir(parents=True)
     database = Database(config.database_url)
     schema.upgrade(database, "0008")
-    with ThreadPoolExecutor(3) as several:
-        said = list(several.map(partial(upgrade_database, config), [database] * 3))
-    assert sum(map(bool, said)) == 1
+    with ThreadPoolExecutor(3) as pool:
+        outputs = list(pool.map(partial(upgrade_database, config), [database] * 3))
+    assert sum(map(bool, outputs)) == 1
     assert version(database) == schema.head()
     assert schema_version_of(config.data_dir / "before-upgrade/chibo.dump") == "0008"
     database.close()

@@ -19,9 +19,9 @@ def office() -> Iterator[PostOffice]:
 
 @pytest.fixture
 async def committee(tmp_path: Path, office: PostOffice) -> AsyncIterator[Installation]:
-    found = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
+    site = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
     mail = MailServer.parse(f"smtp://localhost:{office.port}", "danguy@example.vn")
-    found.config = replace(found.config, mail=mail)
-    await found.start()
-    yield found
-    await found.stop()
+    site.config = replace(site.config, mail=mail)
+    await site.start()
+    yield site
+    await site.stop()

@@ -1,4 +1,4 @@
-"""Members of the test cell at the committee: their register, mail, links and devices."""
+"""Helpers for members confirming a session to the committee, by link or by device."""
 
 import re
 from dataclasses import dataclass, field, replace
@@ -24,7 +24,7 @@ MEMBERS = "/api/officer/cells/installation1/cell1/members"
 
 
 def held(cell_side: Installation) -> Meeting:
-    """Six are summoned. 5 is put out, 6 is absent, and 4 votes against the other three."""
+    """Returns a closed session of six: member 5 is removed, 6 is absent, 4 votes against."""
     m = meeting_of(cell_side).gather("p02", "p03", "p04", "p05").open().roll_call().to_items()
     m.wait(31 * 60)  # a shorter session is a doubt
     m.to_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự").wait(2)
@@ -32,19 +32,19 @@ def held(cell_side: Installation) -> Meeting:
 
 
 async def registered(committee: Installation, count: int = 7, **contacts: str) -> None:
-    """Member n has the address n@example.vn, unless `contacts` says otherwise for all."""
+    """Adds members to the committee's register; member n's default e-mail is n@example.vn."""
     since = datetime.now(UTC) - timedelta(days=100)
-    of = {"body_id": "body", "peer_id": "installation1", "cell_id": "cell1"}
+    ids = {"body_id": "body", "peer_id": "installation1", "cell_id": "cell1"}
 
     def write(conn: Connection) -> None:
         times = {"registered_at": since, "changed_at": since}
-        cell = register.RegisteredCell(**of, **times, name="Chi bộ bản Thử", digest="", entries=0)
+        cell = register.RegisteredCell(**ids, **times, name="Chi bộ bản Thử", digest="", entries=0)
         register.put_cell(conn, cell)
         for n in range(1, count + 1):
             who = {"id": f"r{n}", "person_id": f"member{n}", "name": f"Đảng viên {n:02}"}
             reach = {"email": f"{n}@example.vn", "phone": ""} | contacts
             more = {"standing": {"official": n != 6}, "identity_since": since, "left_at": None}
-            register.put_member(conn, register.RegisteredMember(**of, **who, **reach, **more))
+            register.put_member(conn, register.RegisteredMember(**ids, **who, **reach, **more))
 
     await committee.services.database.write(write)
 
@@ -54,7 +54,7 @@ def tomorrow_at(hour: int) -> datetime:
 
 
 async def mailed(committee: Installation, office: PostOffice, hour: int = 12) -> dict[str, str]:
-    """Runs the worker's two jobs. Returns the token in each new mail, by its recipient."""
+    """Sends confirmation requests; returns the link token of each new e-mail, by recipient."""
     await ask_members(committee.services)
     before = len(office.taken)
     await send_due(replace(committee.services, clock=lambda: tomorrow_at(hour)), "email")
@@ -109,17 +109,17 @@ class Phone:
         return ok(await self.reads())["statements"][0]
 
     async def answers(self, answer: str, **change: str) -> httpx.Response:
-        asked = await self.waiting()
-        said = {"id": asked["id"], "shown": statement_hash(asked["statement"]), "answer": answer}
-        said |= {"about": "", "words": ""} | change
-        proof = {"signature": self.sign("answer", said)}
-        return await self.http.post("confirmations/by-device", json=said | {"proof": proof})
+        own = await self.waiting()
+        reply = {"id": own["id"], "shown": statement_hash(own["statement"]), "answer": answer}
+        reply |= {"about": "", "words": ""} | change
+        proof = {"signature": self.sign("answer", reply)}
+        return await self.http.post("confirmations/by-device", json=reply | {"proof": proof})
 
 
 async def listed(officer: httpx.AsyncClient) -> dict[int, Any]:
-    """The officer's list, by the member's number."""
+    """Returns the officer's list of a session's witnesses, keyed by member number."""
     members = ok(await officer.get(WITNESSES))["members"]
-    return {int(one["statement"]["name"][-2:]): one for one in members}
+    return {int(row["statement"]["name"][-2:]): row for row in members}
 
 
 async def third_answer(officer: httpx.AsyncClient) -> dict[str, Any]:
@@ -127,4 +127,4 @@ async def third_answer(officer: httpx.AsyncClient) -> dict[str, Any]:
 
 
 def said(answer: dict[str, Any]) -> str:
-    return " ".join([answer["sentence"], *(one["sentence"] for one in answer["grounds"])])
+    return " ".join([answer["sentence"], *(ground["sentence"] for ground in answer["grounds"])])

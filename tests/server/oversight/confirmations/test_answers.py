@@ -1,4 +1,4 @@
-"""What an answer is worth, who can change it, and what the cell learns of a dispute."""
+"""The weight of members' confirmations, and what the cell can learn of a dispute."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -33,10 +33,12 @@ FRESH = {"signature", "checked_at", "challenge", "wanted_since"}  # made anew fo
 
 
 async def on_board(pair: Pair) -> int:
-    return sum(one.count for one in (await officers_board(pair[1].services)).disputes)
+    return sum(row.count for row in (await officers_board(pair[1].services)).disputes)
 
 
-async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: PostOffice) -> None:
+async def test_device_confirmations_outrank_links_sent_to_cell_supplied_contacts(
+    pair: Pair, office: PostOffice
+) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee)  # the operator reads all of these addresses
@@ -44,7 +46,7 @@ async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: Po
     async with await committee.officer() as officer, visitor(committee) as http:
         for token in links.values():
             ok(await by_link(http, token, "confirmed"))
-        assert {one["way"] for one in (await listed(officer)).values()} == {"cell_contact"}
+        assert {row["way"] for row in (await listed(officer)).values()} == {"cell_contact"}
         answer = await third_answer(officer)
         assert answer["tone"] != "good"
         assert "chi bộ cung cấp" in said(answer)
@@ -59,7 +61,7 @@ async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: Po
         for phone in phones:
             ok(await phone.answers("confirmed"))
         votes = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]["votes"]
-        assert [(one["confirmed"], one["stands_on_confirmed"]) for one in votes] == [(3, True)]
+        assert [(row["confirmed"], row["stands_on_confirmed"]) for row in votes] == [(3, True)]
 
         # The operator can neither undo a device's confirmation nor bury its dispute.
         ok(await by_link(http, links["1"], "disputed"))
@@ -71,7 +73,7 @@ async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: Po
             ("confirmed", "device"),
             ("disputed", "device"),
         ]
-        assert [one["words"] for one in now[4]["disputes"]] == [WORDS]
+        assert [row["words"] for row in now[4]["disputes"]] == [WORDS]
         assert (await third_answer(officer))["tone"] == "bad"
         assert await on_board(pair) == 2
         for n in range(12):
@@ -81,12 +83,12 @@ async def test_only_the_members_own_devices_make_it_green(pair: Pair, office: Po
 
 def without_fresh(value: Any) -> Any:
     if isinstance(value, dict):
-        return {key: without_fresh(one) for key, one in value.items() if key not in FRESH}
-    return [without_fresh(one) for one in value] if isinstance(value, list) else value
+        return {key: without_fresh(child) for key, child in value.items() if key not in FRESH}
+    return [without_fresh(child) for child in value] if isinstance(value, list) else value
 
 
 async def all_the_cell_can_fetch(pair: Pair, links: dict[str, str]) -> dict[str, Any]:
-    """Every peer route that reads, the exchange of dispatches, and the links that it may hold."""
+    """Returns all that the cell can read at the committee: peer routes, dispatches and links."""
     keys, ours = (Keyring.open(side.config.keys_dir) for side in pair)
     seen: dict[str, Any] = {}
     async with httpx.AsyncClient(base_url=pair[1].url, timeout=60) as peer:
@@ -97,14 +99,14 @@ async def all_the_cell_can_fetch(pair: Pair, links: dict[str, str]) -> dict[str,
                     keys, ours.installation_id, "GET", path, b"", datetime.now(UTC)
                 )
                 seen[path] = (await peer.get(path, headers=signed)).json()
-    asked = b'{"cells": {}, "digest": ""}'
-    seen["dispatches"] = ok(await signed_post(*pair, "/api/peer/dispatches", asked))
+    request = b'{"cells": {}, "digest": ""}'
+    seen["dispatches"] = ok(await signed_post(*pair, "/api/peer/dispatches", request))
     async with visitor(pair[1]) as http:
         seen["links"] = [await opened(http, token) for token in links.values()]
     return without_fresh(seen)
 
 
-async def test_the_cell_learns_of_a_dispute_only_what_the_officer_sends(
+async def test_dispute_is_hidden_from_cell_until_officer_forwards_it(
     pair: Pair, office: PostOffice
 ) -> None:
     committee, m = pair[1], held(pair[0])
@@ -139,9 +141,9 @@ async def test_the_cell_learns_of_a_dispute_only_what_the_officer_sends(
         ok(await officer.post(f"{WITNESSES}/release", json={"id": own, "text": text}))
         async with await of_cell(pair[0], "secretary") as leader:
             await exchange(pair[0])
-            came = await leader.get("/api/cells/cell1/dispatches")
-        assert text in came.text
-        assert not any(secret in came.text for secret in (WORDS, "Đảng viên 04", own))
+            received = await leader.get("/api/cells/cell1/dispatches")
+        assert text in received.text
+        assert not any(secret in received.text for secret in (WORDS, "Đảng viên 04", own))
 
         sha256 = ok(await officer.get(DOSSIER))["sha256"]
         despite = {"sha256": sha256, "accept": True, "open_disputes": 1}

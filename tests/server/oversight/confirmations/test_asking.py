@@ -1,4 +1,4 @@
-"""Who is asked after a report, how, and how often."""
+"""Which members the committee asks to confirm a reported session, how, and how often."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -35,7 +35,7 @@ from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
 
-async def test_everybody_gets_one_link_by_day_and_a_reminder_if_silent(
+async def test_members_get_one_confirmation_link_and_reminder_if_silent(
     pair: Pair, office: PostOffice
 ) -> None:
     committee, write = pair[1], pair[1].services.database.write
@@ -51,7 +51,7 @@ async def test_everybody_gets_one_link_by_day_and_a_reminder_if_silent(
         assert parts == ["attended", "put_out", "absent"]
         letter = office.taken[0].get_content() + office.taken[0]["Subject"]
         assert not any(word in letter for word in ("Nghị quyết", "Đảng viên", "bản Thử"))
-        assert not any(one["answer"] for one in (await listed(officer)).values())
+        assert not any(row["answer"] for row in (await listed(officer)).values())
 
         # A corrected report has a new receipt. Only member 4 had been told something else.
         def corrected(conn: Connection) -> None:
@@ -80,7 +80,7 @@ async def test_everybody_gets_one_link_by_day_and_a_reminder_if_silent(
             assert answer.json()["code"] == f"confirmation_link_{code}"
 
 
-async def test_without_register_or_contacts_a_sample_is_called_and_a_device_still_answers(
+async def test_members_without_contacts_confirm_by_sampled_call_or_device(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -90,7 +90,7 @@ async def test_without_register_or_contacts_a_sample_is_called_and_a_device_stil
         answer = await third_answer(officer)
         assert answer["tone"] not in ("good", "bad")
         assert "chưa gửi danh sách đảng viên" in said(answer)
-        drawn = {n for n, one in (await listed(officer)).items() if one["sampled"]}
+        drawn = {n for n, row in (await listed(officer)).items() if row["sampled"]}
         assert 5 in drawn  # was put out
         assert len(drawn) in (3, 4)
 
@@ -99,7 +99,7 @@ async def test_without_register_or_contacts_a_sample_is_called_and_a_device_stil
         config = replace(committee.config, demo=True)  # which can send text messages
         await ask_members(replace(committee.services, config=config))
         hearing = await committee.services.database.read(load_hearing, SESSION)
-        assert not any(one.links for one in hearing.members)
+        assert not any(row.links for row in hearing.members)
         assert (
             "chưa cài đặt"
             in next(obstacles(hearing, replace(committee.config, mail=None))).sentence
@@ -107,13 +107,13 @@ async def test_without_register_or_contacts_a_sample_is_called_and_a_device_stil
 
         ok(await phone.answers("confirmed"))
         members = await listed(officer)
-        assert drawn <= {n for n, one in members.items() if one["sampled"]}
+        assert drawn <= {n for n, row in members.items() if row["sampled"]}
         ok(
             await officer.post(
                 f"{WITNESSES}/call", json={"id": members[5]["id"], "answer": "confirmed"}
             )
         )
-        ways = {n: one["way"] for n, one in (await listed(officer)).items() if one["answer"]}
+        ways = {n: row["way"] for n, row in (await listed(officer)).items() if row["answer"]}
         assert ways == {4: "device", 5: "call"}
         assert (await officer.post(f"{WITNESSES}/reminder")).json()["code"] == "nobody_to_remind"
 
@@ -128,15 +128,17 @@ async def test_without_register_or_contacts_a_sample_is_called_and_a_device_stil
         assert "đã đổi tên" in " ".join(ok(await officer.get(WITNESSES))["obstacles"])
 
 
-async def test_an_upgrade_asks_nobody_about_earlier_reports(bare_database: Database) -> None:
+async def test_upgrade_requests_no_confirmations_for_earlier_reports(
+    bare_database: Database,
+) -> None:
     now = datetime.now(UTC)
 
     def report(conn: Connection, number: int) -> None:
-        of = {"peer_id": "p", "session_id": f"s{number}"}
+        ids = {"peer_id": "p", "session_id": f"s{number}"}
         heard = {"starts_at": now, "heard_at": now, "stage": "closed", "status": {}}
-        conn.execute(followed.insert().values(**of, **heard, cell_id="c"))
-        came = {"sha256": "", "blob": "", "receipt": "", "received_at": now}
-        conn.execute(inbox.insert().values(**of, **came, number=number))
+        conn.execute(followed.insert().values(**ids, **heard, cell_id="c"))
+        received = {"sha256": "", "blob": "", "receipt": "", "received_at": now}
+        conn.execute(inbox.insert().values(**ids, **received, number=number))
 
     upgrade(bare_database, "0030")
     cell = peer.insert().values(id="p", kind="cell", key_id="", enrolled_at=now)
@@ -145,22 +147,24 @@ async def test_an_upgrade_asks_nobody_about_earlier_reports(bare_database: Datab
     upgrade(bare_database)
     await bare_database.write(report, 2)
     due = await bare_database.read(store.reports_to_confirm, now - timedelta(days=14))
-    assert [one.session_id for one in due] == ["s2"]
+    assert [row.session_id for row in due] == ["s2"]
 
 
-async def test_an_upgrade_renews_verdicts_and_undecided_samples(bare_database: Database) -> None:
+async def test_upgrade_recomputes_verdicts_and_call_samples_of_unreviewed_reports(
+    bare_database: Database,
+) -> None:
     now = datetime.now(UTC)
 
     def released(conn: Connection) -> None:
         conn.execute(peer.insert().values(id="p", kind="cell", key_id="", enrolled_at=now))
         for number, state in enumerate(("received", "accepted"), 1):
-            of = {"peer_id": "p", "session_id": state}
+            ids = {"peer_id": "p", "session_id": state}
             heard = {"starts_at": now, "heard_at": now, "stage": "closed", "status": {}}
-            conn.execute(followed.insert().values(**of, **heard, cell_id="c"))
-            came = {"sha256": "", "blob": "", "receipt": "", "received_at": now}
-            conn.execute(inbox.insert().values(**of, **came, number=number, state=state))
+            conn.execute(followed.insert().values(**ids, **heard, cell_id="c"))
+            received = {"sha256": "", "blob": "", "receipt": "", "received_at": now}
+            conn.execute(inbox.insert().values(**ids, **received, number=number, state=state))
             checked = {"version": number, "checked_at": now, "due_at": now + timedelta(days=90)}
-            conn.execute(verdict_summary.insert().values(**of, **checked))
+            conn.execute(verdict_summary.insert().values(**ids, **checked))
             asked = {"receipt_number": number, "with_register": True, "asked_at": now}
             store.put_round(conn, state, asked)
 
@@ -174,7 +178,7 @@ async def test_an_upgrade_renews_verdicts_and_undecided_samples(bare_database: D
     assert await bare_database.read(verdicts.next_due) == verdicts.AT_ONCE
 
 
-async def test_only_the_demo_shows_the_officer_a_members_link(pair: Pair) -> None:
+async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: Pair) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee)
@@ -189,7 +193,7 @@ async def test_only_the_demo_shows_the_officer_a_members_link(pair: Pair) -> Non
         assert (await opened(http, token))["statement"]["name"] == "Đảng viên 04"
 
 
-async def test_a_former_body_gets_no_numbers_and_nothing_to_enter(pair: Pair) -> None:
+async def test_former_committee_sees_witnesses_read_only_without_phones(pair: Pair) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee, 6, phone="0900000111")
@@ -204,8 +208,8 @@ async def test_a_former_body_gets_no_numbers_and_nothing_to_enter(pair: Pair) ->
     async with await committee.officer() as officer:
 
         async def shown() -> tuple[set[str], bool]:
-            found = ok(await officer.get(WITNESSES))
-            return {one["phone"] for one in found["members"]}, found["read_only"]
+            view = ok(await officer.get(WITNESSES))
+            return {row["phone"] for row in view["members"]}, view["read_only"]
 
         assert await shown() == ({"0900000111"}, False)
         await committee.services.database.write(move)

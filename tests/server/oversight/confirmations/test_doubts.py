@@ -1,4 +1,4 @@
-"""An invented session gives the officer a doubt and somebody to call; an honest one turns green."""
+"""Doubts that a suspicious session raises in the verdict, and whom the officer must call."""
 
 import pytest
 
@@ -29,7 +29,7 @@ async def to_call(officer) -> set[int]:
     return {number for number, member in (await listed(officer)).items() if member["to_call"]}
 
 
-async def test_answers_from_the_cells_addresses_do_not_replace_the_calls(
+async def test_confirmation_via_cell_supplied_contact_does_not_replace_call(
     pair: Pair, office: PostOffice
 ):
     committee = pair[1]
@@ -52,7 +52,7 @@ async def test_answers_from_the_cells_addresses_do_not_replace_the_calls(
 
 
 @pytest.mark.parametrize(("work", "recess", "tone"), [(0, 40, "doubt"), (40, 0, "open")])
-async def test_a_far_too_short_session_is_a_doubt_however_long_its_recess(
+async def test_very_short_session_raises_doubt_regardless_of_recess(
     pair: Pair, work: int, recess: int, tone: str
 ):
     m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().wait(60 * work)
@@ -68,7 +68,7 @@ async def test_a_far_too_short_session_is_a_doubt_however_long_its_recess(
 
 
 @pytest.mark.parametrize("state", ["received", "accepted"])
-async def test_a_permit_on_paper_is_a_doubt_until_the_officer_sends_it(pair: Pair, state: str):
+async def test_unknown_online_permit_raises_doubt_until_officer_issues_it(pair: Pair, state: str):
     services, cited = pair[1].services, (await delivered(pair)).state.authorisation
     await services.database.write(lambda conn: conn.execute(inbox.update().values(state=state)))
 
