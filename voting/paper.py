@@ -53,19 +53,19 @@ class Slip:
 
     @property
     def columns(self) -> tuple[str, ...]:
-        """With more names than seats voters strike names out; else each name has two boxes."""
+        """The choices in each row. With more names than seats, voters only strike names out."""
         match self.form:
             case "question":
                 return ("approve", "disapprove", "abstain")
             case "classes":
-                return tuple(one.value for one in CLASSES)
+                return tuple(grade.value for grade in CLASSES)
             case "election":
                 return ("votes",) if len(self.names) > self.seats else ("agree", "disagree")
 
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """What the board counted. `marks` has the slip's rows and columns, of valid papers only."""
+    """The counting board's totals. `marks` counts the valid papers by row and column."""
 
     issued: int
     returned: int
@@ -85,7 +85,7 @@ class Mismatch:
 
 
 def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
-    """Every total that does not add up, given how many voters could get a paper."""
+    """Yields each inconsistency in a tally sheet, given how many voters could get a paper."""
     papers = (sheet.issued, sheet.returned, sheet.valid, sheet.invalid)
     shaped = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
     if not shaped or min(*papers, *map(min, sheet.marks)) < 0:
@@ -100,7 +100,7 @@ def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
     for row, marks in enumerate(sheet.marks):
         if slip.form == "question" and sum(marks) != sheet.valid:
             yield Mismatch("choices", sum(marks), sheet.valid)
-        # Fewer may be: both boxes or neither do not count for that name, and the paper is valid.
+        # Fewer is possible: a paper that ticks both boxes or neither for a name stays valid.
         elif sum(marks) > sheet.valid:
             yield Mismatch("name", sum(marks), sheet.valid, row)
     votes = sum(marks[0] for marks in sheet.marks)
@@ -110,7 +110,7 @@ def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
 
 @dataclass(frozen=True, slots=True)
 class PaperResult:
-    """A verdict for each row of the slip."""
+    """The result of a secret ballot: a verdict for each row of the slip."""
 
     slip: Slip
     sheet: Sheet
@@ -145,7 +145,7 @@ class PaperResult:
 
     @property
     def next_round(self) -> Slip | None:
-        """The slip for what is left open, should the body vote again."""
+        """The slip for another round on unfilled seats or unclassified members, if any."""
         if left := self.those(Verdict.UNCLASSED):
             return Slip("classes", left)
         seats = self.slip.seats - len(self.those(Verdict.ELECTED))
@@ -156,14 +156,14 @@ class PaperResult:
 
 
 def needed_on(slip: Slip, base: int, threshold: Threshold, rules: RuleSet) -> int:
-    """The votes that a row needs: of the whole base, however many papers were valid."""
+    """Returns the votes that a row needs, counted over the whole base, not the valid papers."""
     if slip.runoff and not rules.flag("election.runoff_needs_majority"):
         return 1
     return threshold.needed(base)
 
 
 def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: RuleSet) -> PaperResult:
-    """Raises SheetImpossible for sums that no papers of that base could have given."""
+    """Decides each row of a slip from the sheet. Raises SheetImpossible if totals conflict."""
     if wrong := next(mismatches(slip, sheet, base), None):
         raise SheetImpossible(wrong.code)
     needed = needed_on(slip, base, threshold, rules)
@@ -181,7 +181,7 @@ def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: Rule
 
 def _class(marks: Sequence[int], needed: int, added: bool) -> Verdict:
     reached = zip(CLASSES, accumulate(marks) if added else marks, strict=True)
-    return next((one for one, votes in reached if votes >= needed), Verdict.UNCLASSED)
+    return next((grade for grade, votes in reached if votes >= needed), Verdict.UNCLASSED)
 
 
 def _seat(own: int, votes: Sequence[int], needed: int, seats: int) -> Verdict:

@@ -28,9 +28,10 @@ class Placed:
 
 @dataclass(frozen=True, slots=True)
 class Resolution:
-    """The rules of the lowest body. Both mappings are by the rule's key.
+    """The rules in force for a body after applying its own rulings and those above it.
 
-    `limits` has the binding ruling that a further body below would have to keep.
+    `holding` has the ruling in force for each rule key, and `limits` the binding ruling that a body
+    further below would have to keep.
     """
 
     rules: RuleSet
@@ -40,7 +41,7 @@ class Resolution:
 
 
 def resolve(day: date, levels: Sequence[Sequence[Ruling]]) -> Resolution:
-    """`levels` has the rulings of each body in the order they were made, the highest body first.
+    """Resolves a day's rules from each body's rulings (highest body first, each oldest first).
 
     Within one body, `rules_for` says which ruling holds. That ruling replaces those of the bodies
     above, unless it is looser than a binding one of theirs: then it yields, whichever came first.
@@ -58,18 +59,18 @@ def resolve(day: date, levels: Sequence[Sequence[Ruling]]) -> Resolution:
             holding[ruling.key] = placed
             if ruling.binding:
                 limits[ruling.key] = placed
-    held = tuple(one.ruling for one in holding.values())
+    in_force = tuple(winner.ruling for winner in holding.values())
     # All days since the last change have the same rules, and so share one entry of the cache.
-    changed = max([edition, *(one.effective_from for one in held)])
-    return Resolution(rules_for(changed, held), holding, limits, frozenset(yielding))
+    changed = max([edition, *(ruling.effective_from for ruling in in_force)])
+    return Resolution(rules_for(changed, in_force), holding, limits, frozenset(yielding))
 
 
 def _current(rulings: Sequence[Ruling], day: date, rules: Mapping[str, Rule]) -> list[Ruling]:
-    """One body's latest ruling on each rule, unless the rule is unknown, newer, or refuses it."""
+    """Returns a body's latest ruling on each rule, if the current rule still accepts it."""
     began = sorted((r for r in rulings if r.effective_from <= day), key=lambda r: r.effective_from)
     return [
         ruling
-        for key, ruling in {one.key: one for one in began}.items()
+        for key, ruling in {entry.key: entry for entry in began}.items()
         if (rule := rules.get(key))
         and rule.effective_from <= ruling.effective_from
         and rule.accepts(ruling.value)

@@ -30,7 +30,7 @@ __all__ = [
 ]
 
 
-# What a log means that lacks these entries.
+# The rules assumed for older logs that lack these entries.
 UNSAID = (
     NO_WORDS,
     *ONCE_FIXED,
@@ -45,13 +45,13 @@ UNSAID = (
 
 @cache
 def rules_at(day: date) -> RuleSet:
-    """The rules in force on that day, in Vietnam's calendar."""
+    """Returns the built-in rules in force on that day, in Vietnam's calendar."""
     return RuleSet.of(LABEL, (entry for entry in ENTRIES if entry.in_force(day)))
 
 
 @dataclass(frozen=True, slots=True)
 class Ruling:
-    """A body's decision on one rule from a day on: a value, or the one it has, thereby confirmed.
+    """A Party body's decision that sets or confirms one rule's value from a given day.
 
     `source` is the document it rests on, as people cite it. The bodies below may rule otherwise,
     but under a `binding` ruling only more strictly.
@@ -66,10 +66,10 @@ class Ruling:
 
 @lru_cache(maxsize=256)
 def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
-    """The rules of the day as those rulings, in the order they were made, leave them.
+    """Returns a day's rules with these rulings, given oldest first, applied.
 
-    The ruling with the latest first day holds; of one day's, the last. None outlives the entry it
-    was about: what a document has fixed anew since then stands until a body rules again.
+    The ruling with the latest first day wins, and of one day's the last. A ruling lapses when a
+    newer document replaces the rule that it was about.
     """
     rules = rules_at(day)
     began = [ruling for ruling in rulings if ruling.effective_from <= day]
@@ -83,6 +83,5 @@ def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
 
 
 def rules_of_log(data: Mapping[str, Any]) -> RuleSet:
-    """The rules that a log carries, under their own version, completed with those that applied then
-    without being written down."""
+    """Reads the rules stored in a session log, filling in those that older logs lack."""
     return RuleSet.from_data(data).completed(UNSAID)

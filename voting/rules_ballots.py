@@ -95,7 +95,7 @@ BALLOTS: tuple[Rule, ...] = (
 )
 
 _NOT_ASKED_BEFORE = ("vote.hears_queue", "vote.wording_checked")
-# What a log means that lacks them. No older log has a vote that the others are about.
+# The values assumed for older logs. None of those has a vote to which the other rules apply.
 BALLOTS_UNSAID: tuple[Rule, ...] = tuple(
     replace(rule, value=False) if rule.key in _NOT_ASKED_BEFORE else rule for rule in BALLOTS
 )

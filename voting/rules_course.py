@@ -1,6 +1,6 @@
 """Kinds of session, the score and the cell's calendar, as dated entries. Append only.
 
-No session was held by any of them before they were written down, so no log misses them.
+No session depended on these rules before they were added, so older logs need no other values.
 """
 
 from datetime import date
@@ -53,7 +53,7 @@ _42HD = date(2025, 10, 28)
 
 
 def _local(key: str, value: str, note_vi: str) -> Rule:
-    """Each committee writes its own form inside the frame; ours follows one ward's."""
+    """Builds an adjustable scoring rule, whose default follows one ward committee's form."""
     source = "khung của 42-HD/BTCTW; chi tiết theo mẫu của một đảng ủy phường"
     note = f"Chấm điểm: {note_vi}"
     return dated(f"score.{key}", value, source, Confidence.DEFAULT, _42HD, note, adjustable=True)

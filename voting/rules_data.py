@@ -42,7 +42,10 @@ def _decision(
     contents: tuple[str, ...],
     note_vi: str,
 ) -> tuple[Rule, ...]:
-    """The four rules of one kind. `threshold` ends with the day from which the kind exists."""
+    """Builds the threshold, base, ballot and contents rules of one kind of decision.
+
+    The last item of `threshold` is the day from which they apply.
+    """
     majority, source, confidence, since = threshold
     key = f"decision.{kind}"
     return (

@@ -13,7 +13,7 @@ _SINCE = date(2022, 12, 27)  # wherever 03-HD/TW holds
 
 
 def _question(key: str, value: RuleValue, before: RuleValue, note_vi: str) -> tuple[Rule, Rule]:
-    """The entry, and the one that applies to older logs, which lack it."""
+    """Builds an adjustable rule, and its variant for older logs that lack it."""
     source, default = "chưa thấy quy định; mặc định thận trọng", Confidence.DEFAULT
     rule = dated(key, value, source, default, _SINCE, note_vi, adjustable=True)
     return rule, replace(rule, value=before, source="cách làm khi chưa ghi thành quy định")

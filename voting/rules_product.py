@@ -13,7 +13,7 @@ def _choice(key: str, value: int | bool, note_vi: str, adjustable: bool = True) 
     return dated(key, value, _SOURCE, Confidence.DEFAULT, _SINCE, note_vi, adjustable)
 
 
-# These held as they stand here before they were entries: a log that lacks them means them.
+# These values were hard-coded before they became rules, so they also apply to older logs.
 ONCE_FIXED: tuple[Rule, ...] = (
     _choice(
         "waiting.opens_minutes",
@@ -137,7 +137,7 @@ _WORDS = (
     "Máy chủ có chép lời phát biểu thành chữ, để làm phụ đề, tìm kiếm và giúp thư ký không? "
     "Bản máy chép không phải là bằng chứng."
 )
-# Who was summoned before this entry was not told of it.
+# For older logs: members summoned before this rule existed were not told of transcription.
 NO_WORDS = _choice("words.recognised", False, _WORDS)
 
 PRODUCT: tuple[Rule, ...] = (

@@ -82,7 +82,7 @@ RENEWALS: tuple[Renewal, ...] = (
 
 
 def renewed(entries: Iterable[Rule], renewals: Iterable[Renewal] = RENEWALS) -> Iterator[Rule]:
-    """Each entry until the day before its first renewal, and what follows it."""
+    """Splits each rule entry into consecutive periods, one for each source document."""
     by_key: defaultdict[str, list[Renewal]] = defaultdict(list)
     for renewal in renewals:
         by_key[renewal.key].append(renewal)

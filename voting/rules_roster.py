@@ -1,6 +1,6 @@
 """Probation and days off, as dated entries. Append only.
 
-No session is held by any of them, so no log misses them.
+These rules do not govern sessions, so a log may lack them.
 """
 
 from datetime import date

@@ -1,4 +1,4 @@
-"""For each adjustable rule, which values are stricter, and which rules an installation has once."""
+"""Which values of each adjustable rule are stricter, and which rules are installation-wide."""
 
 from enum import StrEnum
 from fractions import Fraction
@@ -7,7 +7,7 @@ from voting.ruleset import RuleValue
 
 
 class Stricter(StrEnum):
-    """A yes is more than a no, a list is more than its parts, and no share is the least share."""
+    """The direction in which a rule gets stricter. True, supersets and larger shares are more."""
 
     MORE = "more"
     LESS = "less"

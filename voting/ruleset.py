@@ -23,7 +23,7 @@ RuleValue = int | str | bool | tuple[str, ...] | None
 
 
 class Confidence(StrEnum):
-    """Where a value comes from, surest first."""
+    """How well a rule's value is backed by a source, from most to least certain."""
 
     DECIDED = "decided"  # the body that runs the installation set or confirmed it by a document
     SEEN = "seen"  # the document's words were read in a text that reproduces it
@@ -57,7 +57,7 @@ class Rule:
         return self.confidence in (Confidence.MEMORY, Confidence.INFERENCE, Confidence.DEFAULT)
 
     def accepts(self, value: RuleValue) -> bool:
-        """Whether a body may decide on that value."""
+        """Returns whether a Party body's ruling may set or confirm this value."""
         if self.adjustable:
             return _fits(self, value)
         return self.to_be_confirmed and _same(self.value, value)
@@ -72,7 +72,7 @@ def dated(
     note_vi: str,
     adjustable: bool = False,
 ) -> Rule:
-    """An entry that holds from `since` on, its last day not known yet."""
+    """Builds a rule that is in force from `since`, with no end date."""
     return Rule(key, value, source, confidence, since, None, note_vi, adjustable)
 
 
@@ -117,7 +117,7 @@ class RuleSet:
         return value
 
     def share(self, key: str) -> Fraction | None:
-        """A share of a base, over 0 and at most 1; None when none is set."""
+        """Returns a rule's value as a fraction above 0 and at most 1, or None if it is unset."""
         value = self.rule(key).value
         if value is None:
             return None
@@ -139,10 +139,10 @@ class RuleSet:
     def adjusted(
         self, settings: Mapping[str, RuleValue], source: str, since: date | None = None
     ) -> Self:
-        """These rules as a body decided them; `source` is its document, `since` their first day.
+        """Returns a copy with a body's settings, from its document `source` and day `since`.
 
-        An adjustable rule takes any fit value. One that is merely unsure takes the value it has,
-        which confirms it. Raises RuleNotAdjustable for everything else.
+        An adjustable rule takes any valid value. An unconfirmed one takes only its current value,
+        which confirms it. Raises RuleNotAdjustable otherwise.
         """
         entries = {rule.key: rule for rule in self.entries}
         for key, value in settings.items():
@@ -161,17 +161,14 @@ class RuleSet:
         return type(self).of(self.label, entries.values())
 
     def completed(self, entries: Iterable[Rule]) -> Self:
-        """With these entries where it says nothing, under the same version.
-
-        For a log older than an entry that only wrote down what had held before.
-        """
+        """Adds the entries whose keys are missing, keeping the version; used for older logs."""
         known = {rule.key for rule in self.entries}
         missing = [rule for rule in entries if rule.key not in known]
         ordered = sorted((*self.entries, *missing), key=lambda rule: rule.key)
         return replace(self, entries=tuple(ordered))
 
     def to_data(self) -> dict[str, Any]:
-        """As JSON, for the event that opens a session: a recount needs no other table."""
+        """Serialises the rules for the session's log, so that a recount needs nothing else."""
         return {
             "label": self.label,
             "version": self.version,
@@ -180,7 +177,7 @@ class RuleSet:
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Self:
-        """From `to_data`; the version is computed anew, so compare it with the one expected."""
+        """Parses `to_data`'s output. The version is recomputed, so the caller should compare it."""
         return cls.of(data["label"], (_rule_from_data(row) for row in data["rules"]))
 
 
@@ -221,7 +218,7 @@ def _days(value: RuleValue) -> frozenset[date] | None:
         return None
     written = re.findall(r"[^;,\s]+", value)
     try:
-        days = frozenset(datetime.strptime(f"{one} +0700", "%d/%m/%Y %z").date() for one in written)
+        days = frozenset(datetime.strptime(f"{day} +0700", "%d/%m/%Y %z").date() for day in written)
     except ValueError:
         return None
     return days if len(written) <= _MOST_DAYS else None

@@ -53,7 +53,7 @@ class ScoreLine:
 def score_lines(
     rules: RuleSet, measures: Mapping[str, Measure], claimed: Mapping[str, int]
 ) -> Iterator[ScoreLine]:
-    """What was measured has the points of its scale; the rest what is claimed, else none."""
+    """Yields the score sheet's lines: measured ones by their scale, others as claimed or 0."""
     for group, name in FRAME.items():
         if name:
             yield _measured(rules, group, name, measures[name], claimed.get(name, 0))
@@ -63,16 +63,18 @@ def score_lines(
             yield ScoreLine(key, group, label, most, claimed.get(key, 0))
 
 
-def _measured(rules: RuleSet, group: str, name: str, found: Measure, claimed: int) -> ScoreLine:
+def _measured(rules: RuleSet, group: str, name: str, measure: Measure, claimed: int) -> ScoreLine:
     steps = scale(rules.text(f"score.scale.{name}"))
     label, most = _MEASURES_VI[name], steps[0][1]
-    if not found.whole:
+    if not measure.whole:
         return ScoreLine(name, group, label, most, claimed)
-    reached = [points for least, points in steps if found.part * 100 >= least * found.whole]
-    points = reached[-1 if found.forfeited else 0]
-    return ScoreLine(name, group, label, most, points, found.part, found.whole, found.forfeited)
+    reached = [points for least, points in steps if measure.part * 100 >= least * measure.whole]
+    points = reached[-1 if measure.forfeited else 0]
+    return ScoreLine(
+        name, group, label, most, points, measure.part, measure.whole, measure.forfeited
+    )
 
 
 def grade(total: int, rules: RuleSet) -> Grade:
     grades: tuple[Grade, ...] = ("good", "fair", "average")
-    return next((one for one in grades if total >= rules.number(f"score.grade.{one}")), "poor")
+    return next((name for name in grades if total >= rules.number(f"score.grade.{name}")), "poor")

@@ -25,7 +25,7 @@ _SORTED_JSON = json.JSONEncoder(
 
 
 def canonical_bytes(value: Any) -> bytes:
-    """RFC 8785 bytes of a JSON value. Raises MalformedStatement for what JSON cannot carry."""
+    """Serialises a value as canonical JSON (RFC 8785). Raises MalformedStatement."""
     try:
         if _is_plain(value):
             return _SORTED_JSON.encode(value).encode()
@@ -50,7 +50,7 @@ def _is_plain(value: Any) -> bool:
 
 
 def statement_hash(value: Any) -> str:
-    """SHA-256 of the canonical bytes, 64 lower-case hex digits."""
+    """Returns the SHA-256 of a value's canonical JSON, in lower-case hex."""
     return hashlib.sha256(canonical_bytes(value)).hexdigest()
 
 
@@ -59,7 +59,7 @@ def to_base64url(data: bytes) -> str:
 
 
 def from_base64url(text: str) -> bytes:
-    """The bytes of unpadded base64url. Raises MalformedStatement for any other spelling."""
+    """Decodes unpadded base64url. Raises MalformedStatement for a non-canonical spelling."""
     try:
         padded = text + "=" * (-len(text) % 4)
         data = base64.b64decode(padded.encode("ascii"), altchars=b"-_", validate=True)
@@ -85,12 +85,12 @@ class PublicKey:
 
     @classmethod
     def from_text(cls, text: str) -> Self:
-        """From SPKI in base64url, as statements and tables carry it."""
+        """Parses a key from base64url SPKI, the form in statements and tables."""
         return cls.from_spki(from_base64url(text))
 
     @classmethod
     def from_jwk(cls, jwk: Mapping[str, Any]) -> Self:
-        """From an RFC 7517 key; members beyond kty, crv, x, y are ignored, d included."""
+        """Parses a JSON Web Key (RFC 7517), ignoring all members but kty, crv, x and y."""
         if jwk.get("kty") != "EC" or jwk.get("crv") != "P-256":
             raise KeyUnusable("the key must be kty EC, crv P-256")
         try:
@@ -146,7 +146,7 @@ class PrivateKey:
 
     @classmethod
     def generate(cls) -> Self:
-        """A new key from the system's random source; call it only at an edge."""
+        """Generates a key from the system's random source, so pure code must not call it."""
         return cls(curve.generate())
 
     @classmethod
@@ -154,7 +154,7 @@ class PrivateKey:
         return cls(curve.from_pem(pem, password))
 
     def to_pem(self, password: bytes | None = None) -> bytes:
-        """PKCS 8, encrypted when a password is given."""
+        """Exports the key as PKCS 8 PEM, encrypted if a password is given."""
         return curve.to_pem(self._key, password)
 
     @property
@@ -166,7 +166,7 @@ class PrivateKey:
         return self.public.key_id
 
     def sign(self, statement: Any) -> str:
-        """The signature over the canonical bytes: r||s, base64url, 86 characters."""
+        """Signs a statement's canonical JSON; returns r and s as 86 characters of base64url."""
         return self.sign_bytes(canonical_bytes(statement))
 
     def sign_bytes(self, data: bytes) -> str:

@@ -32,7 +32,7 @@ class Vote:
 
 
 def device_vote(ballot: Ballot) -> Vote:
-    """The vote that an accepted ballot is."""
+    """Converts an accepted signed ballot to a Vote for the tally."""
     return Vote(
         ballot.member, Choice(ballot.choice), Origin.DEVICE, ballot.counter, ballot.ballot_hash
     )
@@ -40,7 +40,7 @@ def device_vote(ballot: Ballot) -> Vote:
 
 @dataclass(frozen=True, slots=True)
 class MemberVote:
-    """A line of the roll read out before the announcement; choice None is not voted."""
+    """One member's line in a vote's result; `choice` is None if they did not vote."""
 
     member: str
     choice: Choice | None
@@ -50,7 +50,7 @@ class MemberVote:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """Four counts that add up to the base, and the outcome as arithmetic.
+    """An open vote's result: four counts that add up to the base, and whether it passed.
 
     `outside_base` names those whose votes were not counted because they are not in the base.
     """
@@ -83,7 +83,7 @@ class Tally:
 
 
 def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:
-    """Count the votes of one motion over the base it was opened with.
+    """Counts the votes of one motion over the base it was opened with.
 
     A member's own signed ballot outranks a hand entered for them; then the highest order counts.
     Abstaining and not voting stay in the base, but for those who are in it only if they vote.
@@ -107,13 +107,13 @@ def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:
     )
 
 
-def _prevailing(one: Vote, other: Vote) -> Vote:
-    if one == other:
-        return one
-    ranks = [(vote.origin is Origin.DEVICE, vote.order) for vote in (one, other)]
+def _prevailing(first: Vote, second: Vote) -> Vote:
+    if first == second:
+        return first
+    ranks = [(vote.origin is Origin.DEVICE, vote.order) for vote in (first, second)]
     if ranks[0] == ranks[1]:
-        raise AmbiguousBallots(f"two votes of {one.member} hold the same place")
-    return one if ranks[0] > ranks[1] else other
+        raise AmbiguousBallots(f"two votes of {first.member} hold the same place")
+    return first if ranks[0] > ranks[1] else second
 
 
 def _line(member: str, vote: Vote | None) -> MemberVote:

@@ -11,7 +11,7 @@ class Threshold(StrEnum):
     AT_LEAST_TWO_THIRDS = "at_least_two_thirds"
 
     def needed(self, base: int) -> int:
-        """The smallest number that passes in a base of that size; at least 1, so 0 of 0 fails."""
+        """Returns the votes needed to pass in a base of that size; at least 1, so 0 of 0 fails."""
         if base < 0:
             raise ValueError("a base cannot be negative")
         match self:
@@ -21,7 +21,7 @@ class Threshold(StrEnum):
                 return max(1, (2 * base + 2) // 3)
 
     def compare(self, count: int, base: int) -> "Comparison":
-        """`count` of `base` set against this threshold."""
+        """Checks `count` out of `base` against this threshold."""
         if not 0 <= count <= base:
             raise ValueError("the count must lie between 0 and the base")
         needed = self.needed(base)
@@ -30,7 +30,7 @@ class Threshold(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """An outcome as the arithmetic it is: count/base, needed, met."""
+    """A count out of a base, with the number needed and whether the threshold is met."""
 
     threshold: Threshold
     count: int

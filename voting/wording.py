@@ -32,7 +32,7 @@ _ADDRESSED = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """The kind that some `words` point to, and a `person` who is named; each empty if none."""
+    """What a motion's text suggests: a decision kind, its trigger words, and a named person."""
 
     kind: DecisionKind | None
     words: str
@@ -40,23 +40,23 @@ class Reading:
 
 
 def read(text: str, names: Iterable[str] = ()) -> Reading:
-    """`names` are those of the cell's members. Words typed without any marks count as well."""
+    """Guesses a motion's decision kind and named person from its text, accented or not."""
     text = " ".join(unicodedata.normalize("NFKC", text).split())
     text = "".join(letter for letter in text if unicodedata.category(letter) != "Cf")
     plain = _bare(text).casefold()
     person = next((name for name in names if _bare(name).casefold() in plain), "")
-    addressed = (one[0] for one in _ADDRESSED.finditer(text) if one[1][0].isupper())
+    addressed = (match[0] for match in _ADDRESSED.finditer(text) if match[1][0].isupper())
     person = person or next(addressed, "")
     for kind, pattern in _WORDS:
-        if words := _found(pattern, text):
+        if words := _search(pattern, text):
             return Reading(kind, words, person)
     return Reading(None, "", person)
 
 
-def _found(pattern: str, text: str) -> str:
+def _search(pattern: str, text: str) -> str:
     # Marks are not taken off the text: "cành cao" is no warning.
-    found = re.search(rf"\b(?:{pattern}|{_bare(pattern)})\b", text, re.IGNORECASE)
-    return found[0] if found else ""
+    match = re.search(rf"\b(?:{pattern}|{_bare(pattern)})\b", text, re.IGNORECASE)
+    return match[0] if match else ""
 
 
 def _bare(words: str) -> str:

@@ -36,8 +36,8 @@ def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
     context, key = _context(box, box.owner_of(secret)), secret_scalar(secret)
     rows = [[(total, power(total.alpha, key)) for total in row] for row in _read_tally(box, tally)]
 
-    def prove(context: str, one: Ciphertext) -> Proof:
-        return prove_logarithm(context, [G, one.alpha], key, random)
+    def prove(context: str, total: Ciphertext) -> Proof:
+        return prove_logarithm(context, [G, total.alpha], key, random)
 
     return write(
         {
