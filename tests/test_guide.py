@@ -8,6 +8,7 @@ import pytest
 
 ROOT = Path(__file__).parent.parent
 PAGES = sorted(ROOT.glob("docs/guide/*.md"))
+TEXT_FILES = ("web/src/texts/vi/*.ts", "server/base/texts/*.toml", "server/**/texts.toml")
 LABEL = re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)")
 GUIDE_LINK = re.compile(r"""(?:guide: |to=)['"]([a-z-]+)#([a-z-]+)['"]""")
 
@@ -19,10 +20,14 @@ def sources(*patterns: str) -> str:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
 def test_words_in_italics_are_on_a_screen(page: Path) -> None:
-    texts = sources("web/src/texts/vi/*.ts", "server/base/texts/*.toml").replace("\\u00a0", " ")
-    labels = {re.sub(r" \d+$", " {number}", one) for one in LABEL.findall(page.read_text("utf-8"))}
+    texts = sources(*TEXT_FILES).replace("\\u00a0", " ")
+    labels = {
+        re.sub(r" \d+$", " {number}", label) for label in LABEL.findall(page.read_text("utf-8"))
+    }
     assert labels
-    assert [one for one in labels if not re.search(f"['\"]{re.escape(one)}['\"]", texts)] == []
+    assert [
+        label for label in labels if not re.search(f"['\"]{re.escape(label)}['\"]", texts)
+    ] == []
 
 
 def test_screens_link_to_headings_of_the_guide() -> None:

@@ -14,7 +14,7 @@ from voting.rules_data import ENTRIES
 
 ROOT = Path(__file__).parents[1]
 VIETNAMESE = re.compile(r"[À-ỹ]")
-# Not said by us: lists as cells keep them, fictional people's words, sources as they are cited.
+# Exempt: the titles in cells' own lists, earlier wording, fictional speech and cited sources.
 OTHERS = (
     "server/accounts/people/lists/",
     "server/session/minutes/wording_law0.py",
@@ -26,11 +26,11 @@ QUOTED = r"'(?:[^'\\\n]|\\.)*'|\"(?:[^\"\\\n]|\\.)*\"|`[^`]*`"
 KEYED = re.compile(rf"(?:'([\w. -]+)'|\b(\w+)):\s*({QUOTED})")
 
 NUMBER = re.compile(r"\b\d+ ?(?:phút|giờ|giây|ngày|lần|đồng chí|đảng viên)\b")
-# Numbers that no body sets: of our own programs, or on a button that does just so much.
+# Numbers that no body sets: technical limits, and the fixed steps of buttons.
 FIXED = {
-    "server/base/texts/http.toml: refused.peer_time",
-    "server/base/texts/outgoing.toml: outgoing.error.night",
-    "server/base/texts/submission.toml: refused.peer_code",
+    "catalogue: refused.peer_time",
+    "catalogue: outgoing.error.night",
+    "catalogue: refused.peer_code",
     "web/src/texts/vi/chair-acts.ts: button",
     "web/src/texts/vi/chair-acts.ts: head",
     "web/src/texts/vi/desk.ts: player.ahead",
@@ -44,7 +44,7 @@ Text = tuple[str, str]  # where it stands, and what it says
 
 
 def of_catalogue(path: Path) -> Iterator[Text]:
-    """Former words are no longer said: old reports are compared with them."""
+    """Yields the texts of a TOML file, without the earlier wordings that old reports need."""
 
     def flat(table: dict[str, Any], prefix: str) -> Iterator[Text]:
         for key, value in table.items():
@@ -85,10 +85,11 @@ def of_python(path: Path) -> Iterator[Text]:
 
 @cache
 def texts() -> tuple[tuple[str, str], ...]:
-    """`file: key`, and the sentence."""
-    found = [(f"voting/rules: {rule.key}", rule.note_vi) for rule in ENTRIES]
+    """Returns every Vietnamese text with its place, as `file: key`."""
+    collected = [(f"voting/rules: {rule.key}", rule.note_vi) for rule in ENTRIES]
     for pattern, read in (
         ("server/base/texts/*.toml", of_catalogue),
+        ("server/**/texts.toml", of_catalogue),
         ("web/src/**/*.ts", of_web),
         ("web/src/**/*.svelte", of_web),
         ("web/index.html", of_web),
@@ -99,15 +100,15 @@ def texts() -> tuple[tuple[str, str], ...]:
         for path in sorted(ROOT.glob(pattern)):
             name = path.relative_to(ROOT).as_posix()
             if not name.startswith(OTHERS):
-                found += [(f"{name}: {key}", text) for key, text in read(path)]
+                collected += [(f"{name}: {key}", text) for key, text in read(path)]
     for page in (ROOT / "README.vi.md", *sorted(ROOT.glob("docs/operating/**/*.md"))):
         lines = enumerate(page.read_text("utf-8").splitlines(), 1)
-        found += [(f"{page.relative_to(ROOT)}: line {number}", line) for number, line in lines]
-    return tuple(one for one in found if VIETNAMESE.search(one[1]))
+        collected += [(f"{page.relative_to(ROOT)}: line {number}", line) for number, line in lines]
+    return tuple((where, text) for where, text in collected if VIETNAMESE.search(text))
 
 
-def taken_out() -> dict[str, re.Pattern[str]]:
-    """The last column: words apart by commas, each with what it may stand in."""
+def forbidden_words() -> dict[str, re.Pattern[str]]:
+    """Returns a pattern for each word in the glossary's last column, with its allowed phrases."""
     glossary = (ROOT / "docs/reference/glossary.md").read_text("utf-8")
     party_terms = glossary.partition("\n## Technical terms\n")[0]
     rows = [
@@ -115,35 +116,37 @@ def taken_out() -> dict[str, re.Pattern[str]]:
         for line in party_terms.splitlines()
         if line.startswith("| ") and not line.endswith("| |")
     ]
-    found = {}
+    patterns = {}
     for cell in (row[-1] for row in rows[1:]):
         for word, but in re.findall(r"([^,(]+?)(?: \(but ([^)]+)\))?(?:, |$)", cell):
             allowed = "|".join(map(re.escape, but.split(", "))) if but else r"(?!)"
-            found[word] = re.compile(rf"(?:{allowed})|(?P<out>\b{re.escape(word)}\b)", re.I)
-    return found
+            patterns[word] = re.compile(rf"(?:{allowed})|(?P<out>\b{re.escape(word)}\b)", re.I)
+    return patterns
 
 
-def test_the_texts_are_found() -> None:
+def test_scan_finds_server_and_web_texts_and_forbidden_words() -> None:
     files = {where.partition(":")[0] for where, _ in texts()}
     assert len(texts()) > 2000
-    assert {"web/src/texts/vi/vote.ts", "server/base/texts/session.toml", "server/cli.py"} <= files
-    assert len(taken_out()) > 50
-    assert taken_out()["sổ"].fullmatch("sổ tay")["out"] is None  # type: ignore[index]
+    assert {"web/src/texts/vi/vote.ts", "server/cli.py"} <= files
+    assert any(re.search(r"/session(/texts)?\.toml$", file) for file in files)
+    assert len(forbidden_words()) > 50
+    assert forbidden_words()["sổ"].fullmatch("sổ tay")["out"] is None  # type: ignore[index]
 
 
-@pytest.mark.parametrize("word", taken_out())
-def test_a_word_that_is_out_is_said_nowhere(word: str) -> None:
-    rule = taken_out()[word]
-    said = [
+@pytest.mark.parametrize("word", forbidden_words())
+def test_no_text_uses_a_forbidden_word(word: str) -> None:
+    rule = forbidden_words()[word]
+    uses = [
         f"{where}: {text}"
         for where, text in texts()
         if any(match["out"] for match in rule.finditer(text))
     ]
-    assert not said, "\n".join(said)
+    assert not uses, "\n".join(uses)
 
 
-def test_numbers_that_a_body_may_set_are_filled_in() -> None:
-    """A fixed text with the minutes of a floor in it is wrong after the first ruling about them."""
-    ours = ("web/src/texts/", "server/base/texts/", "voting/")
-    counted = {where for where, text in texts() if where.startswith(ours) and NUMBER.search(text)}
+def test_texts_do_not_hard_code_adjustable_numbers() -> None:
+    """A text that states a minimum length would be wrong once a ruling changes that length."""
+    ours = ("web/src/texts/", "catalogue:", "voting/")
+    keyed = ((re.sub(r"^\S+\.toml", "catalogue", where), text) for where, text in texts())
+    counted = {where for where, text in keyed if where.startswith(ours) and NUMBER.search(text)}
     assert counted == FIXED
