@@ -1,4 +1,4 @@
-"""What a corrected contact takes back, and how many messages a cell's reports may cause."""
+"""Corrected contacts, and daily limits on the confirmation requests that reports cause."""
 
 import pytest
 
@@ -22,7 +22,7 @@ from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
 
-async def test_a_corrected_contact_takes_back_its_confirmation_and_no_dispute(
+async def test_correcting_contact_voids_its_confirmation_but_not_its_dispute(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -59,7 +59,7 @@ def as_if_corrected(conn: Connection) -> None:
     ("limit", "contacts"),
     [("DAILY_PER_CELL", {}), ("DAILY_PER_ADDRESS", {"email": "one@example.vn"})],
 )
-async def test_a_cells_reports_cause_only_so_many_messages_a_day(
+async def test_confirmation_requests_have_daily_limit_per_cell_and_address(
     pair: Pair, office: PostOffice, monkeypatch: pytest.MonkeyPatch, limit: str, contacts: dict
 ) -> None:
     monkeypatch.setattr(asking, limit, 4)
@@ -80,7 +80,7 @@ async def test_a_cells_reports_cause_only_so_many_messages_a_day(
     assert len(office.taken) == 10
 
 
-async def test_the_verdict_says_that_nobody_has_enrolled_yet(pair: Pair) -> None:
+async def test_verdict_notes_when_no_member_has_enrolled_device(pair: Pair) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee)

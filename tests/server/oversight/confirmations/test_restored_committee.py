@@ -1,4 +1,4 @@
-"""No cell can send the members' answers again, so only the backup keeps them."""
+"""Members' confirmations after the committee's restore: no cell can resend them."""
 
 from tests.server.oversight.confirmations.members import (
     Phone,
@@ -15,7 +15,7 @@ from tests.support.reported import delivered
 from tests.support.restoring import backed_up, restored, signed_in_again
 
 
-async def test_earlier_answers_are_kept_and_officers_are_told_that_later_ones_are_lost(
+async def test_restore_keeps_earlier_confirmations_and_warns_of_lost_ones(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -33,10 +33,10 @@ async def test_earlier_answers_are_kept_and_officers_are_told_that_later_ones_ar
     assert await mailed(committee, office) == {}
     async with await committee.officer() as officer, visitor(committee) as phone.http:
         officer.cookies, officer.headers = signed_in
-        answered = {n: one["way"] for n, one in (await listed(officer)).items() if one["answer"]}
+        answered = {n: row["way"] for n, row in (await listed(officer)).items() if row["answer"]}
         assert answered == {4: "device"}
         notices = ok(await officer.get("/api/me/notices"))["notices"]
-        assert any("ý kiến báo sai" in one["text"] for one in notices)
+        assert any("ý kiến báo sai" in notice["text"] for notice in notices)
         assert (await phone.waiting())["answer"] == "confirmed"
         old = await phone.http.post("confirmations/open", json={"token": links["1"]})
         assert old.json()["code"] == "confirmation_link_expired"

@@ -1,4 +1,4 @@
-"""The third answer says when the cell may hold a witness's device, or has disabled some."""
+"""The verdict warns if the cell may control a witness's device, or has disabled some."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -20,12 +20,12 @@ from voting.signing import to_base64url
 
 
 def rename(conn: Connection, member_id: str) -> None:
-    """What is left in the register after a change of name, even one that was taken back."""
+    """Marks a registered member as just renamed, which disables their enrolled devices."""
     same = registered_member.c.id == member_id
     conn.execute(registered_member.update().where(same).values(identity_since=datetime.now(UTC)))
 
 
-async def test_cards_and_disabled_devices_are_not_folded_away(pair: Pair) -> None:
+async def test_verdict_mentions_card_enrolled_and_disabled_devices(pair: Pair) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee)
@@ -50,7 +50,7 @@ async def test_cards_and_disabled_devices_are_not_folded_away(pair: Pair) -> Non
         assert answer["sentence"].startswith("2 đồng chí chưa trả lời được trên máy đã đăng ký")
 
 
-async def test_a_member_struck_since_the_last_monthly_session_is_asked(pair: Pair) -> None:
+async def test_recently_removed_member_is_asked_to_confirm_session(pair: Pair) -> None:
     def strike(conn: Connection) -> None:
         for member_id, days in (("r7", 20), ("r8", 40)):
             row = registered_member.update().where(registered_member.c.id == member_id)

@@ -1,4 +1,4 @@
-"""A statement stays with the member whom it is about."""
+"""A member's confirmation statement never reaches another person."""
 
 from datetime import UTC, datetime
 
@@ -21,7 +21,7 @@ from tests.support.reported import delivered
 from voting.signing import statement_hash
 
 
-async def test_a_contact_that_the_officer_corrects_loses_its_links(
+async def test_correcting_contact_revokes_links_sent_to_old_one(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -50,7 +50,7 @@ async def test_a_contact_that_the_officer_corrects_loses_its_links(
             assert (await opened(http, links[box]))["member_id"] == f"r{n}"
 
 
-async def test_who_is_given_another_members_id_does_not_get_their_statement(
+async def test_reassigned_member_id_does_not_expose_previous_members_statement(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -60,17 +60,17 @@ async def test_who_is_given_another_members_id_does_not_get_their_statement(
     await mailed(committee, office)
     async with await committee.officer() as officer, visitor(committee) as http:
         own = await Phone(http, 3).enrolled(officer)
-        theirs = await (await Phone(http, 4).enrolled(officer)).waiting()
+        previous = await (await Phone(http, 4).enrolled(officer)).waiting()
         rename = registered_member.update().where(registered_member.c.id.in_(("r3", "r4")))
         rename = rename.values(name="Lò Văn Khác", identity_since=datetime.now(UTC))
         await committee.services.database.write(lambda conn: conn.execute(rename))
 
         newcomer = await Phone(http, 4).enrolled(officer)
         assert ok(await newcomer.reads())["statements"] == []
-        said = {"id": theirs["id"], "shown": statement_hash(theirs["statement"])}
-        said |= {"answer": "confirmed", "about": "", "words": ""}
-        proof = {"signature": newcomer.sign("answer", said)}
-        answer = await http.post("confirmations/by-device", json=said | {"proof": proof})
+        reply = {"id": previous["id"], "shown": statement_hash(previous["statement"])}
+        reply |= {"answer": "confirmed", "about": "", "words": ""}
+        proof = {"signature": newcomer.sign("answer", reply)}
+        answer = await http.post("confirmations/by-device", json=reply | {"proof": proof})
         assert answer.status_code == 403
         assert (await listed(officer))[4]["answer"] is None
         ok(await officer.post(f"{MEMBERS}/r4/contact", json={"contact": "moi@example.vn"}))
@@ -79,6 +79,6 @@ async def test_who_is_given_another_members_id_does_not_get_their_statement(
 
         # Member 3's name was only corrected: the officer has asked, and the device is the same.
         members = ok(await officer.get(MEMBERS.replace("members", "enrolments")))["members"]
-        (device,) = next(one["devices"] for one in members if one["member_id"] == "r3")
+        (device,) = next(row["devices"] for row in members if row["member_id"] == "r3")
         ok(await officer.post(f"{MEMBERS}/r3/devices/{device['id']}/check"))
         ok(await own.answers("confirmed"))

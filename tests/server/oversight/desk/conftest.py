@@ -1,4 +1,4 @@
-"""Two installations, a session reported from one to the other, and the cell's people."""
+"""Fixtures: two installations, and a session that one has reported to the other."""
 
 from tests.support.correspondence import reported
 from tests.support.peers import cell_side, committee, pair

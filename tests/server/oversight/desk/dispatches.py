@@ -1,4 +1,4 @@
-"""Sends the committee's remarks to a cell, and reads the cell's tasks."""
+"""Helpers to send the committee's dispatches to a cell and list an officer's tasks."""
 
 from typing import Any
 
@@ -17,4 +17,4 @@ async def send(officer: httpx.AsyncClient, kind: str, title: str, **more: Any) -
 
 
 async def tasks(officer: httpx.AsyncClient) -> list[str]:
-    return [one["kind"] for one in ok(await officer.get("/api/officer/tasks"))["tasks"]]
+    return [task["kind"] for task in ok(await officer.get("/api/officer/tasks"))["tasks"]]

@@ -1,4 +1,4 @@
-"""The demo's past sessions are lawful, and reach the desk by the way of any other."""
+"""The demo's past sessions are valid, and reach the officer like any other report."""
 
 from datetime import UTC, datetime
 
@@ -8,7 +8,7 @@ from tests.support.installations import Pair, ok
 from tests.support.waiting import until
 
 
-async def test_they_are_reported_and_signed_and_nothing_is_found_wrong(pair: Pair) -> None:
+async def test_demo_sessions_are_reported_signed_and_pass_verification(pair: Pair) -> None:
     cell = pair[0].services
     last = simulate_sessions(cell.keys, datetime.now(UTC), MONTHS, cell.web_bundle)[-1]
     await pair[0].services.database.write(store_sessions, [last])
@@ -34,5 +34,5 @@ async def test_they_are_reported_and_signed_and_nothing_is_found_wrong(pair: Pai
         verdict = ok(await officer.get(f"{dossier}/verdict"))
     checks = verdict["checks"]
     assert verdict["answers"]["lawful"]["headline"] == "Đúng"
-    assert [one["sentence"] for one in checks if one["level"] == "broken"] == []
-    assert "unchecked" in {one["level"] for one in checks}
+    assert [row["sentence"] for row in checks if row["level"] == "broken"] == []
+    assert "unchecked" in {row["level"] for row in checks}

@@ -1,4 +1,4 @@
-"""Down to the cell and back, between two installations."""
+"""Dispatches from the committee to a cell, and the cell's replies."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -15,7 +15,7 @@ from tests.support.installations import Pair, ok, signed_post
 from tests.support.meeting import Meeting
 
 
-async def test_a_finding_is_answered_and_the_conclusion_rests_on_both(
+async def test_officers_conclusion_must_reference_finding_and_cells_answer(
     pair: Pair, reported: Meeting
 ):
     moment = reported.state.roll_at
@@ -26,13 +26,13 @@ async def test_a_finding_is_answered_and_the_conclusion_rests_on_both(
         assert sent["received_at"] is None
         await exchange(pair[0])
         assert "giải trình" in ok(await leader.get("/api/me/notices"))["notices"][0]["text"]
-        came = ok(await leader.get(OURS))["threads"][0]["dispatch"]
-        assert (came, came["intact"]) == (sent["dispatch"], True)
-        assert datetime.fromisoformat(came["moment"]) == moment
-        ok(await leader.post(f"{OURS}/{came['id']}/answer", json={"text": "Do mưa lũ."}))
+        received = ok(await leader.get(OURS))["threads"][0]["dispatch"]
+        assert (received, received["intact"]) == (sent["dispatch"], True)
+        assert datetime.fromisoformat(received["moment"]) == moment
+        ok(await leader.post(f"{OURS}/{received['id']}/answer", json={"text": "Do mưa lũ."}))
         await exchange(pair[0])
         assert "answered" in await tasks(officer)
-        conclusion = {"kind": "conclusion", "text": "Đạt yêu cầu.", "seen": [came["id"]]}
+        conclusion = {"kind": "conclusion", "text": "Đạt yêu cầu.", "seen": [received["id"]]}
         assert (await officer.post(REMARKS, json=conclusion)).json()["code"] == "dispatch_unseen"
         (answer,) = ok(await officer.get(REMARKS))["threads"][0]["answers"]
         assert (answer["text"], answer["by"]) == ("Do mưa lũ.", "secretary")
@@ -46,7 +46,7 @@ async def test_a_finding_is_answered_and_the_conclusion_rests_on_both(
         assert both == ok(await officer.get(REMARKS))["threads"]
 
 
-async def test_a_cell_that_never_met_gets_its_permit_with_the_paper(pair: Pair):
+async def test_new_cell_receives_online_permit_with_enclosed_pdf(pair: Pair):
     now, pdf = datetime.now(UTC), typst.compile(b"Permit")
     cell = {"id": "cell1", "name": "Chi bộ mới", "created_at": now}
     await pair[0].services.database.write(people.create_cell, cell)
@@ -60,15 +60,17 @@ async def test_a_cell_that_never_met_gets_its_permit_with_the_paper(pair: Pair):
             assert refused.json()["code"] == f"dispatch_{code}"
         ok(await send(officer, "permit", "Đồng ý", **permit))
         await exchange(pair[0])
-        (held,) = ok(await leader.get("/api/cells/cell1/authorisations"))["authorisations"]
-        assert (held["issuer"], held["valid_until"]) == ("Đảng ủy xã Thử", permit["until"])
-        assert (await leader.get(f"{OURS}/{held['id']}.pdf")).content == pdf
+        (row,) = ok(await leader.get("/api/cells/cell1/authorisations"))["authorisations"]
+        assert (row["issuer"], row["valid_until"]) == ("Đảng ủy xã Thử", permit["until"])
+        assert (await leader.get(f"{OURS}/{row['id']}.pdf")).content == pdf
         assert ok(await officer.get(f"{CELL}/dispatches"))["threads"][0]["received_at"]
         await standing(pair[1], "another", "cell")
         assert (await send(officer, "notice", "Họp")).json()["code"] == "dispatch_cell"
 
 
-async def test_only_what_is_signed_arrives_and_again_after_a_loss(pair: Pair, reported: Meeting):
+async def test_only_validly_signed_dispatches_arrive_and_are_resent_after_loss(
+    pair: Pair, reported: Meeting
+):
     below, above = (side.services for side in pair)
     async with await pair[1].officer() as officer:
         for title in ("Altered", "Whole"):
@@ -78,24 +80,24 @@ async def test_only_what_is_signed_arrives_and_again_after_a_loss(pair: Pair, re
         for _ in range(2):
             await below.database.write(lambda conn: conn.execute(dispatch.delete()))
             await exchange(pair[0])
-            (came,) = await below.database.read(dispatches.find, kind="notice")
-            assert dispatch_envelopes.parse_dispatch(came).title == "Whole"
+            (received,) = await below.database.read(dispatches.find, kind="notice")
+            assert dispatch_envelopes.parse_dispatch(received).title == "Whole"
         shown = ok(await officer.get(f"{CELL}/dispatches"))["threads"]
-        assert [one["dispatch"]["intact"] for one in shown] == [True, False]
+        assert [thread["dispatch"]["intact"] for thread in shown] == [True, False]
     for keys, kind, status in ((above.keys, "answer", 400), (below.keys, "conclusion", 404)):
         forged = dispatch_envelopes.sign_reply(
-            keys, below.clock(), came, kind=kind, issuer="", by=""
+            keys, below.clock(), received, kind=kind, issuer="", by=""
         )
-        given = await signed_post(*pair, "/api/peer/replies", forged.model_dump_json().encode())
-        assert given.status_code == status
+        response = await signed_post(*pair, "/api/peer/replies", forged.model_dump_json().encode())
+        assert response.status_code == status
 
 
-async def test_a_petition_waits_until_it_is_answered(pair: Pair, reported: Meeting):
+async def test_petition_stays_in_officer_tasks_until_answered(pair: Pair, reported: Meeting):
     async with await pair[1].officer() as officer:
         assert await tasks(officer) == ["petition"]
         answer = {"kind": "petition_answer", "petition": "k1", "text": "Cấp 2 tấn."}
         assert ok(await officer.post(REMARKS, json=answer))["petitions"] == []
         assert await tasks(officer) == []
     await exchange(pair[0])
-    came = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
-    assert came == {("s1", "k1"): "Cấp 2 tấn."}
+    answers = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
+    assert answers == {("s1", "k1"): "Cấp 2 tấn."}

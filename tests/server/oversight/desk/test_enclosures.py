@@ -9,7 +9,7 @@ from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, ok
 
 
-async def test_an_enclosure_that_was_damaged_on_disk_is_not_served(pair: Pair) -> None:
+async def test_corrupt_dispatch_enclosure_is_not_served(pair: Pair) -> None:
     cell, committee = pair
     row = {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": cell.services.clock()}
     await cell.services.database.write(people.create_cell, row)

@@ -1,4 +1,4 @@
-"""Petitions go up through two committees' installations, and answers and papers come down."""
+"""Petitions are referred up through committees, and answers and directives come down."""
 
 from typing import Any
 
@@ -52,12 +52,12 @@ async def referrals(officer: httpx.AsyncClient) -> Any:
     return ok(await officer.get(EXCHANGE))["referrals"]
 
 
-async def act(officer: httpx.AsyncClient, one: Any, verb: str, **said: str) -> httpx.Response:
-    path = f"/api/officer/bodies/{one['body_id']}/referrals/{verb}"
-    return await officer.post(path, json={"id": one["id"], **said})
+async def act(officer: httpx.AsyncClient, row: Any, verb: str, **fields: str) -> httpx.Response:
+    path = f"/api/officer/bodies/{row['body_id']}/referrals/{verb}"
+    return await officer.post(path, json={"id": row["id"], **fields})
 
 
-async def test_a_petition_goes_up_three_levels_and_its_answer_names_who_gave_it(
+async def test_petition_is_referred_up_three_levels_and_answer_returns(
     pair: Pair, reported: Meeting, commune: Installation, province: Installation
 ):
     def add_bases(conn: Connection) -> None:
@@ -73,8 +73,8 @@ async def test_a_petition_goes_up_three_levels_and_its_answer_names_who_gave_it(
         await commune.officer() as middle,
         await province.officer() as top,
     ):
-        (asked,) = ok(await base.get(f"{DOSSIER}/dispatches"))["petitions"]
-        assert asked["above"] == "Đảng ủy xã Thử"
+        (petition,) = ok(await base.get(f"{DOSSIER}/dispatches"))["petitions"]
+        assert petition["above"] == "Đảng ủy xã Thử"
         for note, code in (
             (" ", "referral_note"),
             ("Vượt thẩm quyền", None),
@@ -84,42 +84,42 @@ async def test_a_petition_goes_up_three_levels_and_its_answer_names_who_gave_it(
             assert passed.json().get("code") == code
         assert ok(await base.get("/api/officer/tasks"))["tasks"] == []
 
-        (one,) = await referrals(middle)
-        assert (one["text"], one["above"]) == ("Xin hỗ trợ xi măng", "Tỉnh ủy Thử")
+        (row,) = await referrals(middle)
+        assert (row["text"], row["above"]) == ("Xin hỗ trợ xi măng", "Tỉnh ủy Thử")
         assert (await middle.get(DOSSIER)).status_code == 403
         assert await referrals(sibling) == []
-        taken = await act(sibling, one | {"body_id": "sibling"}, "answer", text="Không")
+        taken = await act(sibling, row | {"body_id": "sibling"}, "answer", text="Không")
         assert taken.status_code == 404
-        ok(await act(middle, one, "pass", note="Xã không có vốn"))
-        assert (await act(middle, one, "answer", text="Muộn")).json()["code"] == "referral_gone"
-        (asked,) = ok(await base.get(f"{DOSSIER}/dispatches"))["petitions"]
-        assert asked["waits_at"] == "Tỉnh ủy Thử"
+        ok(await act(middle, row, "pass", note="Xã không có vốn"))
+        assert (await act(middle, row, "answer", text="Muộn")).json()["code"] == "referral_gone"
+        (petition,) = ok(await base.get(f"{DOSSIER}/dispatches"))["petitions"]
+        assert petition["waits_at"] == "Tỉnh ủy Thử"
 
         await poll_above(commune)
         for table in (referral, dispatch):  # as after a restore of the province
             await province.services.database.write(lambda conn, t=table: conn.execute(t.delete()))
         await poll_above(commune)
-        (one,) = await referrals(top)
-        assert [step["note"] for step in one["steps"]] == ["Vượt thẩm quyền", "Xã không có vốn"]
-        assert (await act(top, one, "pass", note="Lên nữa")).json()["code"] == "referral_top"
-        ok(await act(top, one, "answer", text="Cấp 2 tấn."))
+        (row,) = await referrals(top)
+        assert [step["note"] for step in row["steps"]] == ["Vượt thẩm quyền", "Xã không có vốn"]
+        assert (await act(top, row, "pass", note="Lên nữa")).json()["code"] == "referral_top"
+        ok(await act(top, row, "answer", text="Cấp 2 tấn."))
 
         await poll_above(commune)
         assert (await referrals(middle))[0]["answered_in"] == "Tỉnh ủy Thử"
         assert ok(await base.get(f"{DOSSIER}/dispatches"))["petitions"] == []
     await exchange(pair[0])
-    came = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
-    assert came == {("s1", "k1"): "Tỉnh ủy Thử (officer) trả lời: Cấp 2 tấn."}
+    answers = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
+    assert answers == {("s1", "k1"): "Tỉnh ủy Thử (officer) trả lời: Cấp 2 tấn."}
 
     # A cells' installation cannot put a petition before a committee's officers in this way.
     keys, to = pair[0].services.keys, commune.services.keys.installation_id
-    said = {"kind": "petition", "receiver": to, "cell_id": "", "issuer": "Xã", "by": "Ai đó"}
-    forged = sign_dispatch(keys, commune.services.clock(), **said).model_dump_json().encode()
+    fields = {"kind": "petition", "receiver": to, "cell_id": "", "issuer": "Xã", "by": "Ai đó"}
+    forged = sign_dispatch(keys, commune.services.clock(), **fields).model_dump_json().encode()
     refused = await signed_post(pair[0], commune, "/api/peer/petitions", forged)
     assert refused.json()["code"] == "peer_role"
 
 
-async def test_a_paper_of_the_province_reaches_the_cells_by_one_press_at_the_commune(
+async def test_commune_forwards_province_directive_to_its_cells(
     pair: Pair, commune: Installation, province: Installation
 ):
     cell = {"id": "cell1", "name": "Chi bộ mới", "created_at": commune.services.clock()}
@@ -143,9 +143,9 @@ async def test_a_paper_of_the_province_reaches_the_cells_by_one_press_at_the_com
         assert ok(await top.get(EXCHANGE))["undelivered"] == []
 
         shown = ok(await middle.get(EXCHANGE))
-        (one,) = shown["received"]
-        assert (one["dispatch"]["intact"], one["remaining"]) == (True, 1)
-        path = f"/api/officer/bodies/{shown['root']}/received/{one['dispatch']['id']}"
+        (row,) = shown["received"]
+        assert (row["dispatch"]["intact"], row["remaining"]) == (True, 1)
+        path = f"/api/officer/bodies/{shown['root']}/received/{row['dispatch']['id']}"
         assert (await middle.get(f"{path}.pdf")).content == pdf
         for _ in range(2):
             ok(await middle.post(f"{path}/forward"))

@@ -1,4 +1,4 @@
-"""A session in one room at the upper committee: its calendar, and the answer to its petition."""
+"""An in-person session as the committee sees it: its calendar entry and its petition."""
 
 from types import SimpleNamespace
 
@@ -10,14 +10,14 @@ from tests.support.installations import Pair, meeting_of, ok
 from tests.support.reported import delivered
 
 
-async def test_a_petition_comes_back_answered_and_the_calendar_is_for_who_follows(pair: Pair):
+async def test_petition_answer_reaches_cell_and_calendar_needs_assigned_officer(pair: Pair):
     m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().to_vote()
     m.give("p03", "petition", text="Sửa cầu").voted(p01="approve").to_close()
     await pair[0].hold(await delivered(pair, m))
     await Indexer(pair[1].services).index()
     async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
         checks = ok(await officer.get(f"{DOSSIER}/verdict"))["checks"]
-        assert not [one for one in checks if one["level"] == "broken"]
+        assert not [check for check in checks if check["level"] == "broken"]
         answer = {"kind": "petition_answer", "petition": "k1", "text": "Sửa trong quý I."}
         ok(await officer.post(f"{DOSSIER}/dispatches", json=answer))
         await exchange(pair[0])

@@ -1,4 +1,4 @@
-"""A guest sees the paper that is being shown, and no other."""
+"""A visiting officer sees only the attachment that is being presented."""
 
 from dataclasses import replace
 
@@ -14,7 +14,7 @@ from tests.support.meeting import Meeting
 from tests.support.witness import say, told
 
 
-async def test_only_while_admitted_and_shown_and_never_one_about_people(pair: Pair) -> None:
+async def test_admitted_guest_sees_only_presented_non_personnel_attachment(pair: Pair) -> None:
     m = meeting_of(pair[0])
     report = replace(REPORT, uploaded_at=to_text(m.now), late_reason="Mới viết xong")
     papers = (report, replace(report, id="d2", item_id="i3"))  # the item admits a member

@@ -1,4 +1,4 @@
-"""An officer sits in: only when the chair says so, seen by all, counted nowhere."""
+"""An officer attends as a guest: admitted by the chair, visible, and outside the quorum."""
 
 from datetime import timedelta
 
@@ -19,7 +19,7 @@ from tests.support.meeting import at_vote
 from tests.support.witness import say, told
 
 
-def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
+def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:
     m, nobody = at_vote(), AuthorisedDevices(frozenset(), {})
     quorum = m.view("p04").quorum
     m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
@@ -34,7 +34,7 @@ def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
     assert faults(m.entries) == []
 
 
-def test_a_waiting_guest_can_only_be_declined_once_the_minutes_are_agreed() -> None:
+def test_guest_cannot_be_admitted_after_minutes_are_agreed() -> None:
     m = at_vote()
     m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
     m.voted(p01="approve", p02="approve", p03="approve").to_agreement()
@@ -43,7 +43,7 @@ def test_a_waiting_guest_can_only_be_declined_once_the_minutes_are_agreed() -> N
     assert m.state.guests["g"].stage == "out"
 
 
-async def test_the_committee_vouches_and_the_chair_admits(
+async def test_visiting_officer_joins_listen_only_after_chair_admits(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     m = meeting_of(pair[0]).gather().open()
@@ -79,8 +79,12 @@ async def test_the_committee_vouches_and_the_chair_admits(
         (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
         answer = {"command_id": "come-in-1", "guest": asking["id"], "admitted": True}
         ok(await chair.post("/api/sessions/s1/commands/answer-guest", json=answer))
-        may = jwt.decode((await screen())[1]["token"], "s" * 40, ["HS256"])["video"]
-        assert (may["canSubscribe"], may["canPublish"], may.get("hidden")) == (True, False, None)
+        rights = jwt.decode((await screen())[1]["token"], "s" * 40, ["HS256"])["video"]
+        assert (rights["canSubscribe"], rights["canPublish"], rights.get("hidden")) == (
+            True,
+            False,
+            None,
+        )
         assert await screen(key=asking["id"]) == ("unknown", None)
         assert await screen(wish="leave") == await screen() == ("out", None)
         await standing(pair[1], "another", "cell")

@@ -1,4 +1,4 @@
-"""Figures of reported sessions, what stands out among them, and the sheets."""
+"""Statistics of reported sessions, their anomalies, and the spreadsheet exports."""
 
 import csv
 import io
@@ -26,7 +26,7 @@ LIMITS = AnomalyThresholds(attendance=85, fall=15, speakers=20, left=20, absence
 
 
 def kept(**changed: Any) -> Kept:
-    """Exactly at every limit."""
+    """Returns session figures that lie exactly on every anomaly threshold, with changes."""
     figures = {"expected": 100, "attended": 85, "minutes": 90, "speakers": 17, "lead_hours": 24}
     figures |= {name: changed.pop(name) for name in SessionFigures.model_fields if name in changed}
     rest = {"opened_at": AT, "roll_at": AT, "ended_at": AT, "left": [AT] * 17} | changed
@@ -50,13 +50,13 @@ def kept(**changed: Any) -> Kept:
         ({"expected": 0, "attended": 0, "left": []}, []),
     ],
 )
-def test_what_passes_a_limit_is_told_with_its_arithmetic(changed: Any, arithmetic: list[str]):
-    found = find_anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
-    for one, expected in zip(found, arithmetic, strict=True):
-        assert expected in one.sentence
+def test_session_anomaly_is_reported_with_its_calculation(changed: Any, arithmetic: list[str]):
+    anomalies = find_anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
+    for anomaly, expected in zip(anomalies, arithmetic, strict=True):
+        assert expected in anomaly.sentence
 
 
-def test_a_score_is_reckoned_from_the_log_whatever_is_claimed() -> None:
+def test_session_score_is_recomputed_from_log_despite_claim() -> None:
     state = worked().state
     true = state.work.score
     boasted = replace(state.work, score=replace(true, total=true.total + 7))
@@ -65,28 +65,28 @@ def test_a_score_is_reckoned_from_the_log_whatever_is_claimed() -> None:
     assert 0 < figures.tasks_done <= figures.tasks_due
 
 
-def test_what_people_wrote_is_no_formula_in_either_sheet() -> None:
+def test_csv_and_xlsx_exports_prevent_formula_injection() -> None:
     typed = ["=1+1", "+84", "-1", "@A1", "{=A1}", "a;=1+1", "http://a.vn", "007", "<r>&</r>"]
     book = sheets.as_xlsx([[*typed, -3]])
     *read, number = (
         CalamineWorkbook.from_filelike(io.BytesIO(book)).get_sheet_by_index(0).to_python()[0]
     )
-    assert ([one.strip() for one in read], number) == (typed, -3)
+    assert ([value.strip() for value in read], number) == (typed, -3)
     assert b"<f" not in zipfile.ZipFile(io.BytesIO(book)).read("xl/worksheets/sheet1.xml")
     for mark in ",;":
         (row,) = csv.reader([sheets.as_csv([typed]).decode("utf-8-sig")], delimiter=mark)
-        assert not [one for one in row if one.startswith(tuple("=+-@"))]
+        assert not [value for value in row if value.startswith(tuple("=+-@"))]
 
 
-async def test_a_reported_session_stands_in_history_month_and_sheet(pair: Pair, reported: Meeting):
+async def test_reported_session_appears_in_statistics_and_exports(pair: Pair, reported: Meeting):
     month = f"/api/officer/periods/{reported.state.starts_at.astimezone(VIETNAM):%Y-%m}/figures"
     async with await pair[1].officer() as officer:
-        (one,) = ok(await officer.get(f"{CELL}/figures"))["sessions"]
-        assert [one["figures"][name] for name in ("expected", "attended", "speakers")] == [6, 4, 1]
-        assert one["anomalies"][0]["sentence"] == "Có mặt 4/6 = 66,66%, dưới mức 85%."
-        assert datetime.fromisoformat(one["anomalies"][0]["at"]) == reported.state.roll_at
+        (row,) = ok(await officer.get(f"{CELL}/figures"))["sessions"]
+        assert [row["figures"][name] for name in ("expected", "attended", "speakers")] == [6, 4, 1]
+        assert row["anomalies"][0]["sentence"] == "Có mặt 4/6 = 66,66%, dưới mức 85%."
+        assert datetime.fromisoformat(row["anomalies"][0]["at"]) == reported.state.roll_at
         for path in (month, f"{DOSSIER}/figures"):
-            assert ok(await officer.get(path))["sessions"] == [one]
+            assert ok(await officer.get(path))["sessions"] == [row]
         assert '"Sinh hoạt thường kỳ tháng 12",6,4,' in (await officer.get(f"{month}.csv")).text
         assert (await officer.get(f"{CELL}/figures.xlsx")).content.startswith(b"PK")
         wrong = await officer.get("/api/officer/periods/2026-13/figures")

@@ -1,4 +1,4 @@
-"""The cell's leaders read the first two answers, and explain a session to the officer."""
+"""Cell leaders read the verdict on lawfulness and integrity, and send explanations."""
 
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.formats import RELEASE_0_2_0
@@ -12,41 +12,37 @@ ANSWERS, EXPLANATIONS = (f"/api/sessions/{SESSION}/{name}" for name in ("answers
 WORDS = "Hai đồng chí vắng vì mưa lũ <b>chia cắt</b>."
 
 
-async def test_leaders_read_the_officers_first_two_answers_and_nothing_of_the_third(
-    pair: Pair, reported: Meeting
-):
+async def test_cell_leaders_see_verdict_except_witness_part(pair: Pair, reported: Meeting):
     async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
         before = ok(await leader.get(ANSWERS))
         assert not before["from_committee"], "the committee has not checked the report yet"
         assert before["lawful"]["headline"]
-        theirs = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]
+        verdict = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]
         assert ok(await leader.get(ANSWERS)) == {
-            "lawful": theirs["lawful"],
-            "intact": theirs["intact"],
+            "lawful": verdict["lawful"],
+            "intact": verdict["intact"],
             "from_committee": True,
         }
 
 
-async def test_an_explanation_reaches_the_officer_and_the_conclusion_rests_on_it(
+async def test_cells_explanation_reaches_officer_and_conclusion_must_reference_it(
     pair: Pair, reported: Meeting
 ):
     async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
         for _ in range(2):  # the first response was lost
-            (ours,) = ok(await leader.post(EXPLANATIONS, json={"text": WORDS}))["threads"]
+            (sent,) = ok(await leader.post(EXPLANATIONS, json={"text": WORDS}))["threads"]
         await exchange(pair[0])
         assert "answered" in await tasks(officer)
-        (came,) = ok(await officer.get(REMARKS))["threads"]
-        assert came["dispatch"] == ours["dispatch"]
-        assert (came["dispatch"]["text"], came["dispatch"]["intact"]) == (WORDS, True)
+        (received,) = ok(await officer.get(REMARKS))["threads"]
+        assert received["dispatch"] == sent["dispatch"]
+        assert (received["dispatch"]["text"], received["dispatch"]["intact"]) == (WORDS, True)
         conclusion = {"kind": "conclusion", "text": "Đạt yêu cầu.", "seen": []}
         assert (await officer.post(REMARKS, json=conclusion)).json()["code"] == "dispatch_unseen"
-        ok(await officer.post(REMARKS, json=conclusion | {"seen": [came["dispatch"]["id"]]}))
+        ok(await officer.post(REMARKS, json=conclusion | {"seen": [received["dispatch"]["id"]]}))
         assert "answered" not in await tasks(officer)
 
 
-async def test_an_explanation_that_cannot_be_sent_is_refused_and_not_kept(
-    pair: Pair, reported: Meeting
-):
+async def test_undeliverable_explanation_is_refused_and_not_stored(pair: Pair, reported: Meeting):
     services = pair[0].services
     (committee,) = await services.database.read(peers.committees)
     async with await of_cell(pair[0], "secretary") as leader:
@@ -60,7 +56,7 @@ async def test_an_explanation_that_cannot_be_sent_is_refused_and_not_kept(
         assert ok(await leader.get(EXPLANATIONS))["threads"] == []
 
 
-async def test_a_cell_explains_only_its_own_sessions(pair: Pair, reported: Meeting):
+async def test_cell_can_send_explanations_only_for_own_sessions(pair: Pair, reported: Meeting):
     cell, committee = (side.services for side in pair)
     for cell_id, session, status in (
         ("cell2", SESSION, 404),

@@ -1,4 +1,4 @@
-"""An officer's passkey signs a conclusion, and both sides check that when they show it."""
+"""An officer signs a conclusion with a passkey, which both installations verify."""
 
 import json
 
@@ -12,12 +12,12 @@ QUESTION, REMARKS = f"{DOSSIER}/signing-question", f"{DOSSIER}/dispatches"
 CONCLUSION = {"kind": "conclusion", "text": "Đạt  yêu cầu. "}
 
 
-async def test_a_conclusion_bears_its_authors_own_signature(pair: Pair, reported: Meeting) -> None:
+async def test_conclusion_carries_officers_passkey_signature(pair: Pair, reported: Meeting) -> None:
     phone = Phone(pair[1].url)
     async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
         assert ok(await officer.post(QUESTION, json=CONCLUSION))["options"] is None
-        made = phone.make(ok(await officer.post("/api/sign-in/new-passkey/question"))["options"])
-        answer = await officer.post("/api/sign-in/new-passkey", json={"credential": made})
+        passkey = phone.make(ok(await officer.post("/api/sign-in/new-passkey/question"))["options"])
+        answer = await officer.post("/api/sign-in/new-passkey", json={"credential": passkey})
         officer.headers["X-CSRF"] = ok(answer)["csrf"]
         officer.headers["Cookie"] = answer.headers["set-cookie"].partition(";")[0]
         options = ok(await officer.post(QUESTION, json=CONCLUSION))["options"]
@@ -27,15 +27,15 @@ async def test_a_conclusion_bears_its_authors_own_signature(pair: Pair, reported
             signed = CONCLUSION | {"credential": phone.unlock(options)}
             (sent,) = ok(await officer.post(REMARKS, json=signed))["threads"]
         await exchange(pair[0])
-        (came,) = ok(await leader.get("/api/cells/cell1/dispatches"))["threads"]
-    assert came["dispatch"] == sent["dispatch"]
-    assert len(came["dispatch"]["personal_key_id"]) == 16
+        (received,) = ok(await leader.get("/api/cells/cell1/dispatches"))["threads"]
+    assert received["dispatch"] == sent["dispatch"]
+    assert len(received["dispatch"]["personal_key_id"]) == 16
 
     # Whoever has the server's key can sign other words, but not in the officer's name.
     above = pair[1].services
     (envelope,) = await above.database.read(dispatches.find, kind="conclusion")
-    said = json.loads(envelope.body) | {"text": "Không đạt."}
-    said = {name: value for name, value in said.items() if name not in {"id", "sender", "at"}}
-    forged = dispatch_envelopes.sign_dispatch(above.keys, above.clock(), **said)
+    data = json.loads(envelope.body) | {"text": "Không đạt."}
+    data = {name: value for name, value in data.items() if name not in {"id", "sender", "at"}}
+    forged = dispatch_envelopes.sign_dispatch(above.keys, above.clock(), **data)
     (shown,) = dispatch_envelopes.build_threads([forged])
     assert (shown.dispatch.intact, shown.dispatch.personal_key_id) == (True, "")

@@ -1,4 +1,4 @@
-"""What a search finds, for whom, and that it stands in the record."""
+"""Full-text search: matching, access control and the access log."""
 
 import unicodedata
 from datetime import UTC, datetime
@@ -40,13 +40,13 @@ FINDS = {
 }
 
 
-async def test_both_databases_find_the_same_with_and_without_marks(database: Database) -> None:
+async def test_search_handles_diacritics_identically_on_both_databases(database: Database) -> None:
     now, reach = (
         datetime.now(UTC),
         search_index.SearchScope(AccessScope("me", {}), set(), set(), set()),
     )
-    of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
-    await database.write(summaries.put, UnsummarisedSession(**of), 1, None)
+    row = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(summaries.put, UnsummarisedSession(**row), 1, None)
     await database.write(search_index.put, "a", [Passage("task", "đảng 中文, replaced", now)])
     await database.write(search_index.put, "a", [Passage("task", text, now) for text in TEXTS])
     for typed, expected in FINDS.items():
@@ -55,8 +55,8 @@ async def test_both_databases_find_the_same_with_and_without_marks(database: Dat
         assert [n for n, text in enumerate(TEXTS) if matches(text, parse_query(typed))] == expected
 
 
-def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
-    for one, other, same in (
+def test_search_matches_spelling_and_number_variants() -> None:
+    for text, other, same in (
         ("05-NQ/CB ngày 03/02", "5-NQ/CB ngày 3/2", True),
         ("5.000.000đ cho 300m", "5000000 đ cho 300 m", True),
         ("Quy định xử lý kỷ luật", "qui định xử lí kỉ luật", True),
@@ -68,13 +68,13 @@ def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
         ("2.5", "25", False),
     ):
         assert (
-            matches(one, parse_query(f'"{other}"')) == matches(other, parse_query(one)) == same
-        ), one
+            matches(text, parse_query(f'"{other}"')) == matches(other, parse_query(text)) == same
+        ), text
     assert excerpt("Chi 5.000đ", parse_query("5000")) == ["Chi ", "5.000", "đ"]
 
 
-def test_numbers_dates_and_amounts_are_found_however_they_are_typed() -> None:
-    for text, found, not_found in (
+def test_search_finds_numbers_dates_and_amounts_in_any_format() -> None:
+    for text, hits, misses in (
         ("Số 01-NQ/CB", ("01-NQ/CB", "01-NQ", "1-nq/cb", "NQ 01"), ("11-NQ", "01-BB/CB")),
         ("Số 07-NQ/CB · ngày 01 tháng 3 năm 2027", ("7-NQ", "1/3/2027"), ("01-NQ/CB", "3/1/2027")),
         ("hạn 20/01/2027", ("20/1/2027", "20.01.2027", "20 tháng 1 năm 2027"), ("1/20/2027",)),
@@ -83,16 +83,14 @@ def test_numbers_dates_and_amounts_are_found_however_they_are_typed() -> None:
         ("ngày 20 500 000 đồng", ("500.000", "ngày 20"), ()),
         ("1.500.000đ/hộ", ("1.500.000đ/hộ", "1 500 000"), ("500.000",)),
     ):
-        assert [typed for typed in (*found, *not_found) if matches(text, parse_query(typed))] == [
-            *found
-        ]
+        assert [typed for typed in (*hits, *misses) if matches(text, parse_query(typed))] == [*hits]
 
 
-async def test_a_document_that_quotes_the_log_is_no_second_hit(database: Database) -> None:
+async def test_document_quoting_log_is_not_duplicate_search_hit(database: Database) -> None:
     now = datetime.now(UTC)
     reach = search_index.SearchScope(AccessScope("me", {}), set(), set(), set())
-    of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
-    await database.write(summaries.put, UnsummarisedSession(**of), 1, None)
+    session = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(summaries.put, UnsummarisedSession(**session), 1, None)
     await database.write(search_index.put, "a", [Passage("opinion", OPINION, now)])
     row = Passage("document", f"{OPINION} · 20/01/2027", now)
     await database.write(search_index.put_documents, "a", [row])
@@ -105,20 +103,20 @@ async def test_a_document_that_quotes_the_log_is_no_second_hit(database: Databas
         assert [row.kind for row in rows] == expected
 
 
-def test_a_long_passage_is_shown_where_the_words_stand() -> None:
+def test_search_excerpt_is_centred_on_match() -> None:
     first, hit, last = excerpt("mở " * 300 + "Nước sạch" + " hết" * 300, parse_query("nuoc sach"))
     assert (first[:5], hit, last[-6:]) == ("… mở ", "Nước sạch", " hết …")
 
 
-def test_a_note_that_was_never_read_out_is_not_for_members() -> None:
+def test_note_never_read_aloud_is_hidden_from_member_search() -> None:
     m = at_vote().give("p03", "note", text=OPINION, person="p02", item="i2")
-    assert [one.text for one in passages_of(m.state, []) if not one.told] == [OPINION]
+    assert [row.text for row in passages_of(m.state, []) if not row.told] == [OPINION]
 
 
-def test_a_task_is_found_by_its_deadline() -> None:
+def test_task_is_searchable_by_deadline() -> None:
     m = concluded()  # one task due 2026-12-25, and a withdrawn one
     log = [line.logged() for line in m.entries]
-    tasks = [one.text for one in passages_of(m.state, log) if one.kind == "task"]
+    tasks = [row.text for row in passages_of(m.state, log) if row.kind == "task"]
     for typed, count in (("25/12/2026", 1), ("25 tháng 12 năm 2026", 1), ("26/12/2026", 0)):
         assert sum(matches(text, parse_query(typed)) for text in tasks) == count, typed
 
@@ -127,7 +125,7 @@ async def hits(who: httpx.AsyncClient, text: str = "duong ong", **more: Any) -> 
     return ok(await who.post("/api/search", json={"text": text, **more}))["hits"]
 
 
-async def test_officers_find_what_they_may_read_and_are_on_record(pair: Pair, reported: Meeting):
+async def test_officer_search_respects_access_and_is_logged(pair: Pair, reported: Meeting):
     committee = pair[1]
     async with await committee.officer("administrator") as admin, await committee.officer() as me:
         (hit,) = await hits(me)
@@ -138,7 +136,7 @@ async def test_officers_find_what_they_may_read_and_are_on_record(pair: Pair, re
         line = ok(await me.get(DOSSIER))["access"]["lines"][0]
         assert (line["act"], line["about"]) == ("searched", "duong ong")
         record = ok(await admin.get("/api/admin/searches"))
-        assert [one["about"] for one in record["lines"]] == ["duong ong", "nuoc", "duong ong"]
+        assert [row["about"] for row in record["lines"]] == ["duong ong", "nuoc", "duong ong"]
         assert record["intact"]
         assert (await me.post("/api/search", json={"text": "?!"})).json()["code"] == "search_empty"
         for assigned, grant in CASES:
@@ -146,7 +144,7 @@ async def test_officers_find_what_they_may_read_and_are_on_record(pair: Pair, re
             assert bool(await hits(me)) == (await me.get(DOSSIER)).is_success, (assigned, grant)
 
 
-async def test_members_find_the_sessions_they_were_summoned_to(pair: Pair, reported: Meeting):
+async def test_members_search_only_sessions_they_were_summoned_to(pair: Pair, reported: Meeting):
     async with (
         await of_cell(pair[0], "deputy") as leader,
         await of_cell(pair[0], "member", "p04") as summoned,
@@ -161,7 +159,7 @@ async def test_members_find_the_sessions_they_were_summoned_to(pair: Pair, repor
         assert await hits(leader) == await hits(summoned) == []
 
 
-async def test_an_upgrade_makes_the_documents_of_earlier_sessions_searchable(pair: Pair, reported):
+async def test_upgrade_indexes_documents_of_earlier_sessions(pair: Pair, reported):
     def as_release_0_2_0_left_it(conn: Connection) -> None:
         search_index.put_documents(conn, "s1", ())
         conn.execute(summary.update().values(reckoning=3))

@@ -14,12 +14,12 @@ OFFER = "/api/enrolment/offer"
 
 
 async def proves(site: Committee, n: int, signer: PrivateKey | Phone, signed: str = "yes") -> bool:
-    """Whether what the signer made of `signed` passes for member n's "yes"."""
+    """Returns whether `signer`'s signature over `signed` verifies as member n's "yes"."""
     statement = devices.signed_statement(f"m{n}", "answer", signed)
     if isinstance(signer, Phone):
         challenge = to_base64url(bytes.fromhex(statement_hash(statement)))
-        held = [{"id": to_base64url(signer.id)}]
-        options = {"challenge": challenge, "rpId": "localhost", "allowCredentials": held}
+        allowed = [{"id": to_base64url(signer.id)}]
+        options = {"challenge": challenge, "rpId": "localhost", "allowCredentials": allowed}
         proof = DeviceProof(credential=signer.unlock(options))
     else:
         proof = DeviceProof(signature=signer.sign(statement))

@@ -1,4 +1,4 @@
-"""A member enrols once, and the officer sees what makes a device less than one witness."""
+"""Enrolment of members' devices, and the doubts that keep a device from counting."""
 
 import re
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ from tests.support.phone import Phone
 from tests.support.post_office import PostOffice
 
 
-async def test_a_code_enrols_one_device_once_and_is_not_stored(above: Committee) -> None:
+async def test_enrolment_code_is_single_use_and_not_stored(above: Committee) -> None:
     code, own, other = await above.invite(0, "officer"), MemberPhone(above), MemberPhone(above)
     for typed in (code, code.upper().replace("-", " ")):  # a scanner, then the member
         assert (await own.browser.ok("POST", OFFER, {"code": typed}))["member_name"] == NAMES[0]
@@ -33,17 +33,17 @@ async def test_a_code_enrols_one_device_once_and_is_not_stored(above: Committee)
     lock.counter = 0  # a copy of the passkey
     assert not await proves(above, 0, lock)
     stored = await above.services.database.read(
-        lambda conn: repr([conn.execute(one.select()).all() for one in metadata.tables.values()])
+        lambda conn: repr([conn.execute(tab.select()).all() for tab in metadata.tables.values()])
     )
     assert "enrolment.device" in stored
     assert code not in stored
     assert code.replace("-", "") not in stored
 
 
-async def test_codes_expire_are_revoked_and_cannot_be_guessed(above: Committee) -> None:
+async def test_enrolment_codes_expire_are_revocable_and_rate_limited(above: Committee) -> None:
     phone, on_screen = MemberPhone(above), await above.invite(0, "officer")
     cards = (await above.officer.ok("POST", f"{CELL}/cards"))["cards"]
-    assert {one["member_name"] for one in cards} == set(NAMES[1:])
+    assert {card["member_name"] for card in cards} == set(NAMES[1:])
     assert (await above.officer("POST", f"{CELL}/cards")).json()["code"] == "enrolment_nobody"
     await above.officer.ok("DELETE", f"{CELL}/cards")
     replaced, _ = await above.invite(1), await above.invite(1)
@@ -56,7 +56,7 @@ async def test_codes_expire_are_revoked_and_cannot_be_guessed(above: Committee) 
     assert (tried[0], tried[-1]) == (404, 429)
 
 
-async def test_one_phone_for_three_counts_only_once_the_officer_has_asked(above: Committee) -> None:
+async def test_phone_shared_by_three_members_needs_officer_check(above: Committee) -> None:
     shared = MemberPhone(above)
     for n in (0, 1):
         await shared.enrol(n, await above.invite(n, "officer"))
@@ -71,7 +71,7 @@ async def test_one_phone_for_three_counts_only_once_the_officer_has_asked(above:
     assert (await above.listed(0))["devices"][0]["doubt"] == "shared"
 
 
-async def test_cards_redeemed_together_in_fresh_browsers_are_noticed(above: Committee) -> None:
+async def test_cards_redeemed_together_from_one_address_are_flagged(above: Committee) -> None:
     codes = [await above.invite(n) for n in range(5)]
     for n, address in enumerate(("10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2")):
         await MemberPhone(above, address).enrol(n, codes[n])
@@ -82,19 +82,19 @@ async def test_cards_redeemed_together_in_fresh_browsers_are_noticed(above: Comm
     assert await above.count_independent() == 2
 
 
-async def test_a_lost_phone_keeps_its_answers_and_a_false_one_does_not(above: Committee) -> None:
+async def test_revoked_device_keeps_confirmations_unless_disowned(above: Committee) -> None:
     lost, new = MemberPhone(above), MemberPhone(above)
     await lost.enrol(0, await above.invite(0))
     await above.on_device(0, "revoke", {})
     above.clock.forward(seconds=1)
     await new.enrol(0, await above.invite(0))
-    assert [await proves(above, 0, one.key) for one in (lost, new)] == [False, True]
+    assert [await proves(above, 0, phone.key) for phone in (lost, new)] == [False, True]
     assert await above.count_independent() == 2
     await above.on_device(0, "revoke", {"disowned": True})
     assert await above.count_independent() == 1
 
 
-async def test_nothing_follows_a_name_that_the_cell_changed(above: Committee) -> None:
+async def test_renaming_member_disables_their_device_contact_and_card(above: Committee) -> None:
     phone = MemberPhone(above)
     await phone.enrol(0, await above.invite(0))
     await above.officer.ok("POST", f"{CELL}/members/m0/contact", {"contact": "0912 345 678"})
@@ -109,7 +109,7 @@ async def test_nothing_follows_a_name_that_the_cell_changed(above: Committee) ->
     assert await proves(above, 0, phone.key)
 
 
-async def test_only_the_cells_own_officer_invites(above: Committee) -> None:
+async def test_only_assigned_officer_issues_enrolment_invitations(above: Committee) -> None:
     elsewhere = "/api/officer/cells/peer1/cell2/members/m0/invitation"
     assert (await above.officer("POST", elsewhere, {"way": "card"})).status_code == 404
     other = await above.person("0900000141", "Lò Thị Khác", "officer")
@@ -132,7 +132,7 @@ class TestWithMail:
             "CHIBO_MAIL_FROM": "du@example.vn",
         }
 
-    async def test_a_link_goes_only_to_what_the_officer_typed(
+    async def test_enrolment_link_goes_only_to_officer_verified_contact(
         self, above: Committee, office: PostOffice
     ) -> None:
         async def refusal(n: int, act: str, contact: str | None = None) -> str | None:

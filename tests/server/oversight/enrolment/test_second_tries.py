@@ -1,15 +1,15 @@
-"""Pressing again, and a message that does not go out, lose nothing."""
+"""Device enrolment survives a repeated request and an unsent message."""
 
 from tests.server.oversight.enrolment.proofs import OFFER, proves
 from tests.support.enrolment import CELL, Committee, MemberPhone
 from tests.support.phone import Phone
 
 
-async def test_a_press_after_a_lost_answer_enrols_the_passkey_that_the_phone_kept(
+async def test_enrolment_retry_stores_the_newer_passkey(
     above: Committee,
 ) -> None:
     """A phone overwrites its passkey when it makes another for the same user id."""
-    code, phone, kept = await above.invite(0), MemberPhone(above), Phone()
+    code, phone, newer = await above.invite(0), MemberPhone(above), Phone()
     options = (await phone.browser.ok("POST", OFFER, {"code": code}))["passkey_options"]
 
     async def press(lock: Phone) -> None:
@@ -17,14 +17,14 @@ async def test_a_press_after_a_lost_answer_enrols_the_passkey_that_the_phone_kep
         await phone.browser.ok("POST", "/api/enrolment", body)
 
     await press(Phone())
-    await press(kept)
+    await press(newer)
     above.clock.forward(hours=1)
     await press(Phone())  # no longer a second press
-    assert await proves(above, 0, kept)
+    assert await proves(above, 0, newer)
     assert len((await above.listed(0))["devices"]) == 1
 
 
-async def test_a_link_that_did_not_go_out_leaves_the_printed_card_good(above: Committee) -> None:
+async def test_failed_enrolment_link_leaves_printed_card_valid(above: Committee) -> None:
     card = await above.invite(0)
     above.clock.forward(seconds=1)
     await above.officer.ok("POST", f"{CELL}/members/m0/contact", {"contact": "0912345678"})

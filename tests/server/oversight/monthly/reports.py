@@ -1,4 +1,4 @@
-"""Rows as a committee has them after its cells have reported, and officers who can sign."""
+"""Helpers that store cells' reports at a committee and create officers who can sign."""
 
 import io
 from datetime import UTC, date, datetime, time
@@ -45,13 +45,13 @@ def add_cell(conn: Connection, cell: str, body_id: str = "", name: str = "") -> 
 
 
 def announce(conn: Connection, cell: str, day: str, stage: str, opened: bool = True) -> datetime:
-    """Half an hour after midnight in Vietnam, which is the day before in UTC."""
+    """Stores a scheduled session at 00:30 in Vietnam (the day before in UTC); returns that."""
     at = datetime.combine(date.fromisoformat(day), time(0, 30), VIETNAM)
     key = {"peer_id": PEER, "session_id": f"{cell}-{day}", "cell_id": cell}
-    named = {"cell_name": f"Chi bộ {cell}", "title": f"Kỷ luật đồng chí {ABSENT}"}
+    names = {"cell_name": f"Chi bộ {cell}", "title": f"Kỷ luật đồng chí {ABSENT}"}
     times = {"starts_at": at, "heard_at": at}
     conn.execute(
-        followed.insert(), key | named | times | {"stage": stage, "status": {"opened": opened}}
+        followed.insert(), key | names | times | {"stage": stage, "status": {"opened": opened}}
     )
     return at
 
@@ -66,7 +66,10 @@ def report(
     petitions: tuple[str, ...] = (),
     **more: int,
 ) -> str:
-    """Of twenty members. With None, the log is unreadable, or the report not checked yet."""
+    """Stores a received report of a cell of twenty, and returns the session's id.
+
+    `attended=None` means an unreadable log, and `tone=None` an unchecked report.
+    """
     at, session_id, number = announce(conn, cell, day, "closed"), f"{cell}-{day}", next(_numbers)
     key = {"peer_id": PEER, "session_id": session_id}
     stored = {"number": number, "sha256": "", "blob": "", "receipt": "", "received_at": at}
@@ -85,7 +88,7 @@ def report(
     summaries.put(conn, UnsummarisedSession(session_id, PEER, cell, "", "", at, number), 1, figures)
     summaries.put_petitions(conn, session_id, {f"k{n}": text for n, text in enumerate(petitions)})
     if tone:
-        marks = [{"tone": one, "headline": "", "sentence": ""} for one in ("good", tone, "info")]
+        marks = [{"tone": mark, "headline": "", "sentence": ""} for mark in ("good", tone, "info")]
         conn.execute(verdict_summary.insert(), key | {"version": number, "marks": marks})
     return session_id
 
@@ -93,7 +96,7 @@ def report(
 async def officer_of(
     site: Installation, body_id: str | None = None, name: str = "Lò Thị Mai"
 ) -> httpx.AsyncClient:
-    """Signed in, with a password that unlocks a signing key."""
+    """Returns the client of a signed-in officer whose password unlocks a signing key."""
     client = await site.officer()
     me = ok(await client.get("/api/me"))["account_id"]
 
@@ -112,7 +115,7 @@ def month_url(body_id: str, month: str = MONTH) -> str:
 
 
 def sheet_of(workbook: bytes, name: str) -> list[dict[str, Any]]:
-    """Its rows by the heads of their columns. A formula would be read as its result."""
+    """Returns an XLSX sheet's rows as dicts by column header; formulas give their results."""
     head, *rows = load_workbook(io.BytesIO(workbook)).get_sheet_by_name(name).to_python()
     return [dict(zip(head, row, strict=True)) for row in rows]
 

@@ -1,4 +1,4 @@
-"""A month's figures from the stored rows, on both databases."""
+"""Computing a monthly summary's figures from stored reports, on both databases."""
 
 from dataclasses import replace
 from datetime import date
@@ -44,8 +44,8 @@ def province(conn: Connection) -> None:
         add_body(conn, body, "root")
     for name, body in (("above", None), ("of A", "A")):
         conn.execute(account.insert().values(id=name, phone=name, name=name, created_at=LONG_AGO))
-        held = {"id": name, "account_id": name, "role": "officer", "body_id": body}
-        conn.execute(role.insert().values(**held, granted_at=LONG_AGO))
+        grant = {"id": name, "account_id": name, "role": "officer", "body_id": body}
+        conn.execute(role.insert().values(**grant, granted_at=LONG_AGO))
 
 
 def dispute(conn: Connection, session_id: str, person: str, *outcomes: str) -> None:
@@ -64,7 +64,7 @@ def figures_of(conn: Connection, body: str, month: str = MONTH):
 
 
 def assert_same_a_month_later(conn: Connection, *bodies: str) -> None:
-    """Earlier months are added up in a quicker way."""
+    """Asserts that a month's totals stay the same when computed, faster, as an earlier month."""
     for body in bodies:
         now = MonthTrend.from_row(figures_of(conn, body).counts, month=MONTH)
         assert figures_of(conn, body, "2025-04").earlier[0] == now
@@ -76,12 +76,12 @@ def conn_test(database: Database):
     return lambda check: database.write_blocking(lambda conn: (province(conn), check(conn)))
 
 
-def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
+def test_monthly_figures_classify_every_cell_and_session(conn_test):
     def check(conn: Connection) -> None:
         for cell in "abcdefgh":
             add_cell(conn, cell, "A")
-        asked = ("Xin sửa đường ống nước", "Đề nghị làm đường bê tông")
-        first = report(conn, "a", "2025-03-01", 18, petitions=asked, score_reckoned=90)
+        texts = ("Xin sửa đường ống nước", "Đề nghị làm đường bê tông")
+        first = report(conn, "a", "2025-03-01", 18, petitions=texts, score_reckoned=90)
         dispute(conn, first, "p1", "unfounded", "")
         dispute(conn, first, "p2", "upheld")
         report(conn, "a", "2025-03-20", 3, kind="committee")
@@ -94,11 +94,11 @@ def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
         announce(conn, "f", "2025-03-03", "convened", opened=False)
         announce(conn, "g", "2025-03-03", "abandoned", opened=False)
 
-        found = figures_of(conn, "A")
-        assert [one.progress for one in found.own_cells] == [
+        figures = figures_of(conn, "A")
+        assert [row.progress for row in figures.own_cells] == [
             *("met", "met", "unread", "partial", "unreported", "convened", "silent", "silent")
         ]
-        assert found.counts.model_dump() == {
+        assert figures.counts.model_dump() == {
             "cells": 8,
             "met": 2,
             "bodies_missing": 0,
@@ -120,18 +120,18 @@ def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
             "petitions": {"roads": 1, "water": 1},
             "petitions_open": 2,
         }
-        assert (found.earlier[0].month, found.earlier[0].attended) == ("2025-02", 10)
-        assert [one.month for one in found.earlier] == ["2025-02", "2025-01"], "paired in January"
-        assert earlier_months(conn, "A", MONTH, TODAY).months == found.earlier
-        assert figures_of(conn, "root").counts == found.counts
+        assert (figures.earlier[0].month, figures.earlier[0].attended) == ("2025-02", 10)
+        assert [row.month for row in figures.earlier] == ["2025-02", "2025-01"], "paired in January"
+        assert earlier_months(conn, "A", MONTH, TODAY).months == figures.earlier
+        assert figures_of(conn, "root").counts == figures.counts
         assert figures_of(conn, "B").cells == []
         assert_same_a_month_later(conn, "A", "root")
-        assert ABSENT not in found.model_dump_json()
+        assert ABSENT not in figures.model_dump_json()
 
         for figure in ("sound", "unchecked", "bad", "unmeasured"):
-            rows = [one for cell in behind(figure, found.cells) for one in cell.sessions]
-            assert len(rows) == getattr(found.counts, figure)
-        assert [one.cell_id for one in behind("not_met", found.cells)] == list("cdefgh")
+            rows = [row for cell in behind(figure, figures.cells) for row in cell.sessions]
+            assert len(rows) == getattr(figures.counts, figure)
+        assert [row.cell_id for row in behind("not_met", figures.cells)] == list("cdefgh")
         months.choose_topic(conn, first, "k0", "roads")
         assert figures_of(conn, "A").counts.petitions == {"roads": 2}
         conn.execute(inbox.update().filter_by(session_id=first).values(number=10**6))
@@ -140,7 +140,7 @@ def test_every_cell_and_session_is_counted_as_what_is_known_of_it(conn_test):
     conn_test(check)
 
 
-def test_a_session_counts_where_its_cell_was_on_that_day(conn_test):
+def test_session_counts_for_committee_its_cell_belonged_to_then(conn_test):
     def check(conn: Connection) -> None:
         for cell in "abc":
             add_cell(conn, cell, "A")
@@ -156,14 +156,14 @@ def test_a_session_counts_where_its_cell_was_on_that_day(conn_test):
         assert figures_of(conn, "A", "2025-04").counts.cells == 0
         assert_same_a_month_later(conn, "A", "B", "root")
         shown = views.body_month(conn, "of A", "A", MONTH, TODAY)
-        assert [one.readable for one in shown.cells] == [["a-2025-03-14"]]
+        assert [row.readable for row in shown.cells] == [["a-2025-03-14"]]
         assert shown.above == []
 
     conn_test(check)
 
 
 @pytest.mark.parametrize(("successor", "of_b"), [("B", 1), ("", 0)])
-def test_a_body_that_ends_keeps_its_months_and_loses_no_session(conn_test, successor, of_b):
+def test_sessions_of_dissolved_body_stay_in_monthly_figures(conn_test, successor, of_b):
     def check(conn: Connection) -> None:
         add_body(conn, "base", "A", "base")
         add_cell(conn, "a", "base")
@@ -181,7 +181,7 @@ def test_a_body_that_ends_keeps_its_months_and_loses_no_session(conn_test, succe
     conn_test(check)
 
 
-def test_the_province_sees_urgent_bodies_first_and_reads_no_dossier(conn_test):
+def test_province_overview_sorts_by_urgency_without_dossier_access(conn_test):
     def check(conn: Connection) -> None:
         add_body(conn, "C", "root")
         for cell, body in zip("abc", "ABC", strict=True):
@@ -190,16 +190,16 @@ def test_the_province_sees_urgent_bodies_first_and_reads_no_dossier(conn_test):
         report(conn, "c", "2025-03-03", tone="bad")
 
         shown = views.body_month(conn, "above", "root", MONTH, TODAY)
-        assert [(one.id, one.owed_month) for one in shown.bodies] == [(one, MONTH) for one in "CBA"]
+        assert [(row.id, row.owed_month) for row in shown.bodies] == [(id_, MONTH) for id_ in "CBA"]
         (cell,) = views.cells_behind(conn, "above", "root", MONTH, TODAY, "bad")
         assert (cell.cell_id, len(cell.sessions), cell.readable) == ("c", 1, [])
-        assert [one.month for one in views.due_summaries(conn, "of A", TODAY)] == [MONTH]
+        assert [row.month for row in views.due_summaries(conn, "of A", TODAY)] == [MONTH]
         assert views.due_summaries(conn, "above", TODAY) == [], "nobody is above the province"
 
     conn_test(check)
 
 
-def test_a_late_report_or_a_backdated_move_outdates_a_signed_summary(conn_test):
+def test_late_report_or_backdated_move_outdates_signed_summary(conn_test):
     def check(conn: Connection) -> None:
         for cell in "abc":
             add_cell(conn, cell, "A")
@@ -222,7 +222,7 @@ def test_a_late_report_or_a_backdated_move_outdates_a_signed_summary(conn_test):
     conn_test(check)
 
 
-def test_files_say_unknown_and_keep_names_as_text(conn_test):
+def test_summary_exports_mark_unknown_figures_and_escape_names(conn_test):
     def check(conn: Connection) -> None:
         add_cell(conn, "a", "A", name="=1+1 <b>")
         report(conn, "a", "2025-03-03", None, None)
@@ -249,9 +249,9 @@ def test_files_say_unknown_and_keep_names_as_text(conn_test):
         ("Yêu cầu xử lý trách nhiệm về lũy tre", "other", ()),
     ],
 )
-def test_a_petition_has_the_topic_of_most_of_its_keywords(text, topic, words):
+def test_petition_topic_is_chosen_by_keyword_majority(text, topic, words):
     assert classify(text) == (topic, words)
 
 
-def test_every_keyword_can_be_found():
+def test_every_keyword_classifies_to_its_own_topic():
     assert all(classify(word)[0] == topic for word, topic in keywords().items())

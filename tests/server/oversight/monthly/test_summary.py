@@ -1,4 +1,4 @@
-"""The month's summary is drafted, signed, and sent to the body above, between real servers."""
+"""Drafting and signing a monthly summary, and sending it to the higher committee."""
 
 import io
 import json
@@ -50,7 +50,7 @@ def code(answer: Any) -> str:
     return answer.json()["code"]
 
 
-async def test_only_what_the_officer_saw_is_signed_and_the_parent_has_it(committee: Installation):
+async def test_only_reviewed_summary_draft_is_signed_and_shared_upward(committee: Installation):
     write, root = committee.services.database.write, committee.services.keys.installation_id
     await write(add_body, "base", root, "base")
     await write(two_cells, "base")
@@ -100,7 +100,7 @@ async def test_only_what_the_officer_saw_is_signed_and_the_parent_has_it(committ
     assert code(await above.get(f"{path}.pdf")) == "issued_missing"
 
 
-async def test_a_cell_that_a_colleague_follows_is_summed_but_not_listed(committee: Installation):
+async def test_other_officers_cell_is_counted_but_its_sessions_hidden(committee: Installation):
     write, root = committee.services.database.write, committee.services.keys.installation_id
     await write(two_cells)
     officer, other = await officer_of(committee), await officer_of(committee)
@@ -113,7 +113,7 @@ async def test_a_cell_that_a_colleague_follows_is_summed_but_not_listed(committe
 
     shown = ok(await officer.get(month_url(root)))
     assert shown["counts"]["attended"] == 17
-    assert [(one["sessions"], one["withheld"]) for one in shown["cells"]] == [([], 0), ([], 1)]
+    assert [(row["sessions"], row["withheld"]) for row in shown["cells"]] == [([], 0), ([], 1)]
     assert ok(await officer.get(f"{month_url(root)}/figures/roads"))["cells"] == []
     topics = "/api/officer/sessions/a-2025-03-03/topics"
     assert (await officer.get(topics)).status_code == 403
@@ -123,7 +123,7 @@ async def test_a_cell_that_a_colleague_follows_is_summed_but_not_listed(committe
     assert len(ok(await other.get(f"{month_url(root)}/figures/land"))["cells"]) == 1
 
 
-async def test_a_summary_goes_to_the_province_and_its_correction_follows(
+async def test_monthly_summary_and_its_correction_reach_province(
     committee: Installation, province: Installation
 ):
     database, own = committee.services.database, committee.services.keys.installation_id
@@ -144,9 +144,9 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
         "arrived",
         arrived["summaries"][0]["received_at"],
     )
-    assert [one["level"] for one in arrived["summaries"][0]["findings"]] == ["note"]
+    assert [row["level"] for row in arrived["summaries"][0]["findings"]] == ["note"]
     assert "chi bộ" not in arrived["summaries"][0]["findings"][0]["sentence"]
-    assert [(one["progress"], one["remote"]) for one in arrived["cells"]] == [
+    assert [(row["progress"], row["remote"]) for row in arrived["cells"]] == [
         ("silent", True),
         ("met", True),
     ]
@@ -155,7 +155,7 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
         (await above.get(f"{path}.{form}")).content for form in ("json", "pdf", "docx")
     ]
     assert ABSENT not in json.loads(sealed)["body"] + text_of(pdf)
-    assert any("17/20" in one.text for one in docx.Document(io.BytesIO(word)).paragraphs)
+    assert any("17/20" in para.text for para in docx.Document(io.BytesIO(word)).paragraphs)
     await refuses_forgeries(committee, province, sealed, pdf)
 
     me = ok(await officer.get("/api/me"))["account_id"]
@@ -168,13 +168,13 @@ async def test_a_summary_goes_to_the_province_and_its_correction_follows(
     await send_once(committee.services, "summary")
 
     both = ok(await above.get(month_url(commune)))["summaries"]
-    assert [(one["number"], one["version"]) for one in both] == [("01-BC/ĐU", 2), ("01-BC/ĐU", 1)]
+    assert [(row["number"], row["version"]) for row in both] == [("01-BC/ĐU", 2), ("01-BC/ĐU", 1)]
     assert (await above.get(f"{path}.pdf")).content == pdf
     draft = ok(await above.get(f"{top}/draft"))
     sheet = (await above.get(f"{top}/draft/{draft['sha256']}.xlsx")).content
     sums = sheet_of(sheet, "Tổng hợp")[0]
     assert (sums["Báo cáo số"], sums["Đã họp và báo cáo"], sums["Có mặt"]) == ("01-BC/TU", 2, 37)
-    assert [one["Chi bộ"] for one in sheet_of(sheet, "Buổi họp")] == ["Chi bộ a", "Chi bộ b"]
+    assert [row["Chi bộ"] for row in sheet_of(sheet, "Buổi họp")] == ["Chi bộ a", "Chi bộ b"]
 
 
 async def refuses_forgeries(lower: Installation, upper: Installation, sealed: bytes, pdf: bytes):
@@ -189,19 +189,19 @@ async def refuses_forgeries(lower: Installation, upper: Installation, sealed: by
 
     first, again = ok(await post(nothing)), ok(await post(nothing))
     assert first["received_at"] == again["received_at"]
-    assert code(await post(lambda one: one.update(body_id="another"))) == "summary_of_another"
+    assert code(await post(lambda data: data.update(body_id="another"))) == "summary_of_another"
     for refused in (
         await post(nothing, key=PrivateKey.generate()),
-        await post(lambda one: one["figures"]["counts"].update(met=2)),
-        await post(lambda one: one.update(month="2025-02")),
-        await post(lambda one: one.update(signer="Người Khác")),
+        await post(lambda data: data["figures"]["counts"].update(met=2)),
+        await post(lambda data: data.update(month="2025-02")),
+        await post(lambda data: data.update(signer="Người Khác")),
         await signed_post(lower, upper, "/api/peer/summaries", sealed + b"\n" + pdf + b" "),
         await signed_post(lower, upper, "/api/peer/summaries", b"{}"),
     ):
         assert code(refused) == "summary_unusable"
 
 
-async def test_a_summary_waits_for_the_province_and_pages_that_differ_are_pointed_out(
+async def test_summary_delivery_is_retried_and_mismatched_pdf_is_flagged(
     committee: Installation, province: Installation
 ):
     own = committee.services.keys.installation_id
@@ -238,7 +238,7 @@ async def test_a_summary_waits_for_the_province_and_pages_that_differ_are_pointe
     assert "chưa đối chiếu được" in newest["findings"][-1]["sentence"]
 
 
-async def test_the_officers_own_program_signs_and_an_unknown_authority_is_named(
+async def test_externally_signed_summary_is_flagged_where_ca_is_unknown(
     committee: Installation, province: Installation, authorities
 ):
     authorities.trusted(committee.config.signing.trust_dir)

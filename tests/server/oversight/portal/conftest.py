@@ -1,4 +1,4 @@
-"""The two installations of the submission tests."""
+"""Fixtures: a paired cell installation and committee installation."""
 
 from tests.support.peers import cell_side, committee, pair
 

@@ -9,16 +9,19 @@ from tests.server.oversight.portal.room import Room
 
 
 def found(room: Room) -> list[Finding]:
-    """Each file of sound as large as speech is, and another one unless the test says so."""
+    """Returns the contradictions between a recording and its session's log.
+
+    By default each audio segment is distinct and has the size of real speech.
+    """
     log = read_log(log_as_jsonl(room.m.entries).split(b"\n")[:-1], Findings())
     session = session_timeline(log)
     assert session
-    for n, one in enumerate(room.records):
-        one.setdefault("file", f"segments/{n}.webm")
-        one.setdefault("sha256", str(n))
-        one.setdefault("bytes", 300_000)
+    for n, record in enumerate(room.records):
+        record.setdefault("file", f"segments/{n}.webm")
+        record.setdefault("sha256", str(n))
+        record.setdefault("bytes", 300_000)
     return list(find_contradictions(log, session, room.records))
 
 
 def sentences(room: Room, level: str = "unchecked") -> list[str]:
-    return [one.sentence for one in found(room) if one.level == level]
+    return [row.sentence for row in found(room) if row.level == level]

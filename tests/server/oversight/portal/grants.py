@@ -22,7 +22,7 @@ def ids(conn: Connection) -> dict[str, str]:
 
 
 async def standing(committee: Installation, assigned: str, grant: str) -> None:
-    """Who follows the cell, and how what the last officer asked for stands."""
+    """Sets which officer is assigned to the cell, and the newest officer's access grant."""
     today, now = datetime.now(VIETNAM).date(), datetime.now(UTC)
     async with await committee.officer("administrator") as administrator:
         first = ok(await administrator.get("/api/admin/followers"))["cells"][0]
@@ -38,8 +38,8 @@ async def standing(committee: Installation, assigned: str, grant: str) -> None:
         if grant == "none":
             return
         until = {"asked": None, "refused": None, "ended": today - timedelta(days=1)}
-        of = {"session": SESSION, "another session": "s0"}.get(grant, "")
-        values = {**cell, "id": "g1", "session_id": of, "account_id": me, "asked_at": now}
+        session = {"session": SESSION, "another session": "s0"}.get(grant, "")
+        values = {**cell, "id": "g1", "session_id": session, "account_id": me, "asked_at": now}
         decided = {"decided_at": now, "until": until.get(grant, today)}
         decided["ended_at"] = now if grant == "cut short" else None
         conn.execute(

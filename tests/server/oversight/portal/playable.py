@@ -10,14 +10,14 @@ from tests.support.reported import closed, delivered
 
 @pytest.fixture
 async def recorded(pair: Pair, media: dict[str, bytes]) -> Recorded:
-    """A reported session whose recording lies at the cell."""
+    """A reported session whose recording is stored at the cell."""
     m = await delivered(pair, closed(pair[0]))
     await pair[0].hold(m)
     assert m.state.waiting_at
     disk = SessionDisk(pair[0].config.recording_dir, SESSION, SESSION)
     disk.open()
-    made = Recorded(disk, m.state.waiting_at, media)
-    made.segment("TR_cam1", 0, "p01", "camera", 0)
-    made.segment("TR_mic1", 0, "p01", "microphone", 0.2)
+    recording = Recorded(disk, m.state.waiting_at, media)
+    recording.segment("TR_cam1", 0, "p01", "camera", 0)
+    recording.segment("TR_mic1", 0, "p01", "microphone", 0.2)
     disk.end(True)
-    return made
+    return recording

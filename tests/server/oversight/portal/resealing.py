@@ -10,23 +10,23 @@ Files = dict[str, bytes]
 
 
 def resealed(
-    package: ReportPackage, files: Files, key: PrivateKey, **told: object
+    package: ReportPackage, files: Files, key: PrivateKey, **fields: object
 ) -> ReportPackage:
-    """With other files, and a seal that fits them."""
+    """Returns the report package with files replaced and a matching new signature."""
     files = package.files | files
     listed = [
-        one | {"sha256": hashlib.sha256(files[one["name"]]).hexdigest()}
-        for one in package.manifest["files"]
+        file | {"sha256": hashlib.sha256(files[file["name"]]).hexdigest()}
+        for file in package.manifest["files"]
     ]
-    manifest = {**package.manifest, **told, "files": listed}
+    manifest = {**package.manifest, **fields, "files": listed}
     return ReportPackage(manifest, files, key.key_id, key.sign(manifest))
 
 
 def reworded(ending: str) -> Callable[[Files], Files]:
     def change(files: Files) -> Files:
-        said, instead = "Nhất trí.".encode(), "Giao đất cho ông A.".encode()
+        original, instead = "Nhất trí.".encode(), "Giao đất cho ông A.".encode()
         return {
-            name: data.replace(said, instead)
+            name: data.replace(original, instead)
             for name, data in files.items()
             if name.endswith(ending)
         }
