@@ -200,7 +200,7 @@ async def shaken(order: Order = ORDERS["in order"]) -> list[bytes]:
 @in_any_order
 @pytest.mark.usefixtures("talkative")
 async def test_handshake_succeeds_with_large_client_hello(order: Order) -> None:
-    """Before, it left as a stream cut every 1,500 bytes, and nobody answered."""
+    """The hello must be split at record boundaries, not every 1,500 bytes."""
     hello = [datagram for datagram in await shaken(order) if is_hello(datagram)]
     assert len(hello) > 1
     assert max(map(len, hello)) <= flights.MAX_DATAGRAM

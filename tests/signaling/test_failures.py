@@ -1,4 +1,4 @@
-"""A failed task is logged while somebody still holds it, and so is a failed signalling socket."""
+"""Tests that failures of background tasks and signalling sockets are logged."""
 
 import asyncio
 
@@ -13,7 +13,7 @@ from tests.support.media_engine import KEY, SECRET, token
 JOIN = "EgIKAA=="  # a wrapped JoinRequest with an empty ClientInfo
 
 
-async def test_only_an_unhandled_failure_of_a_task_is_logged(caplog):
+async def test_only_unhandled_task_failure_is_logged(caplog):
     async def fail(error: BaseException) -> None:
         raise error
 

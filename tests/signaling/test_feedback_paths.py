@@ -1,4 +1,4 @@
-"""Feedback read by native code and by Python: the same sums, and the same left in the log."""
+"""Tests that native code and Python process transport-wide feedback identically."""
 
 from __future__ import annotations
 
@@ -38,26 +38,28 @@ def _native(log: SendHistory) -> NativeFeedback:
     return reader
 
 
-def _bodies(chance: random.Random, log: SendHistory, count: int, offset: float) -> list[bytes]:
-    """What a receiver behind a bad line reports: losses, disorder, what came late, repeats."""
+def _feedback_payloads(
+    chance: random.Random, log: SendHistory, count: int, offset: float
+) -> list[bytes]:
+    """Returns feedback payloads with lost, reordered, late and repeated packets."""
     arrivals = Arrivals()
     first = log.counter[0] - count
     numbers = [n for n in range(first, first + count) if chance.random() > 0.2]
-    bodies: list[bytes] = []
+    payloads: list[bytes] = []
     for at, number in enumerate(numbers):
         arrivals.add(number & 0xFFFF, offset + at / 800 + chance.random() * chance.choice((0, 0.3)))
         if chance.random() < 0.05:
-            bodies += arrivals.feedback()
-    bodies += arrivals.feedback()
+            payloads += arrivals.feedback()
+    payloads += arrivals.feedback()
     late = Arrivals()
     for number in sorted(chance.sample(range(first, first + count), min(40, count))):
         late.add(number & 0xFFFF, offset + count / 800)
-    return [*bodies, *late.feedback(), *bodies[:1]]
+    return [*payloads, *late.feedback(), *payloads[:1]]
 
 
 @given(st.integers(), st.sampled_from((1 << 16, (1 << 16) - 50, 70_000)))
 @settings(max_examples=60, deadline=None)
-def test_both_find_the_same(seed: int, begin: int) -> None:
+def test_native_and_python_feedback_summaries_match(seed: int, begin: int) -> None:
     chance = random.Random(seed)
     count = chance.choice((1, 30, 700, SIZE, SIZE + 500))
     # Close to where times of arrival wrap, in some cases.
@@ -68,36 +70,36 @@ def test_both_find_the_same(seed: int, begin: int) -> None:
         python.repeated(begin + number & 0xFFFF)
         native.repeated(begin + number & 0xFFFF)
     latest = None
-    for body in _bodies(chance, python, count, offset):
+    for body in _feedback_payloads(chance, python, count, offset):
         expected = _by_python(python, body, latest)
-        found = reader.read(body, latest)
+        actual = reader.read(body, latest)
         assert expected is not None
-        assert found is not None
-        assert found[:4] == expected[:4]
-        assert found[4:8] == pytest.approx(expected[4:8], abs=1e-6)
+        assert actual is not None
+        assert actual[:4] == expected[:4]
+        assert actual[4:8] == pytest.approx(expected[4:8], abs=1e-6)
         assert native.sizes == python.sizes
         latest = expected.latest
 
 
 @given(st.binary(max_size=120))
 @settings(max_examples=400, deadline=None)
-def test_anything_may_come(body: bytes) -> None:
+def test_native_and_python_agree_on_random_feedback_bytes(body: bytes) -> None:
     chance = random.Random(1)
     python, native = (_log(random.Random(1), 1 << 16, 500) for _ in range(2))
     latest = chance.choice((None, 3.0))
-    found = _native(native).read(body, latest)
+    actual = _native(native).read(body, latest)
     expected = _by_python(python, body, latest)
-    if found is None:
+    if actual is None:
         assert expected is None or expected.jumped
         assert native.sizes == _log(random.Random(1), 1 << 16, 500).sizes
     else:
         assert expected is not None
         assert not expected.jumped
-        assert found[:4] == expected[:4]
+        assert actual[:4] == expected[:4]
         assert native.sizes == python.sizes
 
 
-def test_a_clock_that_jumps_is_left_to_python() -> None:
+def test_native_reader_leaves_clock_jump_to_python() -> None:
     python, native = (_log(random.Random(2), 1 << 16, 10) for _ in range(2))
     arrivals = Arrivals()
     for number in range(10):
@@ -111,7 +113,7 @@ def test_a_clock_that_jumps_is_left_to_python() -> None:
 
 
 @pytest.mark.usefixtures("native_library")
-def test_a_stable_link_costs_python_little_and_is_found_narrow_as_soon(monkeypatch) -> None:
+def test_native_feedback_saves_python_work_and_detects_congestion_equally(monkeypatch) -> None:
     read, found = {}, {}
     for path in "01":
         monkeypatch.setenv(media_path.SETTING, path)
@@ -127,7 +129,7 @@ def test_a_stable_link_costs_python_little_and_is_found_narrow_as_soon(monkeypat
 
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
-def test_a_stable_link_keeps_back_no_request_and_no_loss() -> None:
+def test_native_rtcp_filter_never_withholds_requests_or_loss_reports() -> None:
     chance, seen = random.Random(4), []
     transport = NativeTransport(media_path.media(), seen.append, seen.append, plain=True)
     transport.on_rtcp = lambda data, now: seen.append(data)

@@ -1,4 +1,4 @@
-"""How soon a newcomer sees the first picture, in virtual time with seeds: Downlink as it is."""
+"""Tests a new subscriber's time to the first video frame, in virtual time."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ SEEDS = range(20)
 def first_picture(
     seed: int, delay: float, loss: float, known: bool = True, time: float = 2.0
 ) -> Call:
-    """A call over that line; `known`: the handshake has told how long its way is."""
+    """Runs a simulated call's start. If `known`, the downlink knows the round trip time."""
     call = Call(seed, rtx=True)
     for line in (call.down, call.up):
         line.delay, line.loss = delay, loss
@@ -26,7 +26,7 @@ def seconds(call: Call) -> float:
     return call.picture().start + call.picture().layers[0][0] - call.start
 
 
-def test_on_a_long_lossy_link_the_first_picture_does_not_wait_for_repairs() -> None:
+def test_first_frame_on_slow_lossy_link_needs_no_retransmission() -> None:
     calls = [first_picture(seed, 0.15, 0.05) for seed in SEEDS]
     times = sorted(seconds(call) for call in calls)
     # One way, one keyframe request, and a copy in the next round of upkeep.
@@ -36,21 +36,21 @@ def test_on_a_long_lossy_link_the_first_picture_does_not_wait_for_repairs() -> N
 
 
 @pytest.mark.parametrize(("loss", "within"), [(0.0, 2.0), (0.05, 9.0)])
-def test_the_picture_grows_once_it_is_seen(loss: float, within: float) -> None:
+def test_video_starts_at_lowest_layer_and_upgrades(loss: float, within: float) -> None:
     for seed in SEEDS[:5]:
         call = first_picture(seed, 0.15, loss, time=within)
         assert call.picture().layers[0][1] == 0
         assert call.layer() == 2, call.picture().layers
 
 
-def test_a_short_link_shows_the_full_picture_at_once() -> None:
+def test_low_latency_link_starts_at_top_layer() -> None:
     call = first_picture(1, 0.02, 0.0)
     assert call.picture().layers[0][1] == 2
     assert seconds(call) < 0.2
     assert call.changes(0, 2) == 1
 
 
-def test_nothing_is_sent_twice_after_the_beginning() -> None:
+def test_packets_are_duplicated_only_at_startup() -> None:
     call = first_picture(1, 0.15, 0.0)
     down = call.downlink.get("TR_0")
     assert down is not None
@@ -64,7 +64,7 @@ def test_nothing_is_sent_twice_after_the_beginning() -> None:
 @pytest.mark.parametrize("round_trip", [0.0, 0.3])
 @pytest.mark.parametrize("wanted", [0, 1, 2])
 @pytest.mark.parametrize("periods", [(6, 7, 8), (8, 7, 6), (7, 7, 7)])
-def test_no_keyframe_of_a_camera_that_ignores_requests_is_missed(
+def test_periodic_keyframes_are_used_when_publisher_ignores_requests(
     periods: tuple[int, ...], wanted: int, round_trip: float
 ) -> None:
     call = Call(rtx=True)

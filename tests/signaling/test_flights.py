@@ -10,31 +10,31 @@ def record(content: int, kind: int = 0) -> bytes:
 
 
 @pytest.mark.parametrize("hello", [1, 2, 3])
-def test_hellos_wait_until_a_short_link_would_have_answered(hello: int) -> None:
+def test_dtls_hello_is_resent_only_after_delay(hello: int) -> None:
     times = flights.resend_delays(record(flights.HANDSHAKE, hello))
     assert min(times) >= 0.05
     assert not flights.finishes(record(flights.HANDSHAKE, hello))
 
 
 @pytest.mark.parametrize("last", [record(flights.CHANGE_CIPHER), record(flights.HANDSHAKE, 11)])
-def test_what_completes_the_keys_is_sent_twice_at_once(last: bytes) -> None:
+def test_final_handshake_flight_is_duplicated_immediately(last: bytes) -> None:
     assert flights.finishes(last)
     assert flights.resend_delays(last)[0] == 0.0
 
 
-def test_alerts_and_data_are_sent_once() -> None:
+def test_dtls_alerts_and_application_data_are_not_resent() -> None:
     for content in (21, flights.APPLICATION):
         assert flights.resend_delays(record(content)) == ()
     assert flights.resend_delays(bytes((flights.HANDSHAKE,)))  # cut short: no more than a copy
 
 
-def test_nothing_needs_a_copy_once_the_other_end_has_its_keys() -> None:
+def test_peers_cipher_change_or_data_ends_handshake_resends() -> None:
     assert flights.completes(record(flights.APPLICATION))
     assert flights.completes(record(flights.CHANGE_CIPHER))
     assert not flights.completes(record(flights.HANDSHAKE, 11))
 
 
-def test_a_long_flight_is_cut_between_records_only() -> None:
+def test_dtls_flight_is_split_only_at_record_boundaries() -> None:
     def sized(size: int) -> bytes:
         return record(flights.HANDSHAKE, 1)[:11] + size.to_bytes(2) + bytes(size)
 

@@ -1,4 +1,4 @@
-"""Media through the real port, encrypted, from a publisher's socket to its subscribers'."""
+"""Tests forwarding SRTP media from a publisher to subscribers over real sockets."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PICTURE = b"\x90\x80\x05\x00picture"
 
 
 class Hall:
-    """A publisher with one camera, and subscribers."""
+    """A real media port with one camera publisher, to which tests add subscribers."""
 
     def __init__(self, host: str) -> None:
         self.host = host
@@ -67,23 +67,23 @@ class Hall:
 
 @pytest.fixture(params=["127.0.0.1", "::1"])
 async def hall(request: pytest.FixtureRequest) -> AsyncIterator[Hall]:
-    made = Hall(request.param)
-    await made.arrive(made.publisher)
-    yield made
-    for participant in made.participants:
+    room = Hall(request.param)
+    await room.arrive(room.publisher)
+    yield room
+    for participant in room.participants:
         await participant.close()
-    made.mux.close()
+    room.mux.close()
 
 
 async def gathered(participant: Member, count: int) -> list[rtp.Packet]:
-    found: list[bytes] = []
+    received: list[bytes] = []
 
     def enough() -> bool:
-        found.extend(participant.received())
-        return len(found) >= count
+        received.extend(participant.received())
+        return len(received) >= count
 
     await until(enough, 20)
-    packets = [rtp.parse(data) for data in found]
+    packets = [rtp.parse(data) for data in received]
     return [packet for packet in packets if packet is not None]
 
 
@@ -106,7 +106,7 @@ async def test_every_subscriber_gets_every_packet(hall: Hall) -> None:
     assert hall.uplink.tracks == [hall.camera]
 
 
-async def test_a_lost_packet_is_sent_again_and_a_receiver_that_missed_it_accepts_it(
+async def test_retransmitted_srtp_packet_is_identical_and_decrypts(
     hall: Hall,
 ) -> None:
     participant, downlink = await hall.subscriber()
@@ -127,7 +127,7 @@ async def test_a_lost_packet_is_sent_again_and_a_receiver_that_missed_it_accepts
     assert packet.seq == 4
 
 
-async def test_forged_and_replayed_packets_are_counted_and_go_nowhere(hall: Hall) -> None:
+async def test_forged_and_replayed_packets_are_counted_and_dropped(hall: Hall) -> None:
     participant, _ = await hall.subscriber()
     hall.publish(1)
     await gathered(participant, 1)
@@ -142,7 +142,7 @@ async def test_forged_and_replayed_packets_are_counted_and_go_nowhere(hall: Hall
     assert not participant.received()
 
 
-async def test_a_subscriber_that_moves_is_followed_and_one_that_left_gets_nothing(
+async def test_media_follows_subscribers_new_address_and_stops_after_close(
     hall: Hall,
 ) -> None:
     participant, _ = await hall.subscriber()
@@ -165,7 +165,7 @@ async def test_a_subscriber_that_moves_is_followed_and_one_that_left_gets_nothin
     assert not participant.received()
 
 
-async def test_a_subscriber_on_tcp_gets_the_same(hall: Hall) -> None:
+async def test_tcp_subscriber_receives_all_packets(hall: Hall) -> None:
     server = TcpServer(hall.mux, time.monotonic)
     port = await server.bind(hall.host, 0)
     participant = Member(hall.mux, hall.host, hall.port)
@@ -198,7 +198,7 @@ async def test_a_subscriber_on_tcp_gets_the_same(hall: Hall) -> None:
     server.close()
 
 
-async def test_a_publisher_that_mutes_is_silent_at_once(hall: Hall) -> None:
+async def test_muting_stops_forwarding_immediately(hall: Hall) -> None:
     participant, _ = await hall.subscriber()
     hall.publish(5)
     await gathered(participant, 5)

@@ -1,4 +1,4 @@
-"""Seeded damage to everything a client can send: no crash, no hang, nothing that grows."""
+"""Fuzzes everything a client can send, expecting no crash, hang or memory growth."""
 
 from __future__ import annotations
 
@@ -53,26 +53,26 @@ SEEDS = (1, 2, 3)
 
 
 def damaged(data: bytes, chance: random.Random) -> bytes:
-    """The data with a few bytes flipped, cut out, repeated, or put in."""
-    found = bytearray(data)
+    """Returns the data with a few bytes flipped, removed, repeated or inserted."""
+    mutated = bytearray(data)
     for _ in range(chance.randrange(1, 6)):
-        at = chance.randrange(len(found) + 1)
+        at = chance.randrange(len(mutated) + 1)
         match chance.randrange(5):
-            case 0 if at < len(found):
-                found[at] ^= 1 << chance.randrange(8)
+            case 0 if at < len(mutated):
+                mutated[at] ^= 1 << chance.randrange(8)
             case 1:
-                del found[at : at + chance.randrange(1, 9)]
+                del mutated[at : at + chance.randrange(1, 9)]
             case 2:
-                found[at:at] = found[at : at + chance.randrange(1, 40)]
+                mutated[at:at] = mutated[at : at + chance.randrange(1, 40)]
             case 3:
-                found[at:at] = chance.randbytes(chance.randrange(1, 9))
+                mutated[at:at] = chance.randbytes(chance.randrange(1, 9))
             case _:
-                del found[at:]
-    return bytes(found)
+                del mutated[at:]
+    return bytes(mutated)
 
 
 def flipped(check: bytes, chance: random.Random) -> bytes:
-    """One bit changed in what the signature of a check covers."""
+    """Flips one bit in the signed part of a STUN check."""
     at = chance.randrange(20, 40)
     return check[:at] + bytes((check[at] ^ 1 << chance.randrange(8),)) + check[at + 1 :]
 
@@ -87,10 +87,10 @@ ADMIN = api.VideoGrants(room_list=True, room_create=True, room_admin=True, room=
 
 @pytest.fixture
 async def engine() -> AsyncIterator[Engine]:
-    made = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
-    await made.start()
-    yield made
-    await made.stop()
+    running = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
+    await running.start()
+    yield running
+    await running.stop()
 
 
 def joined(engine: Engine, identity: str, single: bool = False) -> Connection:
@@ -101,7 +101,7 @@ def joined(engine: Engine, identity: str, single: bool = False) -> Connection:
 
 
 def requests() -> list[SignalRequest]:
-    """One of each that has something in it to get wrong."""
+    """Returns one sample of each kind of signalling request that has fields to fuzz."""
     offer = SessionDescription(type="offer", sdp=OFFER, id=1)
     return [
         SignalRequest(offer=offer),
@@ -122,10 +122,9 @@ def requests() -> list[SignalRequest]:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_damaged_signalling_ends_its_sender_at_most(engine: Engine, seed: int) -> None:
-    """Protobuf and SDP: hundreds of damaged messages; the engine keeps nothing of them."""
+async def test_fuzzed_signalling_disconnects_only_its_sender(engine: Engine, seed: int) -> None:
     chance = random.Random(seed)
-    witness = joined(engine, "witness")
+    bystander = joined(engine, "witness")
     whole = [request.SerializeToString() for request in requests()]
     began = time.process_time()
     for _ in range(300):
@@ -138,15 +137,13 @@ async def test_damaged_signalling_ends_its_sender_at_most(engine: Engine, seed: 
                 break
     for runtime in engine.rooms.values():
         await runtime.tick(engine.clock())
-    assert engine.receive(witness, SignalRequest(ping=1).SerializeToString())
-    assert set(engine.rooms["r"].state.participants) <= {witness.sid, connection.sid}
+    assert engine.receive(bystander, SignalRequest(ping=1).SerializeToString())
+    assert set(engine.rooms["r"].state.participants) <= {bystander.sid, connection.sid}
     assert time.process_time() - began < 60  # a guard against a message that costs seconds
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_damaged_offers_of_a_real_browser_are_answered_or_refused(
-    engine: Engine, seed: int
-) -> None:
+async def test_fuzzed_sdp_offers_are_answered_or_refused(engine: Engine, seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(200):
         connection = joined(engine, "lan", single=True)
@@ -157,9 +154,7 @@ async def test_damaged_offers_of_a_real_browser_are_answered_or_refused(
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_damaged_data_packets_never_reach_anybody_with_a_false_name(
-    engine: Engine, seed: int
-) -> None:
+async def test_fuzzed_data_packets_cannot_spoof_sender_identity(engine: Engine, seed: int) -> None:
     chance = random.Random(seed)
     sender, other = joined(engine, "lan"), joined(engine, "minh")
     got: list[bytes] = []
@@ -177,7 +172,7 @@ async def test_damaged_data_packets_never_reach_anybody_with_a_false_name(
         assert delivered.user.participant_identity in ("", "lan")
 
 
-def bodies() -> Iterator[tuple[str, Message]]:
+def twirp_requests() -> Iterator[tuple[str, Message]]:
     for name, method in METHODS.items():
         message = method.request()
         for field in ("room", "name", "identity", "track_sid", "metadata"):
@@ -187,12 +182,12 @@ def bodies() -> Iterator[tuple[str, Message]]:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_damaged_twirp_calls_get_a_twirp_error_and_never_an_internal_one(seed: int) -> None:
+async def test_fuzzed_twirp_calls_cause_no_internal_error(seed: int) -> None:
     chance = random.Random(seed)
     transport = httpx.ASGITransport(create_app(MediaConfig(KEY, SECRET)))
     bearer = {"Authorization": f"Bearer {token(ADMIN)}"}
     async with httpx.AsyncClient(transport=transport, base_url="http://engine") as client:
-        for name, message in bodies():
+        for name, message in twirp_requests():
             forms = {
                 "application/protobuf": message.SerializeToString() or b"\x0a\x01r",
                 "application/json": json_format.MessageToJson(message).encode(),
@@ -242,7 +237,7 @@ def wrong_tokens() -> dict[str, str]:
 
 
 @pytest.mark.parametrize("kind", wrong_tokens())
-async def test_a_wrong_token_gets_nothing_anywhere(kind: str) -> None:
+async def test_invalid_token_is_refused_by_every_endpoint(kind: str) -> None:
     app = create_app(MediaConfig(KEY, SECRET))
     wrong = wrong_tokens()[kind]
     async with httpx.AsyncClient(
@@ -251,7 +246,7 @@ async def test_a_wrong_token_gets_nothing_anywhere(kind: str) -> None:
         for path in ("/rtc/validate", "/rtc/v1/validate"):
             answer = await client.get(path, params={"access_token": wrong})
             assert answer.status_code == 401
-        for name, message in bodies():
+        for name, message in twirp_requests():
             answer = await client.post(
                 f"/twirp/livekit.RoomService/{name}",
                 content=message.SerializeToString(),
@@ -261,13 +256,13 @@ async def test_a_wrong_token_gets_nothing_anywhere(kind: str) -> None:
     assert not app.state.engine.rooms
 
 
-async def test_grants_for_one_room_open_no_other() -> None:
+async def test_grants_for_one_room_do_not_apply_to_another() -> None:
     app = create_app(MediaConfig(KEY, SECRET))
     foreign = token(api.VideoGrants(room_admin=True, room_join=True, room="elsewhere"))
     async with httpx.AsyncClient(
         transport=httpx.ASGITransport(app), base_url="http://engine"
     ) as client:
-        for name, message in bodies():
+        for name, message in twirp_requests():
             answer = await client.post(
                 f"/twirp/livekit.RoomService/{name}",
                 content=message.SerializeToString(),
@@ -278,8 +273,7 @@ async def test_grants_for_one_room_open_no_other() -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_damaged_dtls_records_neither_crash_nor_queue_up(seed: int) -> None:
-    """Between the records of a handshake, and afterwards between media."""
+async def test_fuzzed_dtls_records_do_not_disturb_connection(seed: int) -> None:
     chance = random.Random(seed)
 
     def meddle(wire: Wire) -> Callable[[bytes], bool]:
@@ -320,8 +314,8 @@ async def test_damaged_dtls_records_neither_crash_nor_queue_up(seed: int) -> Non
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_damaged_rtp_and_rtcp_leave_the_tables_small(seed: int) -> None:
-    """From a client inside: its packets are authentic, but make no sense."""
+def test_fuzzed_rtp_and_rtcp_keep_state_bounded(seed: int) -> None:
+    """The packets come from an authenticated client, but their content is nonsense."""
     chance = random.Random(seed)
     uplink = Uplink(1, lambda data: None)
     video = UpTrack("TR_v", "video", "vp8", "", 90000, ["q", "h", "f"])
@@ -349,8 +343,8 @@ def test_damaged_rtp_and_rtcp_leave_the_tables_small(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_a_flood_of_strangers_costs_little_time_and_no_memory(seed: int) -> None:
-    """What a stranger's datagram costs, measured beside the check of a client that belongs here."""
+async def test_unauthenticated_udp_flood_costs_little_cpu_and_no_memory(seed: int) -> None:
+    """Compares the cost of a forged datagram with that of a valid ICE check."""
     chance = random.Random(seed)
     mux = Mux(time.monotonic)
     port = mux.bind("127.0.0.1", 0)
@@ -371,7 +365,7 @@ async def test_a_flood_of_strangers_costs_little_time_and_no_memory(seed: int) -
     ]
 
     async def cost(datagrams: list[bytes], rounds: int) -> float:
-        """Seconds of CPU per datagram, sending included."""
+        """Sends the datagrams and returns the CPU seconds per datagram, sending included."""
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sock:
             sock.bind(("127.0.0.1", 0))
             began = time.process_time()
@@ -397,7 +391,7 @@ async def test_a_flood_of_strangers_costs_little_time_and_no_memory(seed: int) -
     mux.close()
 
 
-async def test_strangers_on_tcp_wait_in_a_short_queue_and_are_closed() -> None:
+async def test_unauthenticated_tcp_connections_are_limited_and_closed() -> None:
     mux = Mux(time.monotonic)
     server = TcpServer(mux, time.monotonic)
     port = await server.bind("127.0.0.1", 0)

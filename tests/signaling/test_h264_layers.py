@@ -1,4 +1,4 @@
-"""H.264 through the forwarding path: a real decoder gets a clean picture at each layer change."""
+"""Tests that forwarded H.264 decodes without errors across layer switches."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ FU = 1000  # bytes of a NAL unit above which it is sent in fragments
 
 
 def encoded(width: int, height: int, frames: int) -> list[list[bytes]]:
-    """NAL units of each access unit of a moving picture; a keyframe every fifth frame."""
+    """Encodes H.264 test video with a keyframe every fifth frame; returns each frame's NALs."""
     encoder = av.CodecContext.create("libx264", "w")
     encoder.width, encoder.height, encoder.pix_fmt = width, height, "yuv420p"
     encoder.time_base = Fraction(1, 10)
@@ -36,7 +36,7 @@ def encoded(width: int, height: int, frames: int) -> list[list[bytes]]:
 
 
 def payloads(units: list[bytes]) -> Iterator[bytes]:
-    """RFC 6184 payloads as Chromium sends them: parameter sets in a STAP-A, slices in FU-As."""
+    """Packetises NAL units as Chromium does: parameter sets in a STAP-A, slices in FU-As."""
     small = [unit for unit in units if unit[0] & 31 in (7, 8)]
     if small:
         yield b"\x78" + b"".join(len(unit).to_bytes(2, "big") + unit for unit in small)
@@ -53,7 +53,7 @@ def payloads(units: list[bytes]) -> Iterator[bytes]:
 
 
 def decoded_sizes(packets: list[rtp.Packet]) -> list[tuple[int, int]]:
-    """Sizes of the pictures a decoder makes of the packets; it raises for what is broken."""
+    """Decodes H.264 RTP packets and returns each frame's size. Raises on a decoding error."""
     decoder = av.CodecContext.create("h264", "r")
     decoder.options = {"err_detect": "explode"}
     sizes, stream = [], b""
@@ -79,7 +79,7 @@ def decoded_sizes(packets: list[rtp.Packet]) -> list[tuple[int, int]]:
     return sizes
 
 
-def test_the_decoder_gets_each_layer_from_its_parameter_sets_on() -> None:
+def test_h264_layer_switches_at_keyframes_decode_cleanly() -> None:
     fmtp = "packetization-mode=1;profile-level-id=42e01f"
     track = UpTrack("TR_1", "video", "h264", fmtp, 90000, ["q", "h"])
     sizes = {0: (160, 90), 1: (320, 180)}
@@ -106,7 +106,7 @@ def test_the_decoder_gets_each_layer_from_its_parameter_sets_on() -> None:
     sent = [packet for data in wire if (packet := rtp.parse(data)) is not None]
     numbers = [packet.seq for packet in sent]
     assert numbers == list(range(numbers[0], numbers[0] + len(numbers)))
-    found = decoded_sizes(sent)
+    decoded = decoded_sizes(sent)
     # Each change comes at the first keyframe (every fifth frame) after it was asked for. On the way
     # up the small picture of that moment has gone out before the large one came.
-    assert found == [sizes[0]] * 21 + [sizes[1]] * 15 + [sizes[0]] * 16 + [sizes[1]] * 10
+    assert decoded == [sizes[0]] * 21 + [sizes[1]] * 15 + [sizes[0]] * 16 + [sizes[1]] * 10

@@ -79,7 +79,7 @@ async def closed(socket: ClientConnection, seconds: float = PATIENCE) -> None:
             pass
 
 
-async def test_the_first_message_is_join_and_a_ping_is_answered(url: str) -> None:
+async def test_socket_starts_with_join_and_answers_ping(url: str) -> None:
     async with await join(url, "lan") as socket:
         first = SignalResponse.FromString(bytes(await socket.recv(decode=False)))
         assert first.join.participant.identity == "lan"
@@ -88,7 +88,7 @@ async def test_the_first_message_is_join_and_a_ping_is_answered(url: str) -> Non
 
 
 @pytest.mark.parametrize("path", ["/rtc", "/rtc/v1"])
-async def test_without_a_token_there_is_no_socket(url: str, path: str) -> None:
+async def test_socket_without_valid_token_is_refused(url: str, path: str) -> None:
     for query in ("", "?access_token=nonsense"):
         with pytest.raises(InvalidStatus) as caught:
             await connect(url + path + query)
@@ -101,7 +101,7 @@ async def test_an_unreadable_join_request_is_refused(url: str) -> None:
     assert caught.value.response.status_code == 400
 
 
-async def test_a_resume_of_somebody_unknown_is_told_to_start_over(url: str) -> None:
+async def test_resume_of_unknown_participant_is_told_to_reconnect(url: str) -> None:
     query = f"access_token={token()}&reconnect=1&sid=PA_gone"
     async with connect(f"{url}/rtc?{query}") as socket:
         first = SignalResponse.FromString(bytes(await socket.recv(decode=False)))
@@ -109,29 +109,29 @@ async def test_a_resume_of_somebody_unknown_is_told_to_start_over(url: str) -> N
         await closed(socket)
 
 
-async def test_bytes_that_are_no_message_end_the_connection_of_their_sender_only(
+async def test_malformed_message_disconnects_only_its_sender(
     url: str,
 ) -> None:
-    async with await join(url, "minh") as witness, await join(url, "lan") as socket:
+    async with await join(url, "minh") as bystander, await join(url, "lan") as socket:
         await socket.send(b"\xff\xff\xff\xff")
         await closed(socket)
-        await witness.send(SignalRequest(ping=1).SerializeToString())
-        await hear(witness, "pong")
+        await bystander.send(SignalRequest(ping=1).SerializeToString())
+        await hear(bystander, "pong")
 
 
-async def test_a_bad_offer_ends_the_connection_of_its_sender_only(url: str) -> None:
-    async with await join(url, "minh") as witness:
+async def test_invalid_offer_disconnects_only_its_sender(url: str) -> None:
+    async with await join(url, "minh") as bystander:
         for text in ("", "v=0", "m=audio 9 X 0\na=mid:0", "m=" + "x" * 1000, "a=mid:0\n" * 999):
             async with await join(url, "lan") as socket:
                 offer = SignalRequest(offer=SessionDescription(type="offer", sdp=text))
                 await socket.send(offer.SerializeToString())
                 await closed(socket)
-        await witness.send(SignalRequest(ping=1).SerializeToString())
-        await hear(witness, "pong")
+        await bystander.send(SignalRequest(ping=1).SerializeToString())
+        await hear(bystander, "pong")
 
 
 def costly(repeated: str) -> str:
-    """An offer of half a megabyte in which each line costs as much as all before it."""
+    """Returns a 500 KB SDP offer that a naive parser would need quadratic time for."""
     types = " ".join(map(str, range(20_000)))
     head = f"m=audio 9 X {types}\na=mid:0\n"
     lines = [repeated.format(n) for n in range(60_000)]
@@ -139,17 +139,17 @@ def costly(repeated: str) -> str:
 
 
 @pytest.mark.parametrize("line", ["a=rtcp-fb:* x\n", "a=ssrc:{} c\n", "a=fmtp:* y\n"])
-async def test_an_offer_made_to_be_costly_keeps_nobody_waiting(url: str, line: str) -> None:
-    """All rooms share the engine's turn: what one offer takes, every member waits for."""
-    async with await join(url, "minh") as witness, await join(url, "lan") as socket:
+async def test_pathological_sdp_offer_does_not_stall_other_clients(url: str, line: str) -> None:
+    """All rooms share one event loop, so a slow offer would delay every member."""
+    async with await join(url, "minh") as bystander, await join(url, "lan") as socket:
         offer = SessionDescription(type="offer", sdp=costly(line))
         await socket.send(SignalRequest(offer=offer).SerializeToString())
         await closed(socket, SOON)
-        await witness.send(SignalRequest(ping=1).SerializeToString())
-        await hear(witness, "pong", SOON)
+        await bystander.send(SignalRequest(ping=1).SerializeToString())
+        await hear(bystander, "pong", SOON)
 
 
-async def test_a_flood_of_messages_ends_the_connection(url: str) -> None:
+async def test_message_flood_closes_connection(url: str) -> None:
     async with await join(url, "lan") as socket:
         message = SignalRequest(mute=MuteTrackRequest(sid="TR_x", muted=True)).SerializeToString()
         with contextlib.suppress(ConnectionClosed):
@@ -204,8 +204,6 @@ requests = st.one_of(
 )
 @given(messages=st.lists(requests, max_size=12))
 def test_any_messages_leave_the_engine_standing(messages: list[SignalRequest | bytes]) -> None:
-    """Straight into the engine, without a socket: no exception may come out of it."""
-
     async def run() -> None:
         engine = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
         await engine.start()
@@ -224,7 +222,7 @@ def test_any_messages_leave_the_engine_standing(messages: list[SignalRequest | b
     asyncio.run(run())
 
 
-async def test_noise_at_the_media_ports_changes_nothing(url: str) -> None:
+async def test_random_udp_datagrams_do_not_disturb_clients(url: str) -> None:
     chance = random.Random(1)
     async with await join(url, "lan") as socket:
         join_message = await hear(socket, "join")
@@ -245,9 +243,7 @@ async def test_noise_at_the_media_ports_changes_nothing(url: str) -> None:
         assert join_message.join.room.name == "r"
 
 
-async def test_a_connection_that_asks_for_nothing_is_given_up(
-    monkeypatch: pytest.MonkeyPatch, url: str
-) -> None:
+async def test_idle_http_connection_times_out(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
     monkeypatch.setattr(LimitedConnection, "header_timeout", 0.3)
     port = int(url.rpartition(":")[2])
     async with asyncio.timeout(PATIENCE), connect(f"{url}/rtc?access_token={token()}") as socket:
@@ -260,22 +256,22 @@ async def test_a_connection_that_asks_for_nothing_is_given_up(
         await hear(socket, "pong")
 
 
-def test_the_server_is_configured_to_log_nothing_about_requests() -> None:
+def test_access_log_is_disabled() -> None:
     config = server(MediaConfig(KEY, SECRET, port=0, udp_port=0, tcp_port=0)).config
     assert isinstance(config, uvicorn.Config)
     assert config.access_log is False
 
 
 @pytest.mark.parametrize("first", ["add_track", "offer"])
-async def test_a_track_is_published_whichever_of_its_two_messages_comes_first(
+async def test_track_publishes_with_offer_and_add_track_in_either_order(
     url: str, first: str
 ) -> None:
     add = SignalRequest(add_track=AddTrackRequest(cid="mic", type=TrackType.AUDIO))
     offer = SignalRequest(offer=SessionDescription(type="offer", sdp=OFFER))
-    async with await join(url, "minh") as witness, await join(url, "lan") as socket:
+    async with await join(url, "minh") as observer, await join(url, "lan") as socket:
         for message in (add, offer) if first == "add_track" else (offer, add):
             await socket.send(message.SerializeToString())
-        update = await hear(witness, "update")
+        update = await hear(observer, "update")
         (info,) = update.update.participants
         assert info.identity == "lan"
         assert [track.mime_type for track in info.tracks] == ["audio/opus"]

@@ -1,4 +1,4 @@
-"""A port that gets more than is read loses video, and no audio."""
+"""Tests that an overloaded media port drops video packets and keeps audio."""
 
 import socket
 
@@ -13,7 +13,7 @@ CLOCK, HANDSHAKE = rtcp.sender_report(1, 2, 3, 4, 5), b"\x16" + bytes(900)
 ROUNDS = 400
 
 
-async def test_a_port_that_gets_twice_what_is_read_keeps_all_audio(
+async def test_overloaded_port_drops_video_and_keeps_audio(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("CHIBO_MEDIA_NATIVE", "0")

@@ -1,5 +1,4 @@
-"""Whoever leaves takes everything along: after many comings and goings the engine holds no more
-objects of its transports, tracks and rings than before."""
+"""Tests that the engine frees its objects for participants who have left."""
 
 from __future__ import annotations
 
@@ -42,7 +41,7 @@ TURNS = 6
 
 
 class Hearer(QuietHandler):
-    """Notes from whom packets came."""
+    """A client handler that records which participants' packets arrived."""
 
     def __init__(self) -> None:
         self.heard: set[str] = set()
@@ -52,7 +51,7 @@ class Hearer(QuietHandler):
 
 
 def picture() -> Asset:
-    """Ten pictures a second, each a keyframe by its first bits; nobody here decodes them."""
+    """Returns a dummy 10 fps video whose frames look like keyframes but do not decode."""
     frames = tuple(Frame(n * 9000, True, 0, bytes(900)) for n in range(10))
     return Asset("video", 90_000, 90_000, 320, 180, frames)
 
@@ -64,24 +63,24 @@ def sound() -> Asset:
 
 @contextlib.asynccontextmanager
 async def engine() -> AsyncIterator[Server]:
-    made = server(MediaConfig(KEY, SECRET, port=0, udp_port=0, tcp_port=0))
-    serving = asyncio.create_task(made.serve())
-    await until(lambda: made.started, 30)
+    running = server(MediaConfig(KEY, SECRET, port=0, udp_port=0, tcp_port=0))
+    serving = asyncio.create_task(running.serve())
+    await until(lambda: running.started, 30)
     try:
-        yield made
+        yield running
     finally:
-        made.should_exit = True
+        running.should_exit = True
         await serving
 
 
-def client(made: Server, identity: str, handler: Hearer) -> HeadlessClient:
-    port = made.servers[0].sockets[0].getsockname()[1]
+def client(running: Server, identity: str, handler: Hearer) -> HeadlessClient:
+    port = running.servers[0].sockets[0].getsockname()[1]
     grants = api.VideoGrants(room_join=True, room="r")
     token = api.AccessToken(KEY, SECRET).with_identity(identity).with_grants(grants).to_jwt()
-    found = HeadlessClient(f"ws://127.0.0.1:{port}", token, handler)
-    found.publish_video(picture())
-    found.publish_audio(sound())
-    return found
+    headless = HeadlessClient(f"ws://127.0.0.1:{port}", token, handler)
+    headless.publish_video(picture())
+    headless.publish_audio(sound())
+    return headless
 
 
 def held(collect: bool = True) -> Counter[str]:
@@ -90,44 +89,44 @@ def held(collect: bool = True) -> Counter[str]:
     return Counter(type(thing).__name__ for thing in gc.get_objects() if type(thing) in KINDS)
 
 
-async def come_and_go(made: Server, steady: Hearer) -> None:
+async def come_and_go(running: Server, steady: Hearer) -> None:
     hearer = Hearer()
-    guest = client(made, "guest", hearer)
+    guest = client(running, "guest", hearer)
     await guest.start()
     await until(lambda: "steady" in hearer.heard and "guest" in steady.heard, 30)
     await guest.stop()
     steady.heard.clear()
 
 
-async def test_nothing_of_those_who_left_is_kept(media_path: str) -> None:
-    async with engine() as made:
+async def test_departed_participants_leak_no_objects(media_path: str) -> None:
+    async with engine() as running:
         hearer = Hearer()
-        steady = client(made, "steady", hearer)
+        steady = client(running, "steady", hearer)
         await steady.start()
-        await come_and_go(made, hearer)  # what is made once and kept is made now
+        await come_and_go(running, hearer)  # what is made once and kept is made now
         await until(lambda: held()["Connection"] == 1, 30)
         before = held()
         assert before["UpTrack"] == 2, before
         for _ in range(TURNS):
-            await come_and_go(made, hearer)
+            await come_and_go(running, hearer)
         with contextlib.suppress(TimeoutError):
             await until(lambda: held() == before, 30)
         assert held() == before
         await steady.stop()
 
 
-async def test_what_left_is_swept_away_soon(
+async def test_engine_collects_garbage_soon_after_departure(
     media_path: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """By itself, long before Python would look for it."""
+    """Python's automatic garbage collection is disabled here."""
     monkeypatch.setattr(engine_module, "GC_DELAY", 1.0)
-    async with engine() as made:
+    async with engine() as running:
         hearer = Hearer()
-        steady = client(made, "steady", hearer)
+        steady = client(running, "steady", hearer)
         await steady.start()
         gc.disable()
         try:
-            await come_and_go(made, hearer)
+            await come_and_go(running, hearer)
             await until(lambda: held(collect=False)["Connection"] == 1, 30)
         finally:
             gc.enable()

@@ -16,7 +16,7 @@ TICK = 0.05
 
 
 class Machine:
-    """Behind for as long as more is asked of it than it can do."""
+    """Feeds a load shedder with a simulated processing lag, in virtual time."""
 
     def __init__(self) -> None:
         self.shedder = LoadShedder()
@@ -30,14 +30,14 @@ class Machine:
         return seen
 
 
-def test_a_moment_of_waiting_takes_nothing_away() -> None:
+def test_brief_lag_sheds_no_video() -> None:
     machine = Machine()
     for _ in range(20):
         machine.run(0.05, 0.1)
         assert set(machine.run(1, 0.005)) == {ShedLevel.NONE}
 
 
-def test_pictures_are_shed_in_steps_and_all_are_back_ten_seconds_after_a_burst() -> None:
+def test_video_is_shed_in_steps_and_restored_within_ten_seconds() -> None:
     machine = Machine()
     seen = machine.run(5, 0.2)
     assert [step for step in ShedLevel if step in seen] == list(ShedLevel)
@@ -45,15 +45,15 @@ def test_pictures_are_shed_in_steps_and_all_are_back_ten_seconds_after_a_burst()
     assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
 
 
-def test_a_port_about_to_run_over_leaves_no_time_for_steps_but_one_stall_is_none() -> None:
+def test_severe_lag_sheds_fully_but_single_stall_does_not() -> None:
     machine = Machine()
     assert machine.run(TICK, 3.0) + machine.run(TICK, 0.002) == [ShedLevel.NONE] * 2
     assert machine.run(2 * TICK, 0.6)[-1] == ShedLevel.LOW_LAYER_ONLY
     assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
 
 
-def test_what_is_too_much_again_and_again_is_tried_ever_more_seldom() -> None:
-    """A picture that changes its size all the time is worse than a small one."""
+def test_recurring_overload_backs_off_restoring_video() -> None:
+    """Video that keeps changing resolution is worse than low resolution."""
     machine = Machine()
     changes = 0
     for _ in range(240 * 20):
@@ -64,8 +64,8 @@ def test_what_is_too_much_again_and_again_is_tried_ever_more_seldom() -> None:
     assert changes <= 16
 
 
-def test_a_full_machine_is_where_it_was_ten_seconds_after_a_burst() -> None:
-    """However often more than that has been tried in vain."""
+def test_busy_machine_returns_to_previous_shed_level_after_burst() -> None:
+    """Earlier failed attempts to shed less must not delay that return."""
     machine = Machine()
     for _ in range(100 * 20):
         machine.run(TICK, 0.002 if machine.shedder.shed_level else 0.1)
@@ -73,11 +73,11 @@ def test_a_full_machine_is_where_it_was_ten_seconds_after_a_burst() -> None:
     assert machine.run(10, 0.002)[-1] == ShedLevel.SMALL_LISTENERS
 
 
-def test_recordings_stay_large_while_the_machine_is_only_late() -> None:
+def test_moderate_lag_keeps_recording_resolution() -> None:
     assert Machine().run(60, 0.1)[-1] == ShedLevel.SPEAKERS_ONLY
 
 
-def test_and_grow_again_on_one_that_stays_a_little_late() -> None:
+def test_recording_resolution_recovers_despite_slight_lag() -> None:
     machine = Machine()
     machine.run(2 * TICK, 0.6)
     assert machine.run(6, 0.04)[-1] == ShedLevel.SPEAKERS_ONLY
@@ -85,7 +85,7 @@ def test_and_grow_again_on_one_that_stays_a_little_late() -> None:
     assert set(machine.run(60, 0.04)) == {ShedLevel.SPEAKERS_ONLY}
 
 
-def test_a_bad_hour_is_not_held_against_the_next_burst() -> None:
+def test_shedding_backoff_resets_after_calm_period() -> None:
     machine = Machine()
     for _ in range(300 * 20):
         machine.run(TICK, 0.002 if machine.shedder.shed_level == ShedLevel.LOW_LAYER_ONLY else 0.2)
@@ -94,7 +94,7 @@ def test_a_bad_hour_is_not_held_against_the_next_burst() -> None:
     assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
 
 
-def test_rooms_are_shed_together_and_grow_in_turn_while_there_is_time() -> None:
+def test_rooms_are_shed_together_and_restored_one_by_one() -> None:
     machine = Machine()
 
     def small() -> int:
@@ -114,7 +114,7 @@ def test_rooms_are_shed_together_and_grow_in_turn_while_there_is_time() -> None:
     assert small() == 0
 
 
-def test_feedback_that_we_left_unread_is_no_dead_link() -> None:
+def test_local_delay_in_reading_feedback_is_not_link_failure() -> None:
     line = BandwidthEstimator()
     line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
     line.note_local_delay(4.0)
@@ -124,7 +124,7 @@ def test_feedback_that_we_left_unread_is_no_dead_link() -> None:
     assert line.budget == 0
 
 
-def test_nor_is_its_answer_awaited_afterwards() -> None:
+def test_feedback_for_packets_before_local_delay_is_not_awaited() -> None:
     line = BandwidthEstimator()
     line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
     line.tick(300, 1.5)
@@ -134,7 +134,7 @@ def test_nor_is_its_answer_awaited_afterwards() -> None:
 
 
 class Viewer:
-    """One member who sees two cameras of three layers, of whom the first one speaks."""
+    """A fake subscriber to two three-layer cameras and audio; camera "a" is the speaker's."""
 
     def __init__(self, recorder: bool = False) -> None:
         self.now = 10.0
@@ -153,7 +153,7 @@ class Viewer:
         self.seq = 0
 
     def shown(self, shed_level: ShedLevel) -> dict[str, int | None]:
-        """The layer of each stream a second after so much had to give way."""
+        """Runs at that shed level for a moment and returns the layer forwarded for each track."""
         for _ in range(30):
             self.now += TICK
             self.seq += 1
@@ -167,16 +167,16 @@ class Viewer:
                 track.update(self.now)
             self.downlink.set_load(shed_level, True, self.now)
             self.downlink.tick(self.now)
-        found = {}
+        layers = {}
         for sid in "abs":
             down = self.downlink.get(sid)
             assert down is not None
-            found[sid] = down.current.index if down.current else None
-        return found
+            layers[sid] = down.current.index if down.current else None
+        return layers
 
 
 @pytest.mark.usefixtures("media_path")
-def test_who_speaks_is_seen_longest_and_always_heard() -> None:
+def test_shedding_reduces_speakers_video_last_and_never_audio() -> None:
     viewer = Viewer()
     assert viewer.shown(ShedLevel.NONE) == {"a": 1, "b": 1, "s": 0}
     assert viewer.shown(ShedLevel.SMALL_LISTENERS) == {"a": 1, "b": 0, "s": 0}
@@ -188,7 +188,7 @@ def test_who_speaks_is_seen_longest_and_always_heard() -> None:
 
 
 @pytest.mark.usefixtures("media_path")
-def test_a_shared_page_does_not_stand_still_while_others_talk_about_it() -> None:
+def test_shedding_does_not_pause_screen_share() -> None:
     viewer = Viewer()
     viewer.tracks[1].screen = True
     assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 0, "b": 0, "s": 0}
@@ -196,7 +196,7 @@ def test_a_shared_page_does_not_stand_still_while_others_talk_about_it() -> None
 
 
 @pytest.mark.usefixtures("media_path")
-def test_a_link_at_rest_follows_a_new_speaker_and_a_new_preference_at_once() -> None:
+def test_idle_downlink_reacts_at_once_to_new_speaker_or_preference() -> None:
     viewer = Viewer()
     downlink = viewer.downlink
     viewer.shown(ShedLevel.SPEAKERS_ONLY)
@@ -212,7 +212,7 @@ def test_a_link_at_rest_follows_a_new_speaker_and_a_new_preference_at_once() -> 
 
 @pytest.mark.parametrize("recorder", [True, False])
 @pytest.mark.usefixtures("media_path")
-def test_a_late_machine_repeats_sound_for_all_and_pictures_for_the_recorder(recorder: bool) -> None:
+def test_overload_retransmits_all_audio_but_only_recorders_video(recorder: bool) -> None:
     viewer = Viewer(recorder)
     viewer.shown(ShedLevel.SMALL_LISTENERS)
     for sid in "as":
@@ -223,7 +223,7 @@ def test_a_late_machine_repeats_sound_for_all_and_pictures_for_the_recorder(reco
 
 
 @pytest.mark.usefixtures("media_path")
-def test_the_recorder_is_shed_last_and_keeps_every_picture() -> None:
+def test_recorder_is_shed_last_and_keeps_every_video_track() -> None:
     viewer = Viewer(recorder=True)
     assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 1, "b": 1, "s": 0}
     assert viewer.shown(ShedLevel.LOW_LAYER_ONLY) == {"a": 0, "b": 0, "s": 0}

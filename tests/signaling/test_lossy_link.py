@@ -21,7 +21,7 @@ PUBLISHER, MEDIA_PT, RTX_PT = 10, 96, 97
 
 
 class World:
-    """Events in order of their time; nothing here reads a clock."""
+    """A virtual-time event queue with seeded packet loss."""
 
     def __init__(self, seed: int, loss: float) -> None:
         self.now = 0.0
@@ -35,7 +35,7 @@ class World:
         heapq.heappush(self._events, (self.now + delay, self._count, action))
 
     def carry(self, action: Callable[[], None]) -> None:
-        """One datagram over a lossy line."""
+        """Delivers a datagram after the link's delay, unless it is randomly lost."""
         if self.chance.random() >= self.loss:
             self.after(DELAY, action)
 
@@ -47,7 +47,7 @@ class World:
 
 
 class Link:
-    """A camera of 100 packets a second, our engine, one viewer that repairs as browsers do."""
+    """A simulated publisher, our engine and a subscriber that sends NACKs as browsers do."""
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -121,7 +121,7 @@ class Link:
 
 
 @pytest.mark.parametrize(("loss", "allowed"), [(0.0, 0), (0.03, 0.001), (0.1, 0.005), (0.3, 0.06)])
-def test_loss_is_repaired_in_both_directions(loss: float, allowed: float) -> None:
+def test_retransmission_repairs_loss_on_uplink_and_downlink(loss: float, allowed: float) -> None:
     world = World(seed=5, loss=loss)
     line = Link(world)
     # The repair stream is announced, as browsers do for a camera without layers.
@@ -137,7 +137,7 @@ def test_loss_is_repaired_in_both_directions(loss: float, allowed: float) -> Non
     assert line.feedback_bytes < 30 * 20_000
 
 
-def test_an_outage_ends_with_a_picture_within_a_second() -> None:
+def test_video_resumes_within_second_after_outage() -> None:
     world = World(seed=2, loss=0.0)
     line = Link(world)
     line.start()

@@ -1,4 +1,4 @@
-"""The Python path and the native path, fed the same: every byte that leaves must be the same."""
+"""Tests that Python and native forwarding produce identical bytes from the same input."""
 
 from __future__ import annotations
 
@@ -16,12 +16,11 @@ from tests.signaling.forwarding_rig import PATHS, Camera, Engine
 
 
 def ran(path: str, seed: int, steps: int = 400) -> Engine:
-    """A stretch of a call, the same for the same seed: loss, reordering, repeats, repair, padding,
-    changes of layer, restarts of the sender, muting, retransmission."""
+    """Plays a seeded random call with loss, reordering, layer switches and muting."""
     chance = random.Random(seed)
     engine = Engine(path)
     cameras = [Camera(chance, 10 + index, rid) for index, rid in enumerate("qhf")]
-    held: list[bytes] = []
+    delayed: list[bytes] = []
     audio_seq, cc, now = 65_000, 0, 10.0
     pacer = Pacer()
     for step in range(steps):
@@ -47,15 +46,15 @@ def ran(path: str, seed: int, steps: int = 400) -> Engine:
             if fate < 0.05:
                 continue
             if fate < 0.09:
-                held.append(data)
+                delayed.append(data)
                 continue
             engine.feed(data, now)
             if fate < 0.11:
                 engine.feed(data, now)
             if fate < 0.13:
                 engine.feed(chance.randbytes(chance.randrange(80)), now)
-            if held and fate > 0.9:
-                engine.feed(as_repair(chance, held.pop(0)), now)
+            if delayed and fate > 0.9:
+                engine.feed(as_repair(chance, delayed.pop(0)), now)
         for down in engine.downs:
             if (clock := down.take_report(now)) is not None:
                 engine.out.append((-1, clock))
@@ -85,7 +84,7 @@ def ran(path: str, seed: int, steps: int = 400) -> Engine:
 
 
 def as_repair(chance: random.Random, data: bytes) -> bytes:
-    """A late packet: as it was, or wrapped as the sender's retransmission."""
+    """Returns a late packet either unchanged or wrapped as an RTX retransmission."""
     packet = rtp.parse(data)
     if chance.random() < 0.5 or packet is None or packet.payload_type != 96:
         return data
@@ -98,7 +97,7 @@ def as_repair(chance: random.Random, data: bytes) -> bytes:
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
 @pytest.mark.parametrize("seed", range(6))
-def test_both_paths_send_the_same_bytes(seed: int) -> None:
+def test_python_and_native_forwarding_send_identical_bytes(seed: int) -> None:
     python, native, ingest = (ran(path, seed) for path in PATHS)
     assert len(python.out) > 2000
     expected = python.figures(99.0)
@@ -112,7 +111,7 @@ def test_both_paths_send_the_same_bytes(seed: int) -> None:
 
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
-def test_no_number_is_ever_used_for_two_texts() -> None:
+def test_sequence_number_is_never_reused_for_different_content() -> None:
     """An AEAD cipher would give its key away; header extensions count as text."""
     for seed in range(6, 9):
         for path in PATHS:
@@ -126,7 +125,7 @@ def test_no_number_is_ever_used_for_two_texts() -> None:
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
 @pytest.mark.parametrize("seed", range(4))
-def test_a_batch_reaches_each_taker_as_if_its_packets_had_come_one_by_one(seed: int) -> None:
+def test_batched_receive_forwards_same_packets_as_single_receive(seed: int) -> None:
     python, native = Engine("python"), Engine("ingest")
     assert native.native is not None
     port = NativePort(native.native.media)
@@ -153,8 +152,8 @@ def test_a_batch_reaches_each_taker_as_if_its_packets_had_come_one_by_one(seed: 
 
 
 def bursts(chance: random.Random) -> list[list[bytes]]:
-    """Whole pictures and sound of one publisher in order, now and then an empty packet."""
-    camera, found, audio_seq = Camera(chance, 10, "q"), [], 65_000
+    """Returns bursts of one publisher's video and audio packets, in order."""
+    camera, batches, audio_seq = Camera(chance, 10, "q"), [], 65_000
     for burst in range(120):
         packets: list[bytes] = []
         for step in range(chance.randrange(1, 4)):
@@ -163,14 +162,16 @@ def bursts(chance: random.Random) -> list[list[bytes]]:
                 audio = rtp.Packet(111, 0, audio_seq & 0xFFFF, audio_seq * 960, 900, {}, b"o" * 40)
                 packets.append(rtp.build(audio))
                 audio_seq += 1
-        found.append(packets)
-    return found
+        batches.append(packets)
+    return batches
 
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
 @settings(max_examples=120)
 @given(st.lists(st.binary(max_size=120), min_size=1, max_size=8), st.integers(0, 2**32))
-def test_hostile_packets_are_read_alike(noise: list[bytes], seed: int) -> None:
+def test_python_and_native_forwarding_treat_malformed_packets_alike(
+    noise: list[bytes], seed: int
+) -> None:
     """Anything a publisher may send inside its encryption, in a stream that is forwarded."""
     chance = random.Random(seed)
     sent = []

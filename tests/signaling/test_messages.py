@@ -18,7 +18,7 @@ def wrapped(body: bytes, compressed: bool) -> str:
 
 
 @pytest.mark.parametrize("compressed", [True, False])
-def test_a_join_request_brings_the_first_offer(compressed: bool) -> None:
+def test_join_request_carries_initial_offer(compressed: bool) -> None:
     request = JoinRequest(publisher_offer=SessionDescription(type="offer", sdp="v=0", id=3))
     request.connection_settings.auto_subscribe = True
     query = {"join_request": wrapped(request.SerializeToString(), compressed)}
@@ -30,7 +30,7 @@ def test_a_join_request_brings_the_first_offer(compressed: bool) -> None:
     assert parameters.offer.id == 3
 
 
-def test_dual_mode_has_plain_parameters() -> None:
+def test_dual_connection_mode_reads_plain_query_parameters() -> None:
     query = {"auto_subscribe": "0", "reconnect": "1", "sid": "PA_x"}
     parameters = join_parameters(query, single=False)
     assert not parameters.single
@@ -53,12 +53,12 @@ def test_dual_mode_has_plain_parameters() -> None:
         ).decode(),
     ],
 )
-def test_a_join_request_that_makes_no_sense_is_malformed(text: str) -> None:
+def test_invalid_join_request_raises_malformed_message(text: str) -> None:
     with pytest.raises(MalformedMessage):
         join_parameters({"join_request": text}, single=True)
 
 
-def test_signal_bytes_that_are_no_message_are_malformed() -> None:
+def test_undecodable_signal_bytes_raise_malformed_message() -> None:
     with pytest.raises(MalformedMessage):
         decode(b"\xff\xff\xff\xff")
 
@@ -80,5 +80,5 @@ def test_ids_carry_the_prefix_that_clients_check() -> None:
         ("", False),
     ],
 )
-def test_only_browsers_known_to_take_gcm_are_offered_nothing_else(agent: str, known: bool) -> None:
+def test_only_recent_chrome_is_known_to_support_gcm(agent: str, known: bool) -> None:
     assert replace(join_parameters({}, single=True), agent=agent).knows_gcm is known

@@ -1,4 +1,4 @@
-"""The engine's metrics tell who is in session when: they are not for whoever reaches the port."""
+"""Tests access to the engine's metrics, which reveal who is in session and when."""
 
 import socket
 
@@ -36,20 +36,20 @@ GUARDED = MediaConfig(api_key="key", api_secret=SECRET, metrics_token=TOKEN)
         (OPEN, {"authorization": f"Bearer {worker_key(GUARDED)}x"}, "", False),
     ],
 )
-def test_who_may_read_them(
+def test_metrics_need_token_or_direct_loopback_request(
     config: MediaConfig, headers: dict[str, str], address: str, allowed: bool
 ) -> None:
     assert may_read_metrics(config, headers, address) is allowed
 
 
-def test_the_token_is_a_setting_and_is_never_printed() -> None:
+def test_metrics_token_is_configurable_and_hidden_in_repr() -> None:
     env = {"LIVEKIT_API_KEY": "key", "LIVEKIT_API_SECRET": SECRET, "CHIBO_METRICS_TOKEN": TOKEN}
     config = MediaConfig.from_env(env)
     assert config.metrics_token == TOKEN
     assert TOKEN not in repr(config)
 
 
-async def test_one_process_answers_this_machine_alone() -> None:
+async def test_single_process_engine_serves_metrics_to_loopback_only() -> None:
     app = create_app(OPEN)
     for address, status in (("127.0.0.1", 200), ("192.0.2.7", 401)):
         transport = httpx.ASGITransport(app, client=(address, 50000))
@@ -60,7 +60,7 @@ async def test_one_process_answers_this_machine_alone() -> None:
 
 
 @pytest.mark.parametrize("workers", ["1", "2"])
-def test_with_a_token_only_its_bearer_reads_them(workers: str) -> None:
+def test_configured_metrics_token_is_required_even_on_loopback(workers: str) -> None:
     with running_engine(CHIBO_METRICS_TOKEN=TOKEN, CHIBO_MEDIA_WORKERS=workers) as engine:
         assert httpx.get(engine.http + "/metrics").status_code == 401
         token = {"Authorization": f"Bearer {TOKEN}"}
@@ -69,8 +69,8 @@ def test_with_a_token_only_its_bearer_reads_them(workers: str) -> None:
         assert "chibo_media_rooms" in page.text
 
 
-def test_many_workers_answer_this_machine_alone() -> None:
-    """A request that comes by another of this machine's addresses is a stranger's."""
+def test_multi_worker_engine_serves_metrics_to_loopback_only() -> None:
+    """A request to this machine's network address counts as coming from outside."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         probe.connect(("192.0.2.1", 9))  # nothing is sent
         outward = probe.getsockname()[0]
