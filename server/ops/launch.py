@@ -368,12 +368,10 @@ def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
     public = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
     if public and not is_here(public):
         full["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
-    addresses = [
-        word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()
-    ]
+    ips = [word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()]
     everywhere = full.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
-    if addresses and everywhere and not any(is_local(address) for address in addresses):
-        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*addresses, local_address()])
+    if ips and everywhere and not any(is_local(address) for address in ips):
+        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*ips, local_address()])
     return full
 
 

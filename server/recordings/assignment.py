@@ -8,7 +8,7 @@ from server.store.database import Connection, Database
 
 LEASE_SECONDS = 10  # seconds; a dead recorder's sessions wait so long
 RENEW_MARGIN = 5  # seconds before the end
-NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the process id
+NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
 async def assign_sessions(

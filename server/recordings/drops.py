@@ -91,7 +91,7 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 def late_speech_deadline(
     timeline: Timeline, state: State, lost: Iterable[TimelineMark]
 ) -> datetime | None:
-    """Returns the deadline for uploading lost speech; None before the end or if none may be."""
+    """Returns the upload deadline for lost speech, if the session ended and any may be sent."""
     sendable = (not _follows_mute(state, gap.person, timeline.start_ms + gap.at_ms) for gap in lost)
     if state.ended_at is None or not any(sendable):
         return None

@@ -21,13 +21,13 @@ FIRST_YEAR = 2000
 
 async def show_year(call: Call) -> DuesYear:
     return await call.services.database.read(
-        _year, call.actor, call.path["cell_id"], _requested_year(call)
+        _year, call.actor, call.path["cell_id"], _path_year(call)
     )
 
 
 async def record(call: Call[DuesBody]) -> DuesYear:
     """Saves dues changes atomically. Two leaders conflict only on the same member and month."""
-    cell_id, year = call.path["cell_id"], _requested_year(call)
+    cell_id, year = call.path["cell_id"], _path_year(call)
     return await call.services.database.write(_record, call.actor, cell_id, year, call.body)
 
 
@@ -38,7 +38,7 @@ async def show_reading(call: Call) -> DuesReading:
     )
 
 
-def _requested_year(call: Call) -> int:
+def _path_year(call: Call) -> int:
     """Parses the year in the URL path, which may be `now`."""
     last = call.actor.today.year + 1
     if call.path["year"] == "now":

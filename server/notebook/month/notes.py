@@ -57,13 +57,11 @@ def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> 
 
     Applies only to a cell that has closed a session on this installation.
     """
-    current = schedule.month_number(now)
+    month = schedule.month_number(now)
     met_here = any(session.stage == "closed" for session in sessions)
-    if not met_here or shown <= current or schedule.monthly_session(sessions, current):
+    if not met_here or shown <= month or schedule.monthly_session(sessions, month):
         return []
-    return [
-        _note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(current):%m/%Y}")
-    ]
+    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(month):%m/%Y}")]
 
 
 def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:

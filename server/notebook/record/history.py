@@ -47,10 +47,8 @@ def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecisio
             if matter is None:
                 continue
             for person, verdict in zip(matter.names, event.verdicts, strict=False):
-                member_id, _ = people.get((row.session_id, person), ("", ""))
-                if member_id == member.id and (
-                    title := decision_title(matter, verdict, member.name)
-                ):
+                id_, _ = people.get((row.session_id, person), ("", ""))
+                if id_ == member.id and (title := decision_title(matter, verdict, member.name)):
                     classed = matter.purpose is Purpose.CLASSIFY
                     decision = RecordDecision(
                         kind="classification" if classed else "discipline",

@@ -60,7 +60,7 @@ def _remove_key_parts(copy: sqlite3.Connection) -> None:
 
 
 def schema_version_of(copy: Path) -> str:
-    """Returns a database copy's schema version. Raises BackupFailed if it is damaged or alien."""
+    """Returns a database copy's schema version. Raises BackupFailed if damaged or not ours."""
     try:
         if copy.name == POSTGRES:
             arguments = ["--file=-", "--data-only", "--table=alembic_version", str(copy)]

@@ -1,8 +1,4 @@
-"""Passphrase encryption of the keys in a backup.
-
-The passphrase is kept on paper and typed again years later, in another editor on
-another keyboard. So only its letters count, not their encoding in the file.
-"""
+"""Passphrase encryption of the keys in a backup."""
 
 from contextlib import suppress
 from pathlib import Path
@@ -31,7 +27,10 @@ def decrypt_keys(sealed: bytes, file: Path) -> bytes:
 
 
 def _spellings(file: Path) -> list[str]:
-    """Returns the passphrase variants to try: normalised first, then those of older releases."""
+    """Returns the passphrase variants to try: normalised first, then those of older releases.
+
+    It is kept on paper and retyped years later in another editor, so its encoding must not matter.
+    """
     try:
         text = decode_text(file.read_bytes(), file)
     except BadSettings as error:

@@ -1,4 +1,4 @@
-"""Receives and lists the health of the installations that report here."""
+"""HTTP handlers for the health of the installations that report here."""
 
 from server.base.model import Done
 from server.federation.protocol.health import HealthReport

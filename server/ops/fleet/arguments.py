@@ -16,13 +16,9 @@ def add_actions(pair: argparse.ArgumentParser, common: argparse.ArgumentParser) 
 
     body = "mã số hoặc tên của đảng bộ"
     code = add("code", "tạo mã ghép; giữa hai cấp ủy, bên tạo mã là cấp trên")
-    target = code.add_mutually_exclusive_group()
-    target.add_argument(
-        "--body", action="append", metavar="ĐẢNG_BỘ", help=f"{body}; dùng nhiều lần"
-    )
-    target.add_argument(
-        "--all", action="store_true", help="mỗi đảng bộ trực thuộc chưa ghép một mã"
-    )
+    scope = code.add_mutually_exclusive_group()
+    scope.add_argument("--body", action="append", metavar="ĐẢNG_BỘ", help=f"{body}; dùng nhiều lần")
+    scope.add_argument("--all", action="store_true", help="mỗi đảng bộ trực thuộc chưa ghép một mã")
     code.add_argument(
         "--hours",
         type=_hours,
@@ -37,9 +33,9 @@ def add_actions(pair: argparse.ArgumentParser, common: argparse.ArgumentParser) 
     confirm.add_argument("fingerprints", nargs="*", metavar="MÃ_ĐỐI_CHIẾU")
     confirm.add_argument("--file", type=Path, metavar="TỆP", help="mỗi dòng một mã đối chiếu")
     for action in (join, confirm):
-        target = action.add_mutually_exclusive_group()
-        target.add_argument("--body", metavar="ĐẢNG_BỘ", help=f"ghép cho đảng bộ này: {body}")
-        target.add_argument(
+        scope = action.add_mutually_exclusive_group()
+        scope.add_argument("--body", metavar="ĐẢNG_BỘ", help=f"ghép cho đảng bộ này: {body}")
+        scope.add_argument(
             "--all", action="store_true", help="ở máy của chi bộ: mọi chi bộ báo cáo lên cấp ủy này"
         )
         action.add_argument(

@@ -212,10 +212,8 @@ def _peer_rows(conn: Connection, actor: Actor, only: Sequence[str] | None) -> li
 
 async def _show_health(services: CoreServices, as_json: bool) -> int:
     fleet = (await services.database.read(fleet_health, services.clock(), {})).installations
-    _print(
-        [peer.model_dump(mode="json") if as_json else _in_words(peer) for peer in fleet], as_json
-    )
-    return 0 if all(peer.state == "good" for peer in fleet) else NEEDS_ATTENTION
+    _print([row.model_dump(mode="json") if as_json else _in_words(row) for row in fleet], as_json)
+    return 0 if all(row.state == "good" for row in fleet) else NEEDS_ATTENTION
 
 
 def _in_words(peer: PeerHealth) -> Row:

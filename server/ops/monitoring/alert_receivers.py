@@ -38,14 +38,14 @@ class AlertReceiver(Protocol):
 
 
 def receivers(config: Config) -> list[AlertReceiver]:
-    configured: list[AlertReceiver] = []
+    targets: list[AlertReceiver] = []
     if config.upkeep.webhook:
-        configured.append(WebhookReceiver(config))
+        targets.append(WebhookReceiver(config))
     if config.mail:
-        configured += [
+        targets += [
             EmailReceiver(config, config.mail, address) for address in config.upkeep.mail_to
         ]
-    return configured
+    return targets
 
 
 def format_alert(

@@ -1,7 +1,4 @@
-"""Records which alert receivers could not be reached, and since when.
-
-The failure must then be reported elsewhere.
-"""
+"""Records which alert receivers could not be reached, so that an alarm can report it."""
 
 from collections.abc import Mapping
 from datetime import datetime

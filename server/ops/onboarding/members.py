@@ -211,7 +211,7 @@ class MemberPlan:
                 self._plan_leave(line.person.source, other, "transferred", "leave_for", line)
 
     def _left_the_party(self, account_id: str, listed: MemberRow | None) -> MemberRow | None:
-        """Finds a record of death or expulsion in the listed cell, or in any if now cell-less."""
+        """Finds a death or expulsion in the listed cell, or in any if the person has no cell."""
         others = [] if self._current(account_id) else self._directory.memberships(account_id)
         entries = filter(None, (listed, *others))
         return next((row for row in entries if row.left_reason in ("died", "expelled")), None)

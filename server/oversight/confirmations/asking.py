@@ -104,7 +104,7 @@ def _ask(
         stated, member_id = statement.model_dump(mode="json"), member_ids.get(person_id)
         if old and (old.statement, old.member_id) == (stated, member_id):
             continue
-        request = ConfirmationRow(
+        new = ConfirmationRow(
             id=old.id if old else services.new_id(),
             session_id=session_id,
             person_id=person_id,
@@ -114,13 +114,11 @@ def _ask(
             sampled=bool(old and old.sampled),
             expires_at=now + ANSWER_PERIOD,
         )
-        store.put(conn, request)
-        addresses = [
-            *contact_of(conn, request).addresses(direct.channels(services.config)).values()
-        ]
+        store.put(conn, new)
+        addresses = [*contact_of(conn, new).addresses(direct.channels(services.config)).values()]
         if _within_limits(queued, addresses):
             queued.update(addresses)
-            send_link(conn, services, request, now)
+            send_link(conn, services, new, now)
     _draw(conn, services, report)
     asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}

@@ -1,4 +1,4 @@
-"""Members' enrolled devices and verified contacts: which are valid, and which are in doubt.
+"""Members' enrolled devices and verified contacts: which are valid, and what they signed.
 
 Neither carries over a change of the member's name that only the cell asserts.
 """

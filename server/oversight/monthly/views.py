@@ -104,9 +104,9 @@ def _shown_cells(
 def _within_scope(row: MonthCell, scope: AccessScope) -> ShownCell:
     cell = row.peer_id, row.cell_id
     seen = [
-        held
-        for held in row.sessions
-        if scope.sees_figures(cell, held.session_id, midnight(held.day))
+        session
+        for session in row.sessions
+        if scope.sees_figures(cell, session.session_id, midnight(session.day))
     ]
     readable = [
         session.session_id

@@ -1,8 +1,4 @@
-"""Checks a session's carried-over tasks against those earlier reports left open. Pure.
-
-The cell's server writes them into the first log entry without proof, and they weigh
-most in the score.
-"""
+"""Checks a session's carried-over tasks against those earlier reports left open. Pure."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -34,7 +30,8 @@ def session_kind(log: Log) -> str:
 def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     """Reports carried-over tasks that were dropped, changed or invented since earlier logs.
 
-    Never as "broken": a session whose report has not come may have given or ended a task.
+    The cell lists them without proof, and they weigh most in the score. No finding is "broken",
+    because a session whose report has not come may have given or ended a task.
     """
     first, kind = log[0].data or {}, session_kind(log)
     if kind not in (*REGULAR, "committee", "group"):

@@ -1,8 +1,4 @@
-"""How the cell's clock differed from this committee's during a session. Pure.
-
-A countersignature bears our time, and the entry that holds it bears the cell's time a moment
-later. Arrival times alone would not do: they cannot tell a slow clock from a delay.
-"""
+"""How the cell's clock differed from this committee's during a session. Pure."""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -62,6 +58,10 @@ def measure_offsets(
     signed: Iterable[LoggedCountersignature],
     arrived: Mapping[int, datetime],
 ) -> ClockOffsets:
+    """Measures the cell's clock offset from the two times of each logged countersignature.
+
+    Arrival times alone could not tell a slow clock from a delay.
+    """
     offsets = [(sig.entry.seq, sig.received_at - sig.entry.time) for sig in signed]
     still = [pair for pair in _while_time_stood_still(log, arrived) if abs(pair[1]) <= SKEW]
     possible = sorted(pair for pair in (*offsets, *still) if abs(pair[1]) <= SKEW)

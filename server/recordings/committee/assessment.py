@@ -114,10 +114,8 @@ def segments_to_verify(
             return 3, max(arrivals.values()).timestamp()
         return 2 if arrivals else int(record["kind"] != "audio"), record["start_utc_ms"]
 
-    turns = sorted(
-        ((priority(record), record) for record in manifest.segments), key=lambda record: record[0]
-    )
-    return [pair for (rank, at), pair in turns if rank < 3 or at <= before.timestamp()]
+    turns = sorted(((priority(seg), seg) for seg in manifest.segments), key=lambda pair: pair[0])
+    return [segment for (rank, at), segment in turns if rank < 3 or at <= before.timestamp()]
 
 
 def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
@@ -211,9 +209,7 @@ def check_recording_evidence(
     certified = Findings()
     for certificate in received.destroyed:
         check_certificate(certificate, log, manifest.heads, received.seals, certified)
-    for (
-        finding
-    ) in certified.found:  # with all of it here, nothing is left that cannot be recomputed
+    for finding in certified.found:  # with a full copy, everything can be recomputed
         whole = finding.level == "erased" and _has_all_replicas(received, copy)
         yield replace(finding, level="note") if whole else finding
 

@@ -139,13 +139,11 @@ async def _want(
 
 
 def files_to_transfer(index: RecordingIndex, everything: bool) -> list[File]:
-    by_name = {
-        segment_basename(record): record for record in index.segments_to_transfer(everything)
-    }
+    by_name = {segment_basename(seg): seg for seg in index.segments_to_transfer(everything)}
     return [
-        File(name, record["sha256"], record["bytes"], turn)
-        for turn, (name, record) in enumerate(by_name.items())
-        if 0 < record["bytes"] <= MAX_FILE_BYTES
+        File(name, seg["sha256"], seg["bytes"], turn)
+        for turn, (name, seg) in enumerate(by_name.items())
+        if 0 < seg["bytes"] <= MAX_FILE_BYTES
     ]
 
 

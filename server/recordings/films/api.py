@@ -1,4 +1,4 @@
-"""HTTP handlers and the render queue for films, at the cell and at the committee."""
+"""HTTP handlers for films, shared by the cell's leaders and the committee's officers."""
 
 import json
 from functools import partial

@@ -158,10 +158,8 @@ class TranscriptionService:
             reason = str(error) if foreseen else type(error).__name__
             before = self._troubles.get((work, session), _Trouble())
             if before.reason != reason:
-                write_log = (
-                    log.info if reason == "ConnectError" else log.warning
-                )  # started together
-                write_log(
+                emit = log.info if reason == "ConnectError" else log.warning  # started together
+                emit(
                     "scribe_waits", job=work, session=session, reason=reason, exc_info=not foreseen
                 )
             self._troubles[work, session] = _Trouble(reason, time.monotonic(), before.times + 1)

@@ -1,7 +1,4 @@
-"""Which speech a recording lacks: the log's turns less what was recorded. Pure.
-
-Times are epoch milliseconds.
-"""
+"""Computes which speech a recording lacks. Pure."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -19,6 +16,8 @@ GAP_DELAY_MS = 1500  # the recorder writes a gap just after the second of media 
 
 @dataclass(frozen=True, slots=True)
 class Coverage:
+    """The log's speaking turns compared with what was recorded, in epoch milliseconds."""
+
     rule: PieceRule
     records: Mapping[str, Sequence[Record]]  # microphones' segments and gaps, by person
     pieces: Sequence[Piece]

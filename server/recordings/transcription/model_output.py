@@ -1,8 +1,4 @@
-"""Guardrails that validate a language model's untrusted output. Pure.
-
-The model may select and shorten, but never write. The displayed text is assembled here
-from syllables that were spoken and figures that were counted.
-"""
+"""Guardrails that validate a language model's untrusted output. Pure."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache

@@ -54,11 +54,9 @@ async def post_to_model_server(
 
 
 async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
-    addresses = await asyncio.get_running_loop().getaddrinfo(
-        url.host, None, type=socket.SOCK_STREAM
-    )
+    infos = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
     # Connect to the address that was checked: a second DNS lookup might return another.
-    to = url.copy_with(host=pick_private_address([str(info[4][0]) for info in addresses]))
+    to = url.copy_with(host=pick_private_address([str(info[4][0]) for info in infos]))
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:
         headers["authorization"] = f"Bearer {server.key}"
