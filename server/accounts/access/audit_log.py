@@ -33,7 +33,7 @@ DEDUPLICATION_SECONDS = (
 )  # seconds without an access, after which the same access is logged again
 READER_CHAIN_PREFIX = "by-"  # and an account: its own chain. No reported session has such an id.
 MAX_ATTEMPTS = 5  # others may write at the same time
-_last_access: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
+_sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
 _locks: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
 
 
@@ -108,12 +108,12 @@ async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
     key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
     async with _locks.setdefault(key, asyncio.Lock()):  # the first requests are concurrent
-        if now - _last_access.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
+        if now - _sittings.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
             await log_access(call, act, _nothing, **more)
-        _last_access[key] = now
-    _last_access.move_to_end(key)
-    while len(_last_access) > 5000:
-        _last_access.popitem(last=False)
+        _sittings[key] = now
+    _sittings.move_to_end(key)
+    while len(_sittings) > 5000:
+        _sittings.popitem(last=False)
 
 
 def _hash(line: AccessLineRow) -> str:
