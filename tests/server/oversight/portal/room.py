@@ -1,4 +1,4 @@
-"""A session with the recorder's statements, for the checks of coverage."""
+"""A simulated session and recorder, for testing whether a recording covers its session."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -18,7 +18,7 @@ from tests.support.meeting import Meeting, meeting
 
 
 class Room:
-    """A session and its recorder, which records whoever is told and says so every minute."""
+    """A simulated session whose recorder adds segments and logs a checkpoint every minute."""
 
     def __init__(self) -> None:
         self.m: Meeting = meeting().gather().open().roll_call().to_items()
@@ -56,13 +56,13 @@ class Room:
         return self
 
     def gap(self, begin: int, end: int, track: str = "", told: bool = True) -> None:
-        """Of the records' numbers; times are milliseconds since 1970."""
+        """Adds a recording gap (Unix milliseconds) to the manifest and, if `told`, to the log."""
         times = {"from_ms": begin, "to_ms": end, "reason": "recorder-restart"}
         self.records.append({"type": "gap", "track": track, "participant": "", **times})
-        number = sum(one["type"] == "gap" for one in self.records)
+        number = sum(record["type"] == "gap" for record in self.records)
         if told:
-            said = e.RecordingGap(number=number, track=track, participant="", **times)
-            self.m.append([said], e.RECORDER)
+            event = e.RecordingGap(number=number, track=track, participant="", **times)
+            self.m.append([event], e.RECORDER)
 
     def speaks(self, person: str, minutes: int, *heard: str) -> "Room":
         self.m.give(person, "ask-floor").give("p01", "give-floor", person=person)
@@ -103,4 +103,4 @@ class Room:
         return list(all_found())
 
     def told(self, level: str) -> str:
-        return " ".join(one.sentence for one in self.found() if one.level == level)
+        return " ".join(row.sentence for row in self.found() if row.level == level)

@@ -1,4 +1,4 @@
-"""The committee's verdict and the command give the same answers about one session."""
+"""The committee's online verdict and `chibo verify` agree about one session."""
 
 from pathlib import Path
 
@@ -9,7 +9,7 @@ from tests.support.recorded_report import recorded
 from tests.support.reported import delivered, get_verdict
 
 
-async def test_the_verdict_and_its_export_count_the_same_witnesses(pair: Pair, tmp_path: Path):
+async def test_online_and_offline_verdicts_count_same_witnesses(pair: Pair, tmp_path: Path):
     cell_side, committee = pair
     await delivered(pair, recorded(cell_side))
     online = (await get_verdict(committee))["answers"]
@@ -23,8 +23,8 @@ async def test_the_verdict_and_its_export_count_the_same_witnesses(pair: Pair, t
     assert online["witnesses"]["grounds"][0]["code"] == "far_too_short"
     assert offline.witnesses.headline == "Chưa xác nhận"
     presence = "1/6 người có hình, 2/6 có tiếng; mọi khóa máy chỉ do chi bộ chứng nhận."
-    assert presence in [one["sentence"] for one in online["witnesses"]["grounds"]]
-    assert presence in [one.sentence for one in offline.witnesses.grounds]
+    assert presence in [ground["sentence"] for ground in online["witnesses"]["grounds"]]
+    assert presence in [ground.sentence for ground in offline.witnesses.grounds]
     (vote,) = online["votes"]
     assert (vote["signed"], vote["unseen"]) == (offline.votes[0].signed, offline.votes[0].unseen)
     assert (vote["signed"], vote["unseen"], vote["stands_without_doubtful"]) == (3, 2, False)

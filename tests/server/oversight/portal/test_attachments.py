@@ -1,4 +1,4 @@
-"""Whoever has the cell's seal puts it under papers and logs that are not what happened."""
+"""Detecting false documents and logs that were signed with the cell's genuine key."""
 
 import json
 from collections.abc import Callable
@@ -50,7 +50,7 @@ def set_by_another_version(files: Files) -> Files:
 
 
 def emptied(files: Files) -> Files:
-    """The conclusion's line stays in the chain, without what it said."""
+    """Returns the log with the item conclusions' content erased and the hash chain intact."""
     rows = [json.loads(line) for line in files[LOG].splitlines()]
     gone = {"salt": "", "body": ""}
     rows = [row | gone if row["type"] == "item-finished" else row for row in rows]
@@ -68,21 +68,21 @@ def emptied(files: Files) -> Files:
         (lambda _: {}, "ok", "đúng như lập lại từ nhật ký"),
     ],
 )
-def test_papers_that_say_something_else_than_the_log_are_named(
+def test_report_documents_that_contradict_log_are_flagged(
     forge: Callable[[Files], Files], level: str, sentence: str
 ) -> None:
     key = PrivateKey.generate()
     package = build_signed_report(SESSION, with_conclusion().entries, key)
     package = resealed(package, forge(package.files), key)
-    found = list(
+    findings = list(
         check_documents_against_log(package, read_log(package.files[LOG].splitlines(), Findings()))
     )
-    assert {one.level for one in found} == {level}, found
-    assert sentence in found[0].sentence
+    assert {finding.level for finding in findings} == {level}, findings
+    assert sentence in findings[0].sentence
 
 
 @pytest.mark.parametrize(("law", "levels"), [(0, ["ok"]), (1, ["unchecked"] * 4)])
-def test_only_a_session_of_the_first_release_may_have_its_wording(
+def test_first_release_wording_is_accepted_only_for_its_sessions(
     law: int, levels: list[str]
 ) -> None:
     entries = with_conclusion(law).entries
@@ -90,12 +90,12 @@ def test_only_a_session_of_the_first_release_may_have_its_wording(
         manifest, files = report_contents(SESSION, entries)
     assert files["report.html"] != report_contents(SESSION, entries)[1]["report.html"]
     log = read_log(files[LOG].splitlines(), Findings())
-    found = check_documents_against_log(ReportPackage(manifest, files, "", ""), log)
-    assert [one.level for one in found] == levels
+    findings = check_documents_against_log(ReportPackage(manifest, files, "", ""), log)
+    assert [finding.level for finding in findings] == levels
 
 
-async def test_a_log_without_its_end_and_a_recording_whose_end_is_withheld(pair: Pair):
-    """All but the last line agrees with what came here in the session."""
+async def test_truncated_log_and_withheld_recording_end_are_flagged(pair: Pair):
+    """The report's log matches what the committee got live, except for the last entry."""
     cell_side, committee = pair
     m = recorded(cell_side)
     await cell_side.hold(m)
@@ -123,8 +123,7 @@ async def test_a_log_without_its_end_and_a_recording_whose_end_is_withheld(pair:
     assert "chỉ đối chiếu được với bản kê nhận lúc" in sentences(verdict, "note")
 
 
-async def test_a_file_that_was_away_is_asked_for_again(pair: Pair):
-    """A disk that was not there accuses nobody once it is back."""
+async def test_verdict_recovers_when_missing_recording_file_returns(pair: Pair):
     await held(pair)
     path = pair[0].config.recording_dir / SESSION / "segments/TR_mic4-00000.webm"
     data = path.read_bytes()
@@ -136,8 +135,8 @@ async def test_a_file_that_was_away_is_asked_for_again(pair: Pair):
 
 
 @pytest.mark.parametrize("said", ["Nhất trí.", "Tập trung thực hiện nghị quyết."])
-def test_a_conclusion_that_was_not_read_to_the_cell_is_named(said: str) -> None:
-    """The whole log is written anew, but for the minutes as they were read out."""
+def test_conclusion_missing_from_minutes_read_aloud_is_flagged(said: str) -> None:
+    """The whole log is rewritten, except for the minutes as they were read aloud."""
 
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type in ("item-finished", "concluded"):
@@ -148,5 +147,5 @@ def test_a_conclusion_that_was_not_read_to_the_cell_is_named(said: str) -> None:
         SESSION, forged(with_conclusion().entries, change), PrivateKey.generate()
     )
     log = read_log(package.files[LOG].split(b"\n")[:-1], Findings())
-    [found] = [one for one in check_documents_against_log(package, log) if one.level != "ok"]
-    assert "đã đọc trước chi bộ không có kết luận “Giao đất.”" in found.sentence
+    [finding] = [row for row in check_documents_against_log(package, log) if row.level != "ok"]
+    assert "đã đọc trước chi bộ không có kết luận “Giao đất.”" in finding.sentence

@@ -1,4 +1,4 @@
-"""The board: each cell once, the most urgent first, in plain states."""
+"""The officers' board: one tile per cell with its state, the most urgent first."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -60,9 +60,9 @@ def states(rows: list[BoardSession], now: datetime = NOW) -> dict[str, str]:
     return {tile.name: tile.state for tile in build_board("Đảng ủy", PEERS, rows, 2, now).tiles}
 
 
-def test_the_most_urgent_cells_come_first():
-    found = build_board("Đảng ủy xã Thử", PEERS, ROWS, 2, NOW)
-    assert [tile.state for tile in found.tiles] == [
+def test_board_sorts_cells_by_urgency():
+    board = build_board("Đảng ủy xã Thử", PEERS, ROWS, 2, NOW)
+    assert [tile.state for tile in board.tiles] == [
         "late",
         "returned",
         "in_session",
@@ -71,11 +71,11 @@ def test_the_most_urgent_cells_come_first():
         "idle",
         "idle",
     ]
-    assert (found.committee, found.month) == ("Đảng ủy xã Thử", "12/2026")
-    assert found.tiles[0].hours_late == 9
+    assert (board.committee, board.month) == ("Đảng ủy xã Thử", "12/2026")
+    assert board.tiles[0].hours_late == 9
 
 
-def test_a_running_session_shows_its_counts_while_it_is_heard_of():
+def test_board_shows_live_counts_only_with_recent_status():
     tile = build_board("", PEERS, ROWS, 2, NOW).tiles[2]
     assert (tile.present, tile.base, tile.needed, tile.item) == (16, 20, 11, "5. Nghị quyết")
     assert tile.arithmetic == "13/20, cần 11: thông qua"
@@ -84,7 +84,7 @@ def test_a_running_session_shows_its_counts_while_it_is_heard_of():
     assert (tile.state, tile.present, tile.recorder) == ("in_session", None, "")
 
 
-def test_a_session_is_late_only_after_the_days_that_the_rules_give():
+def test_board_marks_report_late_only_after_deadline():
     rows = [row(5, "closed", -2 * DAY, status=RUNNING)]
     assert states(rows)["Chi bộ 5"] == "due"
     assert states(rows, NOW + timedelta(seconds=1))["Chi bộ 5"] == "late"
@@ -92,13 +92,13 @@ def test_a_session_is_late_only_after_the_days_that_the_rules_give():
     assert states(never_opened)["Chi bộ 2"] == "late"
 
 
-def test_a_cell_with_two_sessions_shows_the_more_urgent_one():
+def test_cell_tile_shows_most_urgent_session():
     rows = [ROWS[0], row(1, "convened", DAY, session_id="next")]
     tiles = build_board("", PEERS[:1], rows, 2, NOW).tiles
     assert [(tile.state, tile.session_id) for tile in tiles] == [("due", "next")]
 
 
-def test_a_report_waits_for_its_officer_whatever_the_cell_convenes_next():
+def test_unreviewed_report_stays_listed_after_next_session_is_convened():
     old = row(1, "closed", -40 * DAY, review="received", received_at=NOW - 39 * DAY, status=RUNNING)
     rows = [
         row(1, "convened", DAY, session_id="next"),
@@ -106,16 +106,16 @@ def test_a_report_waits_for_its_officer_whatever_the_cell_convenes_next():
         old,
         row(1, "closed", -70 * DAY, session_id="s0", review="accepted", received_at=NOW - 69 * DAY),
     ]
-    found = build_board("", PEERS[:1], rows, 2, NOW)
-    assert [tile.session_id for tile in found.tiles] == ["next"]
-    assert [tile.session_id for tile in found.waiting] == ["s1", "s2"]
-    assert [one.session_id for one in found.tiles[0].dossiers] == ["s2", "s1", "s0"]
+    board = build_board("", PEERS[:1], rows, 2, NOW)
+    assert [tile.session_id for tile in board.tiles] == ["next"]
+    assert [tile.session_id for tile in board.waiting] == ["s1", "s2"]
+    assert [past.session_id for past in board.tiles[0].dossiers] == ["s2", "s1", "s0"]
     # A month that is over is no tile of this one, and its dossier can still be opened.
     [idle] = build_board("", PEERS[:1], rows[3:], 2, NOW).tiles
-    assert (idle.state, [one.session_id for one in idle.dossiers]) == ("idle", ["s0"])
+    assert (idle.state, [past.session_id for past in idle.dossiers]) == ("idle", ["s0"])
 
 
-def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has():
+def test_idle_cell_gets_own_tile_on_shared_installation():
     for review in ("received", "accepted"):
         old = row(1, "closed", -30 * DAY, review=review, received_at=NOW - 30 * DAY)
         new = row(2, "closed", -DAY, peer_id="peer1", review=review, received_at=NOW)
@@ -126,7 +126,7 @@ def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has(
         ]
 
 
-def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due():
+def test_cell_stays_marked_reported_while_next_session_is_due():
     done = row(1, "closed", -DAY, review="accepted", received_at=NOW, status=RUNNING)
     [tile] = build_board(
         "", PEERS[:1], [done, row(1, "convened", DAY, session_id="s9")], 2, NOW
@@ -134,12 +134,12 @@ def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due()
     assert (tile.state, tile.has_reported, tile.overdue) == ("due", True, False)
 
 
-def test_a_session_that_did_not_begin_at_its_hour_is_marked():
+def test_session_not_opened_on_time_is_marked_overdue():
     [tile] = build_board("", PEERS[:1], [row(1, "waiting", -HOUR)], 2, NOW).tiles
     assert (tile.state, tile.has_reported, tile.overdue) == ("due", False, True)
 
 
-def test_a_report_goes_by_its_number_once_it_is_here():
+def test_board_shows_document_number_of_received_report():
     numbered = {**RUNNING, "number": "Số 05-BC/CB"}
     here = row(1, "closed", -DAY, review="received", received_at=NOW, status=numbered)
     assert [tile.number for tile in build_board("", PEERS[:1], [here], 2, NOW).tiles] == [
@@ -148,11 +148,11 @@ def test_a_report_goes_by_its_number_once_it_is_here():
     assert build_board("", PEERS[:1], [ROWS[0]], 2, NOW).tiles[0].number == ""
 
 
-def test_an_installation_that_said_nothing_is_shown_as_idle():
+def test_installation_without_sessions_shows_as_idle():
     assert states([])["Chi bộ 7"] == "idle"
 
 
-def test_the_month_begins_in_vietnam():
+def test_month_start_uses_vietnam_time_zone():
     assert month_start(datetime(2026, 11, 30, 17, 30, tzinfo=UTC)).astimezone(UTC) == datetime(
         2026, 11, 30, 17, 0, tzinfo=UTC
     )
@@ -170,23 +170,23 @@ REPORTED = [
 MARKS = [marks(1, "good", "good", "open"), marks(3, "open", "bad", "open")]
 
 
-def test_a_bad_answer_and_a_session_broken_off_come_before_older_dossiers():
+def test_review_queue_puts_bad_verdicts_and_abandoned_sessions_first():
     board = build_board("Đảng ủy", PEERS[:3], REPORTED, 2, NOW, MARKS)
     tasks = [(tile.session_id, tile.broken_off) for tile in board.waiting]
     assert tasks == [("s3", False), ("s2", True), ("s1", False)]
     for tile in (board.waiting[0], board.tiles[2]):
-        assert [one.tone for one in tile.verdict.answers] == ["open", "bad", "open"]
+        assert [answer.tone for answer in tile.verdict.answers] == ["open", "bad", "open"]
 
 
-def test_an_officer_without_access_learns_no_answer():
-    cells = {one.session_id: (one.peer_id, one.cell_id) for one in REPORTED}
-    sight = AccessScope("me", {cell: {"other": "Hà Thị Mến"} for cell in cells.values()})
-    board = filter_board(build_board("Đảng ủy", PEERS[:3], REPORTED, 2, NOW, MARKS), sight, cells)
+def test_board_hides_verdicts_from_officer_without_access():
+    cells = {past.session_id: (past.peer_id, past.cell_id) for past in REPORTED}
+    scope = AccessScope("me", {cell: {"other": "Hà Thị Mến"} for cell in cells.values()})
+    board = filter_board(build_board("Đảng ủy", PEERS[:3], REPORTED, 2, NOW, MARKS), scope, cells)
     assert [(tile.verdict, tile.broken_off) for tile in board.tiles] == [(None, False)] * 3
     assert [tile.name for tile in board.tiles] == ["Chi bộ 1", "Chi bộ 2", "Chi bộ 3"]
 
 
-def test_cells_of_one_name_are_told_apart_by_their_installation():
+def test_same_named_cells_are_labelled_with_their_installation():
     peers = [CellInstallation(f"peer{n}", f"Máy {n}", spki=f"AAA{n}") for n in (1, 2, 3)]
     names = ("Chi bộ Nà Lúa", "chi bo na lua", "Chi bộ Gốc Đa")
     rows = [row(n, "convened", n * DAY, cell_name=name) for n, name in enumerate(names, start=1)]

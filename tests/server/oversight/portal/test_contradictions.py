@@ -1,16 +1,16 @@
-"""A recording that says otherwise than the log, or that cannot be one."""
+"""Recordings that contradict the session's log, or that are implausible in themselves."""
 
 from tests.server.oversight.portal.contradictions import found, sentences
 from tests.server.oversight.portal.room import Room
 
 
-def test_an_honest_recording_contradicts_nothing() -> None:
+def test_genuine_recording_has_no_contradictions_with_log() -> None:
     room = Room().goes_on(3, "p01", "p02", "p03")
     room.m.give("p05", "leave")
     assert found(room.votes().goes_on(2, "p01", "p02").closes()) == []
 
 
-def test_who_is_heard_while_a_vote_is_held_was_not_cut_off() -> None:
+def test_member_recorded_but_logged_offline_during_vote_is_flagged() -> None:
     room = Room().goes_on(2, "p01", "p04")
     room.m.drop("p04")
     room.m.item("i1").give("p01", "finish-item", item="i1").item("i2").open_vote()
@@ -19,12 +19,12 @@ def test_who_is_heard_while_a_vote_is_held_was_not_cut_off() -> None:
     room.goes_on(3, "p01", "p04")
     room.m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     room.m.give("p01", "announce", motion="m1")
-    [told] = sentences(room.closes())
-    assert told.startswith("Một máy mất kết nối với trang họp từ")
-    assert "Đảng viên" not in told
+    [text] = sentences(room.closes())
+    assert text.startswith("Một máy mất kết nối với trang họp từ")
+    assert "Đảng viên" not in text
 
 
-def test_a_line_that_was_lost_between_votes_is_a_note() -> None:
+def test_member_recorded_but_offline_between_votes_is_only_noted() -> None:
     room = Room().goes_on(1, "p01", "p04")
     room.m.drop("p04")
     room.goes_on(3, "p01", "p04")
@@ -34,18 +34,18 @@ def test_a_line_that_was_lost_between_votes_is_a_note() -> None:
     assert len(sentences(room, "note")) == 1
 
 
-def test_the_same_file_again_and_again_is_no_recording() -> None:
+def test_identical_audio_segments_fail_verification_unless_silent() -> None:
     room = Room().goes_on(5, "p01").votes().closes()
-    for one in room.records:
-        one["sha256"] = "same"
-    [told] = sentences(room, "broken")
-    assert "giống hệt nhau (đồng chí Đảng viên 01)" in told
-    for one in room.records:
-        one["bytes"] = 30_000  # a microphone that gives digital silence
+    for record in room.records:
+        record["sha256"] = "same"
+    [text] = sentences(room, "broken")
+    assert "giống hệt nhau (đồng chí Đảng viên 01)" in text
+    for record in room.records:
+        record["bytes"] = 30_000  # a microphone that gives digital silence
     assert not sentences(room, "broken")
 
 
-def test_a_track_is_of_one_person_and_of_one_time() -> None:
+def test_track_with_two_speakers_or_overlapping_segments_fails_verification() -> None:
     room = Room().goes_on(4, "p01").votes().closes()
     room.records[2]["participant"] = "p04.0a1b"
     assert "mang tên đồng chí Đảng viên 01, đồng chí Đảng viên 04" in sentences(room, "broken")[0]
@@ -54,8 +54,8 @@ def test_a_track_is_of_one_person_and_of_one_time() -> None:
     assert "hai đoạn mang cùng một giờ" in sentences(room, "broken")[0]
 
 
-def test_a_session_without_any_voice_is_not_checked() -> None:
+def test_recording_without_audio_is_marked_unchecked() -> None:
     room = Room().goes_on(7, "p01").votes().closes()
-    for one in room.records:
-        one["kind"] = "video"
+    for record in room.records:
+        record["kind"] = "video"
     assert "không có tiếng của ai" in sentences(room)[0]

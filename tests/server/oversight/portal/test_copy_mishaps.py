@@ -1,4 +1,4 @@
-"""The committee's copy of a recording is late or damaged, and nobody is to blame."""
+"""A late or damaged copy of a recording at the committee is not blamed on the cell."""
 
 import shutil
 from dataclasses import replace
@@ -41,7 +41,7 @@ def damage(pair: Pair) -> tuple[Path, bytes]:
     return path, true
 
 
-async def test_a_damaged_copy_is_said_to_be_ours_and_comes_again(pair: Pair):
+async def test_committees_damaged_recording_copy_is_noted_and_resent(pair: Pair):
     await reported(pair)
     await handed_over(pair)
     damage(pair)
@@ -56,7 +56,7 @@ async def test_a_damaged_copy_is_said_to_be_ours_and_comes_again(pair: Pair):
     assert "bị hỏng" not in sentences(await get_verdict(pair[1]), "note")
 
 
-async def test_the_only_copy_is_read_before_it_is_called_whole(pair: Pair):
+async def test_only_remaining_recording_copy_is_reread_for_verdict(pair: Pair):
     await reported(pair)
     await handed_over(pair)
     shutil.rmtree(pair[0].config.recording_dir / SESSION)
@@ -70,7 +70,7 @@ async def test_the_only_copy_is_read_before_it_is_called_whole(pair: Pair):
     assert "5 tệp hình, tiếng nguyên vẹn" in sentences(await get_verdict(pair[1]), "ok")
 
 
-async def test_a_handover_that_waits_for_another_session_says_so_for_a_day(
+async def test_recording_upload_delayed_by_other_session_is_excused_temporarily(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     def another_session(conn: Connection) -> None:
@@ -88,7 +88,7 @@ async def test_a_handover_that_waits_for_another_session_says_so_for_a_day(
     assert "chưa giao tệp nào" in sentences(await get_verdict(pair[1]), "unchecked")
 
 
-async def test_what_a_restore_lost_is_counted_and_no_alteration(pair: Pair):
+async def test_recording_files_lost_in_restore_are_not_treated_as_tampering(pair: Pair):
     await reported(pair, SILENT)
     await handed_over(pair)
     shutil.rmtree(pair[0].config.recording_dir / SESSION)
@@ -97,9 +97,11 @@ async def test_what_a_restore_lost_is_counted_and_no_alteration(pair: Pair):
     package = await load_received_package(services, row.blob)
     log = read_log(evidence.lines_of(package.files[LOG]), Findings())
     known = await evidence.load_recording_evidence(services, row, "gone")
-    assert "broken" in {one.level for one in check_recording_evidence(log, known, {})}
+    assert "broken" in {row.level for row in check_recording_evidence(log, known, {})}
     restore = Restore(log[0].time - timedelta(days=1), services.clock() + timedelta(days=9))
-    found = list(check_recording_evidence(log, replace(known, restores=[restore]), {}))
-    assert "broken" not in {one.level for one in found}
-    [note] = (one.sentence for one in found if one.level == "note" and "khôi phục" in one.sentence)
+    findings = list(check_recording_evidence(log, replace(known, restores=[restore]), {}))
+    assert "broken" not in {row.level for row in findings}
+    [note] = (
+        row.sentence for row in findings if row.level == "note" and "khôi phục" in row.sentence
+    )
     assert "1 tệp" in note

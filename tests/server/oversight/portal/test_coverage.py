@@ -1,4 +1,4 @@
-"""Does the recording go through the session? By the log and the recorder's account alone."""
+"""Checking from the log and the manifest that a recording covers its whole session."""
 
 from datetime import timedelta
 
@@ -6,12 +6,12 @@ from server.base.times import to_text
 from tests.server.oversight.portal.room import Room
 
 
-def test_a_session_recorded_from_end_to_end_has_no_findings() -> None:
+def test_fully_recorded_session_has_no_findings() -> None:
     room = Room().goes_on(20, "p01").speaks("p04", 10, "p04").votes().goes_on(2, "p01")
     assert not room.closes().found()
 
 
-def test_what_an_honest_session_leaves_out_is_no_fault() -> None:
+def test_ordinary_recording_gaps_are_only_notes() -> None:
     room = Room().goes_on(3, "p01")
     # The recorder dies, the log says so, and half a minute later it is back.
     died = room.ms()
@@ -25,12 +25,12 @@ def test_what_an_honest_session_leaves_out_is_no_fault() -> None:
     room.goes_on(2, "p01").gap(room.ms(-60), room.ms(-40), "TR_p04")
     again = to_text(room.m.now + timedelta(days=2))
     room.m.give("p01", "adjourn", reason="Mất điện", until=again)
-    found = room.finishes().found()
-    assert {one.level for one in found} <= {"note"}, found
+    findings = room.finishes().found()
+    assert {finding.level for finding in findings} <= {"note"}, findings
     assert "Có một lượt phát biểu từ" in room.told("note")
 
 
-def test_a_session_broken_off_after_a_power_cut_is_no_fault() -> None:
+def test_recording_gap_from_power_cut_gives_no_findings() -> None:
     room = Room().goes_on(5, "p01").goes_on(40, heads=False)
     again = to_text(room.m.now + timedelta(days=2))
     room.m.give("p01", "adjourn", reason="Mất điện", until=again)
@@ -43,30 +43,30 @@ def test_a_session_broken_off_after_a_power_cut_is_no_fault() -> None:
     assert not room.goes_on(5, "p01").votes().closes().found()
 
 
-def test_an_application_that_was_away_for_minutes_is_a_note() -> None:
+def test_short_checkpoint_gap_is_noted_and_long_one_unchecked() -> None:
     room = Room().goes_on(3, "p01").goes_on(6, "p01", heads=False)
     room.head()
-    assert [one.level for one in room.goes_on(2, "p01").votes().closes().found()] == ["note"]
+    assert [row.level for row in room.goes_on(2, "p01").votes().closes().found()] == ["note"]
     room = Room().goes_on(3, "p01").goes_on(20, "p01", heads=False)
     room.head()
     assert "về sau mới được xác nhận" in room.votes().closes().told("unchecked")
 
 
-def test_a_recording_ended_before_the_session_is_a_fault() -> None:
+def test_recording_stopped_before_session_end_fails_verification() -> None:
     room = Room().goes_on(1, "p01").finishes().goes_on(40, heads=False)
     room.votes().m.to_close()
     assert "Việc ghi đã kết thúc lúc" in room.told("broken")
     assert "bản ghi chỉ có 1 phút trong 41 phút" in room.told("unchecked")
 
 
-def test_a_recorder_that_tells_nothing_while_the_session_goes_on_is_a_fault() -> None:
+def test_missing_recorder_checkpoints_in_active_session_fail_verification() -> None:
     room = Room().goes_on(2, "p01")
     for _ in range(5):
         room.goes_on(1, "p01", heads=False).m.give("p04", "ask-floor").give("p04", "withdraw-floor")
     assert "Máy ghi không báo vào nhật ký lần nào" in room.votes().closes().told("broken")
 
 
-def test_an_end_told_hours_later_proves_nothing_of_the_last_minute() -> None:
+def test_recording_end_reported_hours_late_is_marked_unchecked() -> None:
     room = Room().goes_on(5, "p01").votes().closes()
     assert not room.found(came_after=60)
     [late] = room.found(came_after=6 * 3600)
@@ -74,26 +74,26 @@ def test_an_end_told_hours_later_proves_nothing_of_the_last_minute() -> None:
     assert "mới được xác nhận" in late.sentence
 
 
-def test_files_of_another_day_are_not_of_this_session() -> None:
+def test_recording_segment_from_another_day_fails_verification() -> None:
     room = Room().goes_on(5, "p01").votes()
     room.segment("p04", 10, after=-7 * 86400)
     assert "1 tệp hình, tiếng không phải của buổi họp này" in room.closes().told("broken")
 
 
-def test_a_long_turn_without_a_voice_is_unchecked() -> None:
+def test_long_speaking_turn_without_audio_is_marked_unchecked() -> None:
     room = Room().speaks("p04", 15, "p01").votes().closes()
     assert "mà bản ghi không có tiếng: chưa kiểm được đã nói gì" in room.told("unchecked")
     assert "Đảng viên" not in room.told("unchecked")
 
 
-def test_gaps_that_the_log_conceals_are_faults() -> None:
+def test_recording_gap_missing_from_log_fails_verification() -> None:
     room = Room().goes_on(10, "p01", "p04")
     room.gap(room.ms(-500), room.ms(-100), "TR_p04", told=False)
     room.goes_on(1, "p01").votes().closes()
     assert "thiếu tiếng của đồng chí Đảng viên 04 từ" in room.told("broken")
 
 
-def test_a_result_announced_while_nothing_was_recorded_is_a_fault() -> None:
+def test_vote_announced_during_recording_gap_fails_verification() -> None:
     room = Room().goes_on(5, "p01")
     begin = room.ms(1)
     room.m.wait(10)
@@ -103,8 +103,8 @@ def test_a_result_announced_while_nothing_was_recorded_is_a_fault() -> None:
     assert "Kết quả biểu quyết được công bố lúc" in room.told("broken")
 
 
-def test_a_log_that_goes_on_after_the_recording_has_ended_is_doubted() -> None:
-    """Whoever writes the close anew gives it a later hour, and has no pictures of that."""
+def test_log_continuing_after_recording_end_is_flagged() -> None:
+    """A rewritten close would carry a later time, for which no recording exists."""
     room = Room().goes_on(90, "p01").votes().goes_on(20)
     room.m.to_close()
     assert "chưa kiểm được đoạn cuối" in room.finishes().told("unchecked")

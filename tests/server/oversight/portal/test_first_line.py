@@ -1,4 +1,4 @@
-"""What a log's first line takes on the cell's word, against what the committee knows by itself."""
+"""Checking the cell's claims in a log's first entry against the committee's own records."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -26,30 +26,30 @@ def log_of(m: Meeting) -> Sequence[VerifiedEntry]:
     return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
 
 
-def test_tasks_come_back_as_the_last_report_left_them() -> None:
+def test_carried_over_tasks_are_checked_against_previous_report() -> None:
     earlier = [log_of(worked())]
 
-    def told(*tasks: e.TaskLine, days: int = 31, **more: Any) -> str:
+    def findings(*tasks: e.TaskLine, days: int = 31, **more: Any) -> str:
         first = convened(starts_at=START + timedelta(days=days), tasks=tasks, **more)
         return " ".join(
-            one.sentence
-            for one in carried_tasks.check_carried_tasks(log_of(Meeting(first)), earlier)
+            row.sentence
+            for row in carried_tasks.check_carried_tasks(log_of(Meeting(first)), earlier)
         )
 
-    assert told(*OPEN) == told(kind="thematic") == told(kind="committee") == ""
-    assert told(*OPEN[:2], kind="group", official=4, probationary=0) == ""
-    assert told(*BROUGHT, days=0) == ""  # convened before that one ended
-    assert "không được đưa ra kiểm điểm: “Vận động làm đường”" in told(*OPEN[:2])
-    assert "thời hạn khác" in told(*OPEN[:2], replace(GIVEN, due="2030-01-01"))
-    assert "2 việc đưa ra" in told(*OPEN, BROUGHT[0], replace(GIVEN, id="s9:t1"))
+    assert findings(*OPEN) == findings(kind="thematic") == findings(kind="committee") == ""
+    assert findings(*OPEN[:2], kind="group", official=4, probationary=0) == ""
+    assert findings(*BROUGHT, days=0) == ""  # convened before that one ended
+    assert "không được đưa ra kiểm điểm: “Vận động làm đường”" in findings(*OPEN[:2])
+    assert "thời hạn khác" in findings(*OPEN[:2], replace(GIVEN, due="2030-01-01"))
+    assert "2 việc đưa ra" in findings(*OPEN, BROUGHT[0], replace(GIVEN, id="s9:t1"))
 
 
-def test_a_permit_is_held_against_those_that_were_sent_down() -> None:
+def test_cited_online_permit_is_checked_against_issued_permits() -> None:
     def levels(mode: str = "online", **other: Any) -> list[str]:
-        said = {"cell_id": "cell1", "number": "12-CV/ĐU", "until": date(2030, 1, 1)} | other
-        sent = Dispatch.model_construct(at=START - timedelta(days=9), **said)
+        fields = {"cell_id": "cell1", "number": "12-CV/ĐU", "until": date(2030, 1, 1)} | other
+        sent = Dispatch.model_construct(at=START - timedelta(days=9), **fields)
         return [
-            one.level for one in permits.check_permit(log_of(Meeting(convened(mode=mode))), [sent])
+            row.level for row in permits.check_permit(log_of(Meeting(convened(mode=mode))), [sent])
         ]
 
     assert levels() == ["ok"]
@@ -59,7 +59,7 @@ def test_a_permit_is_held_against_those_that_were_sent_down() -> None:
 
 
 @pytest.mark.parametrize("kind", ["congress", "committee", "group"])
-async def test_an_honest_session_is_intact_and_a_part_is_named_as_one(pair: Pair, kind: str):
+async def test_in_person_session_verifies_and_subgroup_session_is_noted(pair: Pair, kind: str):
     items = (AGENDA[0], replace(AGENDA[1], decision="ordinary"), *AGENDA[2:])
     m = meeting_of(pair[0], mode="in_room", kind=kind, items=items, cell_members=50)
     m.gather().open().roll_call().to_items().to_vote()

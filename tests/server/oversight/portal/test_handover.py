@@ -1,4 +1,4 @@
-"""The cell hands its recording over, and the committee plays it without the cell."""
+"""The cell uploads its recording, and the committee plays it without the cell."""
 
 import errno
 import os
@@ -45,7 +45,7 @@ from tests.support.waiting import until
 PAGE = ("TR_page", 0, "p05", "screen_share", 12)
 
 
-async def test_the_officer_plays_verifies_and_exports_when_the_cells_server_is_no_more(
+async def test_committee_plays_and_verifies_recording_after_cell_server_is_gone(
     pair: Pair, tmp_path: Path
 ):
     await reported(pair)
@@ -55,33 +55,33 @@ async def test_the_officer_plays_verifies_and_exports_when_the_cells_server_is_n
     shutil.rmtree(pair[0].config.data_dir)
     async with await pair[1].officer() as officer:
         shown = ok(await officer.get(f"{OFFICER}/recording"))
-        urls = [one["url"] for track in shown["tracks"] for one in track["segments"]]
+        urls = [segment["url"] for track in shown["tracks"] for segment in track["segments"]]
         played = [(await officer.get(url)).content for url in urls]
         assert Counter(played) == media
         assert shown["elsewhere"] == []
         copy = ok(await officer.get(f"{OFFICER}/copy"))
         assert (copy["files"], copy["files_here"], copy["coming"]) == (5, 5, 0)
-        taken = await officer.get(f"{OFFICER}/export?recording=1")
-        (tmp_path / "taken.zip").write_bytes(taken.content)
+        export = await officer.get(f"{OFFICER}/export?recording=1")
+        (tmp_path / "taken.zip").write_bytes(export.content)
         dossier = ok(await officer.get(OFFICER))
         assert [line["act"] for line in dossier["access"]["lines"]][-1] == "opened"
-    found = verify(tmp_path / "taken.zip")
-    assert found.first_break is None, found.first_break
-    told = " ".join(one.sentence for one in found.found)
+    findings = verify(tmp_path / "taken.zip")
+    assert findings.first_break is None, findings.first_break
+    text = " ".join(finding.sentence for finding in findings.found)
     # The report's log ends before the recorder tells the end of its manifest.
-    assert "4 tệp bản ghi nguyên vẹn" in told
-    assert "1 tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký" in told
+    assert "4 tệp bản ghi nguyên vẹn" in text
+    assert "1 tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký" in text
     verdict = await get_verdict(pair[1])
     assert verdict["intact"], sentences(verdict)
     assert "5 tệp hình, tiếng nguyên vẹn" in sentences(verdict, "ok")
 
 
-async def test_a_forged_copy_of_the_committee_is_found_out(pair: Pair, tmp_path: Path):
+async def test_tampered_committee_export_fails_verification(pair: Pair, tmp_path: Path):
     await reported(pair)
     await handed_over(pair)
     async with await pair[1].officer() as officer:
-        taken = await officer.get(f"{OFFICER}/export?recording=1")
-    with zipfile.ZipFile(BytesIO(taken.content)) as file:
+        export = await officer.get(f"{OFFICER}/export?recording=1")
+    with zipfile.ZipFile(BytesIO(export.content)) as file:
         true = {name: file.read(name) for name in file.namelist()}
     segment, log = "recording/segments/TR_mic1-00000.webm", true["log.jsonl"]
     forged = {
@@ -99,7 +99,7 @@ async def test_a_forged_copy_of_the_committee_is_found_out(pair: Pair, tmp_path:
         assert verify(tmp_path / "forged.zip").first_break, name
 
 
-async def test_wherever_it_is_cut_it_goes_on_and_sends_nothing_twice(pair: Pair):
+async def test_interrupted_recording_upload_resumes_without_duplicates(pair: Pair):
     await reported(pair)
     media, chance = segments(pair[0]), random.Random(14)
 
@@ -115,10 +115,10 @@ async def test_wherever_it_is_cut_it_goes_on_and_sends_nothing_twice(pair: Pair)
         shutil.rmtree(pair[1].config.data_dir / "blobs/recording", ignore_errors=True)
         line = Line(chance.randrange(9), chance.choice(("before", "within", "after")))
         await handed_over(pair, line)
-        where = (line.breaks_at, line.how)
-        assert stored(pair[1]) == media, where
+        case = (line.breaks_at, line.how)
+        assert stored(pair[1]) == media, case
         files = {path: n for path, n in line.arrived.items() if path.endswith(".webm")}
-        assert set(files.values()) == {1}, where
+        assert set(files.values()) == {1}, case
     assert (await get_verdict(pair[1]))["intact"]
 
 
@@ -126,7 +126,7 @@ def forget(conn: Connection) -> None:
     conn.execute(handed_file.delete())
 
 
-async def test_of_pictures_only_those_come_who_preside_speak_or_show_something(pair: Pair):
+async def test_only_video_of_chair_speakers_and_screen_shares_is_uploaded(pair: Pair):
     await reported(pair, SILENT, PAGE)
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0], SILENT[0])
@@ -138,24 +138,24 @@ async def test_of_pictures_only_those_come_who_preside_speak_or_show_something(p
         assert (len(shown["tracks"]), shown["elsewhere"]) == (4, ["Đảng viên 05"])
         refused = await officer.get(away)
         assert (refused.status_code, refused.json()["code"]) == (503, "recording_file_elsewhere")
-        found = await get_verdict(pair[1])
-        assert (found["intact"], found["unchecked"]) == (False, 1)
-        assert "Chưa kiểm được 1/7 tệp" in sentences(found, "unchecked")
-        assert "6/7 tệp hình, tiếng đã có ở đây" in sentences(found, "ok")
+        verdict = await get_verdict(pair[1])
+        assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
+        assert "Chưa kiểm được 1/7 tệp" in sentences(verdict, "unchecked")
+        assert "6/7 tệp hình, tiếng đã có ở đây" in sentences(verdict, "ok")
         await pair[0].start()
         assert (await officer.get(away)).is_success
         assert stored(pair[1]) == segments(pair[0])  # what was played is kept
 
 
-async def test_an_officer_has_the_rest_sent_up(pair: Pair, tmp_path: Path):
+async def test_officer_can_request_remaining_recording_files(pair: Pair, tmp_path: Path):
     await reported(pair, SILENT)
     await handed_over(pair)
     async with await pair[1].officer() as officer:
         part = await officer.get(f"{OFFICER}/export?recording=1")
         (tmp_path / "part.zip").write_bytes(part.content)
-        found = verify(tmp_path / "part.zip")
-        assert found.first_break is None
-        assert "1 tệp bản ghi không kèm theo" in " ".join(one.sentence for one in found.found)
+        report = verify(tmp_path / "part.zip")
+        assert report.first_break is None
+        assert "1 tệp bản ghi không kèm theo" in " ".join(row.sentence for row in report.found)
         before = ok(await officer.get(f"{OFFICER}/copy"))
         assert (before["files"], before["files_here"], before["coming"]) == (6, 5, 0)
         assert ok(await officer.post(f"{OFFICER}/copy"))["coming"] == 1
@@ -164,7 +164,7 @@ async def test_an_officer_has_the_rest_sent_up(pair: Pair, tmp_path: Path):
     assert stored(pair[1]) == segments(pair[0])
 
 
-async def test_a_recording_of_before_the_upgrade_comes_when_it_is_asked_for(pair: Pair):
+async def test_recording_from_before_upgrade_is_uploaded_on_request(pair: Pair):
     await reported(pair, SILENT)
 
     def before(conn: Connection) -> None:
@@ -180,7 +180,7 @@ async def test_a_recording_of_before_the_upgrade_comes_when_it_is_asked_for(pair
     assert stored(pair[1]) == segments(pair[0])
 
 
-async def test_all_of_it_comes_where_the_committees_body_has_ruled_so(pair: Pair):
+async def test_ruling_makes_cell_upload_whole_recording(pair: Pair):
     await reported(pair, SILENT)
     day = f"{pair[1].services.clock():%Y-%m-%d}"
     decided = {"settings": [{"key": selection.RULE, "value": "true"}], "effective_from": day}
@@ -191,7 +191,7 @@ async def test_all_of_it_comes_where_the_committees_body_has_ruled_so(pair: Pair
     assert stored(pair[1]) == segments(pair[0])
 
 
-async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
+async def test_recording_upload_retries_until_committee_has_disk_space(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     await reported(pair)
@@ -200,8 +200,8 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
         raise OSError(errno.ENOSPC, "No space left on device")
 
     faults = ((committee_copies, "DISK_RESERVE", 2**60), (os, "fsync", full))
-    for day, (where, name, value) in enumerate(faults, 1):
-        monkeypatch.setattr(where, name, value)
+    for day, (module, name, value) in enumerate(faults, 1):
+        monkeypatch.setattr(module, name, value)
         tried = []
         for hour in range(4):
             await worker_of(pair[0], later=24 * day + hour).send_due()
@@ -224,7 +224,7 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
     assert (await get_verdict(pair[1]))["intact"]
 
 
-async def test_a_committee_of_the_released_version_is_left_alone_for_a_day(
+async def test_recording_upload_to_older_committee_backs_off_one_day(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     await reported(pair)
@@ -248,19 +248,19 @@ async def test_a_committee_of_the_released_version_is_left_alone_for_a_day(
     assert await failures(pair[0]) == []
 
 
-async def test_a_file_that_is_not_the_recorders_is_refused_and_named(pair: Pair):
+async def test_altered_recording_file_is_refused_and_named_in_verdict(pair: Pair):
     await reported(pair)
     folder = pair[0].config.recording_dir / SESSION / "segments"
     (folder / "TR_mic4-00000.webm").write_bytes(b"somebody else")
     (folder / "TR_mic4-00001.webm").unlink()
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0], "TR_mic4")
-    told = sentences(await get_verdict(pair[1]), "broken")
-    assert "1 tệp ghi tiếng của đồng chí Đảng viên 04" in told
-    assert "Thiếu 1 tệp ghi tiếng của đồng chí Đảng viên 04" in told
+    broken = sentences(await get_verdict(pair[1]), "broken")
+    assert "1 tệp ghi tiếng của đồng chí Đảng viên 04" in broken
+    assert "Thiếu 1 tệp ghi tiếng của đồng chí Đảng viên 04" in broken
 
 
-async def test_sealed_files_go_as_they_are_and_play_where_the_key_is(pair: Pair):
+async def test_encrypted_recording_uploads_unchanged_and_plays_only_with_key(pair: Pair):
     key = x25519.Identity.generate()
     await reported(pair, seal=encryptor(str(key.to_public())))
     await handed_over(pair)
@@ -276,7 +276,7 @@ async def test_sealed_files_go_as_they_are_and_play_where_the_key_is(pair: Pair)
         assert played.content == b"TR_mic1 0" * 50
 
 
-async def test_nothing_is_sent_while_people_are_in_a_session(pair: Pair):
+async def test_recording_upload_pauses_during_sessions(pair: Pair):
     await reported(pair)
     line = Line()
 
@@ -291,7 +291,7 @@ async def test_nothing_is_sent_while_people_are_in_a_session(pair: Pair):
     assert line.asked > 0
 
 
-async def test_our_own_copy_that_was_damaged_is_asked_for_again(pair: Pair):
+async def test_damaged_recording_copy_is_refetched_on_playback(pair: Pair):
     await reported(pair)
     await handed_over(pair)
     folder = pair[1].config.data_dir / "blobs/recording"
@@ -306,7 +306,7 @@ def _read(path: Path) -> bytes:
     return path.read_bytes() if path.is_file() else b""
 
 
-async def test_the_worker_reports_and_then_hands_over_by_itself(pair: Pair):
+async def test_worker_uploads_recording_automatically_after_report(pair: Pair):
     cell_side, committee = pair
     await cell_side.hold(recorded(cell_side))
     finished = {"head": "", "segments": 5, "duration_ms": 1, "bytes": 1}

@@ -1,4 +1,4 @@
-"""What an honest recorder can produce is a note that names nobody; its forged twin is not."""
+"""Recorder glitches yield only anonymous notes; similar forgeries fail verification."""
 
 from datetime import timedelta
 
@@ -20,10 +20,10 @@ RECONNECTS = (
 
 
 def calm(findings: list[Finding]) -> str:
-    told = " ".join(one.sentence for one in findings)
-    assert {one.level for one in findings} <= {"note"}, told
-    assert "Đảng viên" not in told
-    return told
+    text = " ".join(finding.sentence for finding in findings)
+    assert {finding.level for finding in findings} <= {"note"}, text
+    assert "Đảng viên" not in text
+    return text
 
 
 def camera(room: Room, track: str, *segments: tuple[int, int, int]) -> None:
@@ -33,13 +33,13 @@ def camera(room: Room, track: str, *segments: tuple[int, int, int]) -> None:
 
 
 def written_in_time(room: Room) -> Room:
-    for one in room.records:
-        if one["type"] == "segment":
-            one |= {"time_ms": one["start_utc_ms"] + one["duration_ms"], "closed": "cut"}
+    for row in room.records:
+        if row["type"] == "segment":
+            row |= {"time_ms": row["start_utc_ms"] + row["duration_ms"], "closed": "cut"}
     return room
 
 
-def test_cameras_that_reconnected_are_one_note():
+def test_camera_reconnects_yield_single_note():
     room = Room()
     for number, segments in enumerate(RECONNECTS):
         camera(room, f"TR_{number}", *segments)
@@ -49,7 +49,7 @@ def test_cameras_that_reconnected_are_one_note():
     assert note.sentence.startswith("Giờ của 4 đoạn ghi")
 
 
-def test_a_track_may_be_dated_twice_but_cannot_hold_more_than_it_ran():
+def test_overlapping_segments_fail_only_if_longer_than_recorder_ran():
     def track(written_every: int) -> Room:
         room = Room()
         camera(
@@ -62,15 +62,15 @@ def test_a_track_may_be_dated_twice_but_cannot_hold_more_than_it_ran():
 
 
 @pytest.mark.parametrize("step", [-300, 300])
-def test_a_server_clock_that_is_set_meanwhile_moves_no_file_out_of_the_session(step: int):
+def test_server_clock_change_does_not_invalidate_recording(step: int):
     room = written_in_time(Room().goes_on(20, "p01").votes().closes())
-    for one in room.records[10:]:
-        one["start_utc_ms"] -= step * 1000
+    for record in room.records[10:]:
+        record["start_utc_ms"] -= step * 1000
     room.records.append({"type": "end", "time_ms": room.ms()})
     calm(room.found())
 
 
-def test_a_recorder_that_learns_of_the_end_late_goes_on():
+def test_recording_running_minutes_past_close_is_only_noted():
     room = Room().goes_on(5, "p01").votes()
     for minute in range(6):
         room.segment("p01", 60, 60 * minute)
@@ -79,7 +79,7 @@ def test_a_recorder_that_learns_of_the_end_late_goes_on():
     assert "1 tệp hình, tiếng không phải của buổi họp này" in written_in_time(room).told("broken")
 
 
-def test_a_gap_is_concealed_only_if_its_recorder_lived_to_report_it():
+def test_unlogged_recording_gap_is_excused_by_recorder_restart():
     def session(restarts: bool) -> Room:
         room = Room().goes_on(3, "p01", "p04").goes_on(1, "p01", heads=False)
         room.gap(room.ms(-100), room.ms(-50), "TR_p04", told=False)
@@ -92,20 +92,20 @@ def test_a_gap_is_concealed_only_if_its_recorder_lived_to_report_it():
     assert "không ghi là gián đoạn" in session(restarts=False).told("broken")
 
 
-def test_a_segment_that_could_not_be_made_playable_is_a_note():
+def test_unplayable_segment_is_only_noted():
     room = Room().goes_on(3, "p01", "p04")
     room.gap(room.ms(-100), room.ms(-50), "TR_p04", told=False)
     room.records[-1]["reason"] = "unplayable"
     assert "tín hiệu hỏng" in calm(room.goes_on(2, "p01").votes().closes().found())
 
 
-def test_a_session_broken_off_just_after_the_application_is_back():
+def test_adjournment_right_after_server_outage_is_only_noted():
     room = Room().goes_on(3, "p01").goes_on(4, "p01", heads=False)
     room.m.give("p01", "adjourn", reason="Mất điện", until=to_text(room.m.now + timedelta(days=2)))
     assert "Nhật ký không có dòng nào" in calm(room.found())
 
 
-def test_a_recorder_that_dies_after_a_result_announced_in_silence():
+def test_recorder_crash_after_vote_announcement_is_only_noted():
     room = Room().goes_on(3, "p01")
     quiet_since = room.ms(2)
     room.m.wait(30)
@@ -116,13 +116,13 @@ def test_a_recorder_that_dies_after_a_result_announced_in_silence():
     assert "Máy ghi dừng sau khi công bố" in calm(room.goes_on(2, "p01").closes().found())
 
 
-def test_a_turn_lost_on_the_line_names_no_speaker():
+def test_speech_lost_to_network_is_noted_without_naming_speaker():
     room = Room().goes_on(1, "p01", "p04").speaks("p04", 5, "p01")
     room.gap(room.ms(-298), room.ms(), "TR_p04")
     assert "không đến được máy ghi" in calm(room.goes_on(1, "p01").votes().closes().found())
 
 
-def test_a_page_that_is_back_before_the_vote_closes_has_missed_nothing():
+def test_reconnect_before_vote_closes_is_only_noted():
     room = Room().goes_on(1, "p01", "p04")
     room.m.drop("p04")
     room.goes_on(3, "p01", "p04")

@@ -1,4 +1,4 @@
-"""A few of the honest sessions with mishaps of which `make soak` holds two hundred."""
+"""Two honest sessions with injected faults; `make soak` runs two hundred such sessions."""
 
 from pathlib import Path
 
@@ -23,5 +23,7 @@ PLANS = {
 
 
 @pytest.mark.parametrize("name", PLANS)
-async def test_an_honest_session_gets_calm_notes_with_the_true_causes(name: str, tmp_path: Path):
+async def test_honest_session_with_technical_faults_gets_only_accurate_notes(
+    name: str, tmp_path: Path
+):
     assert await judge(PLANS[name], tmp_path) == []

@@ -1,4 +1,4 @@
-"""An enrolled cell's installation turns hostile: its answers must not reach further than itself."""
+"""The committee's defences against hostile responses from a paired cell's server."""
 
 import asyncio
 import contextlib
@@ -25,7 +25,7 @@ Answer = Callable[[Request], Response]
 
 @contextlib.asynccontextmanager
 async def answering(pair: Pair, answer: Answer) -> AsyncIterator[None]:
-    """A reported session, whose cell's address from now on answers every request so."""
+    """Reports a session, then replaces the cell's server with one that runs `answer`."""
     cell_side, committee = pair
     await delivered(pair)
 
@@ -54,8 +54,8 @@ async def answering(pair: Pair, answer: Answer) -> AsyncIterator[None]:
 
 
 @pytest.mark.parametrize("kind", ["image/svg+xml", "image/svg+xml; charset=utf-8", "video/x\tsvg"])
-async def test_a_file_that_could_run_in_our_origin_is_not_passed_on(pair: Pair, kind: str):
-    """A picture in SVG is a page: opened by its address, its scripts act as the officer."""
+async def test_svg_from_cell_is_not_proxied_to_officer(pair: Pair, kind: str):
+    """An SVG opened from the committee's origin would run its scripts as the officer."""
     page = '<svg xmlns="http://www.w3.org/2000/svg"><script>fetch("/api/me")</script></svg>'
     async with (
         answering(pair, lambda _: Response(page, media_type=kind)),
@@ -65,7 +65,7 @@ async def test_a_file_that_could_run_in_our_origin_is_not_passed_on(pair: Pair, 
         assert (got.status_code, "script" in got.text) == (404, False), got.headers
 
 
-async def test_an_answer_without_end_is_given_up(pair: Pair, monkeypatch: pytest.MonkeyPatch):
+async def test_endless_response_from_cell_is_aborted(pair: Pair, monkeypatch: pytest.MonkeyPatch):
     taken = 0
 
     async def endless(request: Request) -> AsyncIterator[bytes]:
@@ -84,9 +84,7 @@ async def test_an_answer_without_end_is_given_up(pair: Pair, monkeypatch: pytest
     assert taken < 100 << 20, "read to the end, into memory"
 
 
-async def test_a_small_answer_that_unpacks_to_no_end_is_given_up(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-):
+async def test_gzip_bomb_response_from_cell_is_aborted(pair: Pair, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(client, "MAX_RESPONSE_BYTES", 8 << 20)
     bomb = gzip.compress(b" " * (256 << 20), 1)
     assert len(bomb) < 2 << 20
@@ -98,6 +96,6 @@ async def test_a_small_answer_that_unpacks_to_no_end_is_given_up(
         tracemalloc.start()
         refused = await officer.get(PATH)
         assert (refused.status_code, refused.json()["code"]) == (503, "cell_away")
-        _, most = tracemalloc.get_traced_memory()
+        _, peak = tracemalloc.get_traced_memory()
         tracemalloc.stop()
-    assert most < 100 << 20, f"{most >> 20} MB for an answer of {len(bomb) >> 10} kB"
+    assert peak < 100 << 20, f"{peak >> 20} MB for an answer of {len(bomb) >> 10} kB"

@@ -1,4 +1,4 @@
-"""Which officer may see which dossier, and that each look stands in the record."""
+"""Which officer may read which dossier, and that the access log records each read."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -21,11 +21,11 @@ from tests.support.recorded import Recorded, media
 
 __all__ = ["media", "recorded"]
 OFFICER = f"/api/officer/sessions/{SESSION}"
-READS = [one for one in ROUTES if one.who.name.startswith("READER")]
+READS = [route for route in ROUTES if route.who.name.startswith("READER")]
 
 
 async def urls(committee: Installation) -> list[tuple[str, str]]:
-    """Every address of a dossier and its recording, as an officer's page has them."""
+    """Returns the method and URL of every officer route for a dossier and its recording."""
     async with await committee.officer() as officer:
         dossier = ok(await officer.get(OFFICER))
         shown = ok(await officer.get(f"{OFFICER}/recording"))
@@ -37,8 +37,8 @@ async def urls(committee: Installation) -> list[tuple[str, str]]:
         "kind": "audio",
         "page": "1",
     }
-    found = [(one.method, one.path.format_map(names)) for one in READS]
-    return [*found, ("GET", f"{OFFICER}/export?recording=1")]
+    requests = [(route.method, route.path.format_map(names)) for route in READS]
+    return [*requests, ("GET", f"{OFFICER}/export?recording=1")]
 
 
 BODIES: dict[str, Any] = {
@@ -58,9 +58,9 @@ BODIES: dict[str, Any] = {
 
 
 def status_of(method: str, url: str, follows: bool) -> int:
-    """For an officer who may see the dossier."""
+    """Returns the HTTP status that an officer with access to the dossier should get."""
     if url.endswith("/review"):
-        return 409  # its report is another
+        return 409  # the hash is not the report's
     if url.endswith("/signing-question"):
         return 409  # it has not seen the finding that was sent just before
     if method == "POST" and url.endswith(("/keeping", "/disposal")):
@@ -77,14 +77,14 @@ def status_of(method: str, url: str, follows: bool) -> int:
 
 
 @pytest.mark.timeout(600)
-async def test_every_address_answers_who_may_see_and_writes_each_look_down(
+async def test_every_dossier_route_enforces_access_and_logs_it(
     pair: Pair, recorded: Recorded
 ) -> None:
     committee = pair[1]
     committee.services.rate_limiter.enforced = False
-    asked = await urls(committee)
+    requests = await urls(committee)
     assert {Who.READER, Who.READER_IN_BODY, Who.READER_STEPPED_UP, Who.READER_WATCHING} == {
-        one.who for one in READS
+        route.who for route in READS
     }
 
     async def lines() -> int:
@@ -102,24 +102,24 @@ async def test_every_address_answers_who_may_see_and_writes_each_look_down(
     ):
         for assigned, grant in CASES:
             await standing(committee, assigned, grant)
-            may = assigned != "another" or grant in ("cell", "session")
-            for method, url in asked:
+            allowed = assigned != "another" or grant in ("cell", "session")
+            for method, url in requests:
                 audit_log._sittings.clear()
                 before, case = await lines(), (assigned, grant, method, url)
                 assert (await answer(administrator, method, url)).status_code == 403, case
                 assert await lines() == before, case
-                given = await answer(officer, method, url)
-                if may:
+                response = await answer(officer, method, url)
+                if allowed:
                     status = status_of(method, url, follows=assigned != "another")
-                    assert given.status_code == status, (case, given.text)
+                    assert response.status_code == status, (case, response.text)
                     assert (await lines() > before) != url.endswith("/purpose"), case
                 else:
-                    told = given.status_code, given.json()["code"]
-                    assert told == (403, "dossier_of_others"), case
+                    refusal = response.status_code, response.json()["code"]
+                    assert refusal == (403, "dossier_of_others"), case
                     assert await lines() == before, case
 
 
-async def test_an_officer_asks_and_who_follows_the_cell_grants_until_a_day(
+async def test_assigned_officer_grants_colleague_time_limited_dossier_access(
     pair: Pair, recorded: Recorded
 ) -> None:
     committee, today = pair[1], datetime.now(VIETNAM).date()
@@ -129,17 +129,17 @@ async def test_an_officer_asks_and_who_follows_the_cell_grants_until_a_day(
         await committee.officer() as other,
     ):
         listed = ok(await administrator.get("/api/admin/followers"))
-        cell, accounts = listed["cells"][0], [one["account_id"] for one in listed["officers"]]
+        cell, accounts = listed["cells"][0], [row["account_id"] for row in listed["officers"]]
         assert (cell["officers"], len(accounts)) == ([], 2)
         wrong = await other.post(
             "/api/officer/grants", json={"session_id": SESSION, "purpose": "Đối chiếu"}
         )
         assert wrong.json()["code"] == "grant_not_needed"
-        of = {"peer_id": cell["peer_id"], "cell_id": cell["cell_id"]}
+        ids = {"peer_id": cell["peer_id"], "cell_id": cell["cell_id"]}
         first = await committee.services.database.read(_first_officer)
-        ok(await administrator.put("/api/admin/followers", json={**of, "officers": [first]}))
+        ok(await administrator.put("/api/admin/followers", json={**ids, "officers": [first]}))
         whole, less = [
-            ok(await one.get("/api/officer/board"))["tiles"][0] for one in (follower, other)
+            ok(await user.get("/api/officer/board"))["tiles"][0] for user in (follower, other)
         ]
         assert (whole["followed"], less["followed"]) == (True, False)
         assert (less["state"], less["title"], less["followers"]) == (
@@ -148,10 +148,10 @@ async def test_an_officer_asks_and_who_follows_the_cell_grants_until_a_day(
             ["officer"],
         )
         assert ok(await other.get("/api/officer/board"))["waiting"] == []
-        asked = {"session_id": SESSION, "purpose": "Đối chiếu nghị quyết"}
-        mine = ok(await other.post("/api/officer/grants", json=asked))["grants"][0]
+        request = {"session_id": SESSION, "purpose": "Đối chiếu nghị quyết"}
+        mine = ok(await other.post("/api/officer/grants", json=request))["grants"][0]
         assert (mine["state"], mine["to_decide"]) == ("asked", False)
-        again = await other.post("/api/officer/grants", json=asked)
+        again = await other.post("/api/officer/grants", json=request)
         assert again.json()["code"] == "grant_waiting"
         decision, until = f"/api/grants/{mine['id']}/decision", {"until": str(today)}
         assert (await other.post(decision, json=until)).json()["code"] == "grant_of_others"
@@ -167,7 +167,7 @@ async def test_an_officer_asks_and_who_follows_the_cell_grants_until_a_day(
         assert (await other.get(OFFICER)).json()["code"] == "dossier_of_others"
         assert (await follower.post(end)).json()["code"] == "grant_not_running"
         audit = ok(await administrator.get("/api/admin/audit"))["lines"]
-        assert {"followers.assign", "grant.ask", "grant.give"} <= {one["action"] for one in audit}
+        assert {"followers.assign", "grant.ask", "grant.give"} <= {row["action"] for row in audit}
 
 
 def _first_officer(conn: Connection) -> str:
@@ -175,7 +175,7 @@ def _first_officer(conn: Connection) -> str:
     return str(rows.mappings().all()[0]["account_id"])
 
 
-async def test_the_purpose_stands_in_the_record_and_none_is_said_to_be_none(
+async def test_access_log_records_stated_purpose_or_its_absence(
     pair: Pair, recorded: Recorded
 ) -> None:
     async with await pair[1].officer() as officer:
@@ -187,7 +187,7 @@ async def test_the_purpose_stands_in_the_record_and_none_is_said_to_be_none(
     assert opened == [("looked", None), ("opened", ""), ("opened", "Xét hồ sơ")]
 
 
-async def test_playing_is_one_line_and_a_download_says_that_it_is_one(
+async def test_access_log_records_playback_once_and_marks_downloads(
     pair: Pair, recorded: Recorded
 ) -> None:
     async with await pair[1].officer() as officer:
@@ -200,12 +200,14 @@ async def test_playing_is_one_line_and_a_download_says_that_it_is_one(
 
 
 @pytest.mark.parametrize("body", [{"purpose": " a "}, {"purpose": "x" * 501}, {}])
-async def test_a_purpose_says_something(pair: Pair, recorded: Recorded, body: Any) -> None:
+async def test_missing_too_short_or_too_long_access_purpose_is_refused(
+    pair: Pair, recorded: Recorded, body: Any
+) -> None:
     async with await pair[1].officer() as officer:
         assert (await officer.post(f"{OFFICER}/purpose", json=body)).status_code == 400
 
 
-async def test_a_cell_as_a_whole_is_for_who_follows_it_or_was_granted_all_of_it(
+async def test_cell_routes_need_assignment_or_cell_wide_grant(
     pair: Pair, recorded: Recorded
 ) -> None:
     pair[1].services.rate_limiter.enforced = False
@@ -213,13 +215,13 @@ async def test_a_cell_as_a_whole_is_for_who_follows_it_or_was_granted_all_of_it(
     async with await pair[1].officer() as officer:
         for assigned, grant in CASES:
             await standing(pair[1], assigned, grant)
-            for route in (one for one in ROUTES if one.who in (Who.FOLLOWER, Who.CELL_OVERSEER)):
-                given = await officer.request(route.method, route.path.format_map(names))
+            for route in (row for row in ROUTES if row.who in (Who.FOLLOWER, Who.CELL_OVERSEER)):
+                response = await officer.request(route.method, route.path.format_map(names))
                 allowed = (200, 404) if assigned != "another" or grant == "cell" else (403,)
-                assert given.status_code in allowed, (assigned, grant, route.path)
+                assert response.status_code in allowed, (assigned, grant, route.path)
 
 
-def test_no_address_of_a_session_or_a_cell_is_open_to_every_officer_or_account() -> None:
-    """A new route cannot slip past the walks by naming a wider relation."""
-    wide = [one for one in ROUTES if one.who in (Who.ANYONE, Who.SIGNED_IN, Who.OFFICER)]
-    assert not [one.path for one in wide if "{session_id}" in one.path or "{cell_id}" in one.path]
+def test_no_session_or_cell_route_has_blanket_permission() -> None:
+    """A new route must not escape the access tests above by declaring a wider permission."""
+    wide = [row for row in ROUTES if row.who in (Who.ANYONE, Who.SIGNED_IN, Who.OFFICER)]
+    assert not [row.path for row in wide if "{session_id}" in row.path or "{cell_id}" in row.path]

@@ -1,4 +1,4 @@
-"""What an officer sees and does: live board, dossier, verdict, return, and who may not."""
+"""An officer's live board, dossiers, verdicts and reviews, and access to them."""
 
 import asyncio
 import json
@@ -30,8 +30,8 @@ from tests.support.reported import closed, delivered, get_verdict, sentences
 from tests.support.witness import say, told
 
 
-async def test_the_live_board_shows_what_was_heard_by_itself(pair: Pair):
-    """The aim is two seconds on a machine that does nothing else."""
+async def test_live_board_pushes_session_status_to_officer(pair: Pair):
+    """The target delay is two seconds on an idle machine."""
     cell_side, committee = pair
     officer = await committee.officer()
     cookies = "; ".join(f"{c.name}={c.value}" for c in officer.cookies.jar)
@@ -49,7 +49,7 @@ async def test_the_live_board_shows_what_was_heard_by_itself(pair: Pair):
         assert [tile["state"] for tile in second["tiles"]] == ["in_session"]
 
 
-async def test_the_live_board_closes_when_the_role_ends(pair: Pair):
+async def test_live_board_socket_closes_when_officer_role_ends(pair: Pair):
     committee = pair[1]
     officer = await committee.officer()
     cookies = "; ".join(f"{c.name}={c.value}" for c in officer.cookies.jar)
@@ -67,7 +67,7 @@ async def test_the_live_board_closes_when_the_role_ends(pair: Pair):
     assert socket.close_code == 4403
 
 
-async def test_the_dossier_has_the_documents_as_they_were_sealed(pair: Pair):
+async def test_dossier_serves_documents_of_signed_report(pair: Pair):
     m = await delivered(pair)
     async with await pair[1].officer() as officer:
         dossier = ok(await officer.get(f"/api/officer/sessions/{SESSION}"))
@@ -83,8 +83,8 @@ async def test_the_dossier_has_the_documents_as_they_were_sealed(pair: Pair):
         assert gone.status_code == 404
 
 
-async def test_of_an_untouched_dossier_only_the_missing_recording_is_unchecked(pair: Pair):
-    """The log says that a recorder was at work, and nothing of what it made."""
+async def test_verdict_of_untampered_dossier_flags_only_missing_recording(pair: Pair):
+    """The log says that a recorder ran, but has no checkpoints from it."""
     m = await delivered(pair)
     verdict = await get_verdict(pair[1])
     assert not sentences(verdict, "broken")
@@ -93,7 +93,7 @@ async def test_of_an_untouched_dossier_only_the_missing_recording_is_unchecked(p
     assert f"{m.state.seq} dòng" in sentences(verdict)
 
 
-async def test_the_verdict_says_when_nothing_was_heard_during_the_session(pair: Pair):
+async def test_verdict_flags_session_that_was_not_countersigned_live(pair: Pair):
     await delivered(pair, witnessed=False)
     verdict = await get_verdict(pair[1])
     assert not verdict["intact"]
@@ -101,7 +101,7 @@ async def test_the_verdict_says_when_nothing_was_heard_during_the_session(pair: 
     assert "trong lúc họp" not in sentences(verdict, "ok")
 
 
-async def test_a_history_written_anew_is_named_by_its_line(pair: Pair):
+async def test_verdict_names_first_rewritten_log_entry(pair: Pair):
     cell_side, committee = pair
     other = meeting_of(cell_side).gather("p01", "p02", "p03").open().roll_call()
     ok(await say(cell_side, committee, told(other, 0)))
@@ -111,7 +111,7 @@ async def test_a_history_written_anew_is_named_by_its_line(pair: Pair):
     assert "Dòng 6 của nhật ký khác" in sentences(verdict)
 
 
-async def test_a_file_altered_in_our_store_is_named(pair: Pair):
+async def test_verdict_names_file_altered_in_committee_storage(pair: Pair):
     await delivered(pair)
     services: Services = pair[1].services  # type: ignore[assignment]
     row = await services.database.read(store.received, SESSION)
@@ -126,7 +126,7 @@ async def test_a_file_altered_in_our_store_is_named(pair: Pair):
     assert "log.jsonl" in sentences(verdict)
 
 
-async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
+async def test_returned_report_notifies_cell_leaders(pair: Pair):
     cell_side, committee = pair
     await cell_side.hold(closed(cell_side))
     services = cell_side.services
@@ -135,8 +135,8 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
 
     def write(conn: Connection) -> None:
         now = services.clock()
-        held = {"id": secretary, "phone": "0912345678", "name": "Bí thư", "created_at": now}
-        conn.execute(account.insert().values(**held))
+        user = {"id": secretary, "phone": "0912345678", "name": "Bí thư", "created_at": now}
+        conn.execute(account.insert().values(**user))
         seat = {"id": new_id(), "cell_id": "cell1", "account_id": secretary, "name": "Bí thư"}
         conn.execute(
             member.insert().values(**seat, phone="0912345678", kind="official", created_at=now)
@@ -153,11 +153,11 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
         await send_once(services, "review")
         from server.store.accounts import accounts
 
-        told_to = await services.database.read(accounts.unseen_notices, secretary)
-        assert [(row.code, row.params["note"]) for row in told_to] == [
+        notices = await services.database.read(accounts.unseen_notices, secretary)
+        assert [(row.code, row.params["note"]) for row in notices] == [
             ("report_returned", "Thiếu chữ ký")
         ]
-        assert told_to[0].params["link"] == f"/phien/{SESSION}/sau-hop"
+        assert notices[0].params["link"] == f"/phien/{SESSION}/sau-hop"
         known = (await services.database.read(convening.receipts, [SESSION]))[SESSION]
         [row] = await services.database.read(convening.sessions_for, secretary, ["cell1"])
         leader = Principal(
@@ -170,7 +170,7 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
         assert (final.status_code, final.json()["code"]) == (409, "already_accepted")
 
 
-async def test_only_officers_come_in(pair: Pair):
+async def test_officer_routes_require_officer_role(pair: Pair):
     await delivered(pair)
     committee = pair[1]
     paths = ("/api/officer/board", f"/api/officer/sessions/{SESSION}")

@@ -1,4 +1,4 @@
-"""Who runs the cell's server alters its own copy, and hopes that the officer sees nothing."""
+"""Detecting recordings and logs that the cell's server operator has altered."""
 
 import hashlib
 import shutil
@@ -23,9 +23,9 @@ def of_tracks(folder: Path, change: Callable[[Record], Record]) -> None:
 
 
 def swapped(folder: Path) -> None:
-    one, other = folder / "segments/TR_mic1-00000.webm", folder / "segments/TR_mic4-00000.webm"
-    first, second = one.read_bytes(), other.read_bytes()
-    one.write_bytes(second)
+    path, other = folder / "segments/TR_mic1-00000.webm", folder / "segments/TR_mic4-00000.webm"
+    first, second = path.read_bytes(), other.read_bytes()
+    path.write_bytes(second)
     other.write_bytes(first)
 
 
@@ -56,27 +56,27 @@ def later(folder: Path) -> None:
 
 
 def other_sound(folder: Path) -> None:
-    """Another voice under the same name, its hash written into a manifest that agrees."""
+    """Replaces an audio segment and rewrites the manifest to match its hash."""
     data = b"somebody else" * 50
     (folder / "segments/TR_mic4-00001.webm").write_bytes(data)
-    told = {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
+    fields = {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
     anew(
         folder,
         lambda records: [
-            r | told if r.get("file") == "segments/TR_mic4-00001.webm" else r for r in records
+            r | fields if r.get("file") == "segments/TR_mic4-00001.webm" else r for r in records
         ],
     )
 
 
 def put_in(folder: Path) -> None:
-    """Words that nobody said, after the end of an account that is otherwise the recorder's."""
+    """Appends a fabricated audio segment to an otherwise genuine manifest."""
     data = b"never said" * 50
     (folder / "segments/TR_mic9-00000.webm").write_bytes(data)
-    told = {"track": "TR_mic9", "index": 0, "file": "segments/TR_mic9-00000.webm"}
-    told |= {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
+    fields = {"track": "TR_mic9", "index": 0, "file": "segments/TR_mic9-00000.webm"}
+    fields |= {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
 
     def change(records: list[Record]) -> list[Record]:
-        return [*records, next(r for r in records if r.get("track") == "TR_mic4") | told]
+        return [*records, next(r for r in records if r.get("track") == "TR_mic4") | fields]
 
     anew(folder, change)
 
@@ -124,7 +124,7 @@ NAMED_LATER = {
 }
 
 
-async def test_each_forgery_of_a_recording_is_named(pair: Pair, tmp_path: Path):
+async def test_verdict_names_each_kind_of_recording_forgery(pair: Pair, tmp_path: Path):
     await held(pair)
     folder, true = pair[0].config.recording_dir / SESSION, tmp_path / "true"
     shutil.copytree(folder, true)
@@ -132,11 +132,11 @@ async def test_each_forgery_of_a_recording_is_named(pair: Pair, tmp_path: Path):
     def forget(conn: Connection) -> None:
         conn.execute(received_file.delete())
 
-    for forge, told in FORGERIES.items():
+    for forge, expected in FORGERIES.items():
         forge(folder)
         verdict = await get_verdict(pair[1])
         assert not verdict["intact"], forge
-        for sentence in told:
+        for sentence in expected:
             assert sentence in sentences(verdict, "broken"), forge
         shutil.rmtree(folder)
         shutil.copytree(true, folder)
@@ -151,18 +151,18 @@ async def test_each_forgery_of_a_recording_is_named(pair: Pair, tmp_path: Path):
         shutil.copytree(true, folder)
 
 
-async def test_the_manifest_is_kept_before_anybody_opens_the_dossier(pair: Pair):
+async def test_committee_fetches_recording_manifest_before_dossier_is_opened(pair: Pair):
     await held(pair)
     services = pair[1].services
     client = PeerClient(services.keys, services.clock)
     await ManifestCollector(services, client).poll()
     await client.close()
     cut_out(pair[0].config.recording_dir / SESSION)
-    found = sentences(await get_verdict(pair[1]), "broken")
-    assert "bỏ tiếng của đồng chí Đảng viên 04" in found
+    broken = sentences(await get_verdict(pair[1]), "broken")
+    assert "bỏ tiếng của đồng chí Đảng viên 04" in broken
 
 
-async def test_an_altered_file_is_not_played_and_names_stay_as_recorded(pair: Pair):
+async def test_altered_recording_file_is_not_played_and_speaker_names_stay(pair: Pair):
     await held(pair)
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
     async with await pair[1].officer() as officer:
@@ -181,7 +181,7 @@ async def test_an_altered_file_is_not_played_and_names_stay_as_recorded(pair: Pa
     assert "tiếng của đồng chí Đảng viên 04" in sentences(await get_verdict(pair[1]), "broken")
 
 
-async def test_what_the_cell_does_not_give_is_not_counted_as_intact(pair: Pair):
+async def test_recording_of_unreachable_cell_is_unchecked_not_intact(pair: Pair):
     await held(pair)
     await pair[0].stop()
     verdict = await get_verdict(pair[1])
@@ -192,7 +192,7 @@ async def test_what_the_cell_does_not_give_is_not_counted_as_intact(pair: Pair):
     assert (await get_verdict(pair[1]))["intact"]
 
 
-async def test_files_that_have_not_come_are_fetched_when_the_officer_asks(
+async def test_unchecked_recording_files_are_fetched_on_officer_request(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     await held(pair)
@@ -205,8 +205,8 @@ async def test_files_that_have_not_come_are_fetched_when_the_officer_asks(
         assert ok(await officer.post(path))["intact"]
 
 
-async def test_files_lost_or_replaced_after_a_first_check_are_named(pair: Pair):
-    """Once by asking to go on, once by playing."""
+async def test_recording_files_lost_or_replaced_after_first_check_are_flagged(pair: Pair):
+    """The loss is found by playback, and the replacement by a requested recheck."""
     await held(pair)
     assert "lần gần nhất từ" in sentences(await get_verdict(pair[1]), "ok")
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
@@ -226,8 +226,8 @@ async def test_files_lost_or_replaced_after_a_first_check_are_named(pair: Pair):
         assert "không còn bản ghi" in sentences(ok(await officer.get(f"{path}/verdict")), "broken")
 
 
-async def test_a_conclusion_rewritten_after_a_session_off_line_is_not_certified(pair: Pair):
-    """The committee hears of the session when all is over, and has been written anew."""
+async def test_log_received_only_after_close_is_not_certified_intact(pair: Pair):
+    """Such a log could have been rewritten before the committee saw any of it."""
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items()
     m.give("p01", "start-item", item="i1")
@@ -238,7 +238,7 @@ async def test_a_conclusion_rewritten_after_a_session_off_line_is_not_certified(
     assert not verdict["intact"]
     assert "chưa kiểm được có bị viết lại" in sentences(verdict, "unchecked")
     assert "trong lúc họp" not in sentences(verdict, "ok")
-    # The same lines, come while it was held.
+    # The same entries, received during the session.
     await as_it_ran(committee, m)
     verdict = await get_verdict(committee)
     assert "viết lại" not in sentences(verdict)

@@ -1,4 +1,4 @@
-"""What only several sessions of one cell show together."""
+"""Findings from comparing several sessions of one cell."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -24,16 +24,16 @@ def log(first: e.Convened | None = None, number: int = 1) -> Sequence[VerifiedEn
 
 def told(now: Sequence[VerifiedEntry], *earlier: Sequence[VerifiedEntry]) -> list[tuple[str, str]]:
     return [
-        (one.level, one.sentence)
-        for one in check_against_other_sessions(now, RelatedSessions((), earlier))
+        (finding.level, finding.sentence)
+        for finding in check_against_other_sessions(now, RelatedSessions((), earlier))
     ]
 
 
-def test_the_next_session_of_the_same_people_says_nothing() -> None:
+def test_unchanged_roster_between_sessions_gives_no_findings() -> None:
     assert told(log(number=2), log()) == []
 
 
-def test_members_who_are_left_out_or_lose_their_vote_are_named() -> None:
+def test_members_dropped_or_demoted_since_last_session_are_noted() -> None:
     first = convened()
     roster = [replace(line, official=False) if line.id == "p04" else line for line in first.roster]
     now = replace(first, roster=tuple(line for line in roster if line.id != "p05"))
@@ -42,19 +42,19 @@ def test_members_who_are_left_out_or_lose_their_vote_are_named() -> None:
     assert "không còn Đảng viên 05; đổi tư cách: Đảng viên 04" in sentence
 
 
-def test_a_session_of_the_committee_in_between_hides_nobody() -> None:
+def test_roster_comparison_skips_cell_committee_sessions() -> None:
     part = log(convened(3, 0, kind="committee", cell_members=6), 2)
     assert told(part, log()) == told(log(number=3), part, log()) == []
     assert "không còn Đảng viên 06" in told(log(convened(5, 0), 3), part, log())[0][1]
 
 
-def test_a_cell_that_swells_to_meet_as_a_group_is_named() -> None:
+def test_inflated_member_count_for_group_session_is_flagged() -> None:
     [(_, sentence)] = told(log(convened(3, 0, kind="group", cell_members=50), 2), log())
     assert "có 50 đảng viên" in sentence
     assert "là 6" in sentence
 
 
-def test_a_number_is_given_once_and_none_is_left_out() -> None:
+def test_repeated_or_skipped_document_number_is_flagged() -> None:
     [(level, sentence)] = told(log(number=3), log(number=3))
     assert level == "broken"
     assert "biên bản số 3 (lần trước số 3); báo cáo số 3" in sentence
@@ -62,7 +62,7 @@ def test_a_number_is_given_once_and_none_is_left_out() -> None:
     assert told(log(number=5), log(number=3))[0][0] == "note"
 
 
-def test_another_session_of_the_same_day_is_named() -> None:
+def test_second_session_on_same_day_is_flagged() -> None:
     def level(stage: str) -> str:
         others = [SameDaySession("Sinh hoạt tháng 12", START, stage)]
         return next(check_against_other_sessions(log(), RelatedSessions(others))).level

@@ -1,4 +1,4 @@
-"""The committee's own database is edited, and the officer still reads what was signed."""
+"""Tampering with the committee's own database is detected; officers see signed data."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -28,35 +28,38 @@ DOSSIER = f"/api/officer/sessions/{SESSION}"
 
 
 async def edit(site: Installation, *statements: Executable) -> None:
-    await site.services.database.write(lambda conn: [conn.execute(one) for one in statements])
+    await site.services.database.write(lambda conn: [conn.execute(sql) for sql in statements])
 
 
 async def own_grounds(officer: httpx.AsyncClient) -> dict[str, str]:
-    """Their tones, by code. Nothing is ever held against the cell."""
+    """Returns the tones of the verdict's findings on the committee's database, by code.
+
+    Also asserts that none of them blames the cell.
+    """
     verdict = ok(await officer.get(f"{DOSSIER}/verdict"))
-    assert [one for one in verdict["checks"] if one["level"] == "broken"] == []
-    own = [one for one in verdict["answers"]["intact"]["grounds"] if one["code"].startswith("own_")]
-    assert all("không phải của chi bộ" in one["sentence"] for one in own if one["tone"] == "doubt")
-    return {one["code"]: one["tone"] for one in own}
+    assert [row for row in verdict["checks"] if row["level"] == "broken"] == []
+    own = [row for row in verdict["answers"]["intact"]["grounds"] if row["code"].startswith("own_")]
+    assert all("không phải của chi bộ" in row["sentence"] for row in own if row["tone"] == "doubt")
+    return {row["code"]: row["tone"] for row in own}
 
 
-async def test_edited_figures_passages_decision_and_access_log_are_named_and_not_shown(pair: Pair):
+async def test_tampered_committee_database_rows_are_reported_and_not_shown(pair: Pair):
     cell, committee = pair
     await delivered(pair, closed(cell, "Đào 40 m3 đất"))
     await Indexer(committee.services).index()
     officer, administrator = await committee.officer(), await committee.officer("administrator")
 
-    async def found(text: str) -> int:
+    async def hit_count(text: str) -> int:
         return len(ok(await officer.post("/api/search", json={"text": text}))["hits"])
 
     async with officer, administrator:
-        figures, hits = ok(await officer.get(f"{DOSSIER}/figures")), await found("40 m3")
+        figures, hits = ok(await officer.get(f"{DOSSIER}/figures")), await hit_count("40 m3")
         assert (await own_grounds(officer), hits > 0) == ({}, True)
-        kept = await committee.services.database.read(
+        stored = await committee.services.database.read(
             lambda conn: conn.execute(select(summary.c.figures)).scalar_one()
         )
         longer = summary.update().values(
-            figures=kept | {"figures": kept["figures"] | {"minutes": 95}}
+            figures=stored | {"figures": stored["figures"] | {"minutes": 95}}
         )
         await edit(committee, longer)
         assert ok(await officer.get(f"{DOSSIER}/figures")) == figures
@@ -64,10 +67,10 @@ async def test_edited_figures_passages_decision_and_access_log_are_named_and_not
         more = {name: func.replace(passage.c[name], "40", "400") for name in ("text", "words")}
         await edit(committee, passage.update().values(**more))
         await officer.post("/api/search", json={"text": "đào đất"})
-        assert (await found("400 m3"), await found("40 m3")) == (0, hits)
+        assert (await hit_count("400 m3"), await hit_count("40 m3")) == (0, hits)
 
-        named = select(account.c.id).limit(1).scalar_subquery()
-        accepted = {"state": "accepted", "reviewed_by": named, "reviewed_at": datetime.now(UTC)}
+        reviewer = select(account.c.id).limit(1).scalar_subquery()
+        accepted = {"state": "accepted", "reviewed_by": reviewer, "reviewed_at": datetime.now(UTC)}
         await edit(committee, inbox.update().values(**accepted), access_line.delete())
         dossier = ok(await officer.get(DOSSIER))
         assert (dossier["state"], dossier["reviewed_by"]) == ("received", "")
@@ -77,7 +80,7 @@ async def test_edited_figures_passages_decision_and_access_log_are_named_and_not
         assert "khác với hồ sơ đã ký" in (await administrator.get("/api/me/notices")).text
 
 
-async def test_a_decision_is_shown_and_sent_to_the_cell_only_as_it_was_signed(pair: Pair):
+async def test_signed_review_decision_overrides_tampered_database_row(pair: Pair):
     cell, committee = pair
     await cell.hold(closed(cell))
     await report_delivered(cell)
@@ -86,7 +89,7 @@ async def test_a_decision_is_shown_and_sent_to_the_cell_only_as_it_was_signed(pa
         assert await own_grounds(officer) == {}
         await edit(committee, inbox.update().values(state="accepted", review_note=""))
         await send_once(cell.services, "review")
-        assert [one.event.state for one in await cell.events("report-reviewed")] == ["returned"]
+        assert [row.event.state for row in await cell.events("report-reviewed")] == ["returned"]
 
         await edit(committee, account.update().values(name="Người khác"))
         await edit(committee, inbox.update().values(review_note="Tốt"))
@@ -102,7 +105,7 @@ async def test_a_decision_is_shown_and_sent_to_the_cell_only_as_it_was_signed(pa
         assert ok(await officer.get(DOSSIER))["state"] == "returned"
 
 
-async def test_the_cell_holds_the_head_of_the_access_log(pair: Pair):
+async def test_cells_copy_of_access_log_head_exposes_deleted_entries(pair: Pair):
     cell, committee = pair
     await cell.hold(closed(cell))
     await report_delivered(cell)
