@@ -54,10 +54,7 @@ class SessionFixityCheck:
         self._log: list[VerifiedEntry] = []  # at a cell
 
     async def run(self) -> None:
-        """Checks everything stored for the session.
-
-        Raises Unavailable if a store is unreachable.
-        """
+        """Checks all of the session's stored data. Raises Unavailable if a store is down."""
         self._received = await self.read(peers.received, self.session)
         await self._step("log", self._chain)
         await self._step("report", self._reports)

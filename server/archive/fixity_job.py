@@ -72,10 +72,7 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
 
 
 def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
-    """Returns None unless a store check is due, else the cutoff for files to recheck.
-
-    It is due on request, and daily while no session runs.
-    """
+    """Returns the recheck cutoff if the daily or a requested store check is due, else None."""
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]

@@ -168,8 +168,6 @@ class Outbox:
         self._paused: dict[str, datetime] = {}  # by peer: until when it asked us to send nothing
 
     async def receivers(self) -> set[str]:
-        """Returns the ids of all peers that this outbox sends to."""
-
         def read(conn: Connection) -> set[str]:
             queries = {kind.receivers for kind in self.kinds}
             return {peer.id for query in queries for peer in query(conn)}

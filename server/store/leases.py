@@ -65,7 +65,6 @@ def holders(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
 
 
 def is_held(conn: Connection, name: str) -> bool:
-    """Returns whether any process holds the lease now."""
     now = database_now(conn)
     query = select(job_lease.c.name).where(job_lease.c.name == name, job_lease.c.expires_at > now)
     return conn.execute(query).first() is not None

@@ -32,10 +32,7 @@ class AccessThresholds:
 
 @dataclass(frozen=True, slots=True)
 class UnusualAccess:
-    """A period of unusual access by one person.
-
-    `dossiers` is the total for a night, or the peak within the time window for bulk access.
-    """
+    """One person's unusual access. `dossiers` is a night's total, or the peak in the window."""
 
     kind: Literal["many", "night"]
     name: str

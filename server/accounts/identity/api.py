@@ -25,10 +25,7 @@ from server.store.accounts import accounts, factors, people, sign_ins
 
 
 async def installation(call: Call) -> models.Installation:
-    """Describes this installation.
-
-    `witness` is the committee of `?session=`, else that of the caller's cell, else the first one.
-    """
+    """Describes this installation, with the committee of `?session=` or of the caller's cell."""
     session_id = call.request.query_params.get("session", "")
     is_id = session_id.isascii() and session_id.isalnum()
     arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""

@@ -25,10 +25,7 @@ STEPS: tuple[Step, ...] = ("consent", "confirm")
 
 
 def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
-    """Returns the accounts that may decide this step.
-
-    Administrators confirm for a cell in which nobody else can sign in.
-    """
+    """Returns who may decide this step. Administrators confirm if nobody in the cell can."""
     if step == "consent":
         own = [account_id] if _has_password(conn, account_id) else []
         return [*own, *control.holders(conn, "consent", account_id, day)]
@@ -154,10 +151,7 @@ def _accept(
 
 
 def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """Makes the member's cell manage the account.
-
-    A code card in use stays valid: it may be the member's only second factor.
-    """
+    """Makes this cell manage the account. A card in use stays, as it may be the only factor."""
     account_id, to = member.named_account, accounts.cell_name(conn, member.cell_id) or ""
     entries = control.entries_of(conn, account_id)
     for former in (entry for entry in entries if entry.control == "manages"):

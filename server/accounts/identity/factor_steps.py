@@ -55,7 +55,6 @@ async def complete_sign_in(call: Call, answer: Model | None = None) -> Response:
 
 
 async def complete_step_up(call: Call) -> models.Me:
-    """Records a step-up on this device."""
     sign_in_id = call.principal.sign_in_id or ""
     await call.services.database.write(sign_ins.record_step_up, sign_in_id, call.now)
     principal = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)

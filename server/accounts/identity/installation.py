@@ -101,7 +101,6 @@ def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
 
 
 def describe_installation(services: Services, committee: Witness) -> models.Installation:
-    """Returns the installation's public description and signing keys."""
     config, keys = services.config, services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,

@@ -56,10 +56,7 @@ def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
 
 
 def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Returns whether readmitting a former member needs a second person's approval.
-
-    It may if the account is in another cell or may have been reset there.
-    """
+    """Returns whether a readmission needs approval, as others may control the account by now."""
     elsewhere = any(other != cell_id for _, other in permissions.memberships(conn, account_id))
     exposed = elsewhere or store.reset_was_requested(conn, account_id)
     returns = exposed and store.was_member(conn, account_id, cell_id)

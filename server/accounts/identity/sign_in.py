@@ -18,8 +18,6 @@ PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after
 
 @dataclass(frozen=True, slots=True)
 class NewSignIn:
-    """The stored values of a new sign-in."""
-
     id: str
     account_id: str
     token_hash: str

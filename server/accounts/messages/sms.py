@@ -206,10 +206,7 @@ def _mask_secrets(text: str, secrets: Iterable[str]) -> str:
 
 
 def _success_pattern(accepted: str) -> re.Pattern[str]:
-    """Compiles the gateway's success marker into a pattern that ignores spaces.
-
-    100 does not match within 1005, 2100 or -100, nor OK within NOK.
-    """
+    """Compiles the success marker, ignoring spaces. 100 does not match 1005, nor OK NOK."""
     first, last = accepted[:1], accepted[-1:]
     before = ""
     if first.isdigit():

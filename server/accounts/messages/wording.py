@@ -19,10 +19,7 @@ def email_body(kind: str, starts_at: datetime, link: str) -> str:
 
 
 def sms_text(kind: str, starts_at: datetime, link: str) -> str:
-    """Returns the SMS text without diacritics.
-
-    Diacritics double the cost, and some gateways and old phones corrupt them.
-    """
+    """Returns the SMS text without diacritics, which cost double and get garbled in transit."""
     return without_diacritics(say("outgoing.short", line=subject_line(kind, starts_at), link=link))
 
 

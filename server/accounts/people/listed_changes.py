@@ -16,10 +16,7 @@ Office = Literal["secretary", "deputy", ""]
 
 
 class ListedChange(Model):
-    """A roster change proposed by an imported list.
-
-    An entry has no `member_id`. An entry and a move have `person` and `cell_id`.
-    """
+    """A roster change proposed by an imported list. Entries and moves carry `person`."""
 
     what: Literal["entry", "move", "leave", "contact", "office"]
     member_id: str = ""

@@ -61,10 +61,7 @@ def _roster_roles(member: MemberRow, roles: Iterable[RoleRow]) -> dict[str, Role
 
 
 def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record: bool) -> str:
-    """Hashes a member's fields and roles, to detect concurrent edits.
-
-    Administrators get it without the leaders' fields, since a date could be guessed from the hash.
-    """
+    """Hashes a member for edit conflicts. Administrators' hashes omit the guessable dates."""
     names = (*_EDITABLE, *(RECORD_FIELDS if with_record else ()))
     return revision_of([getattr(member, name) for name in names], held_roles(member, roles))
 

@@ -153,7 +153,6 @@ def parse_value(rule: Rule, text: str) -> RuleValue:
 
 
 def format_value(key: str, value: RuleValue) -> str:
-    """Formats a rule's value for display."""
     match value:
         case None | "":
             return say("rule_value.none")

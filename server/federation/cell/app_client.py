@@ -42,7 +42,6 @@ class AppClient:
             raise AppUnavailable(f"status {answer.status_code}")
 
     async def is_healthy(self) -> bool:
-        """Return whether the application passes its health check."""
         try:
             return (await self.http.get("/healthz", timeout=5)).is_success
         except httpx.HTTPError:

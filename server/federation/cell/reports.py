@@ -181,7 +181,6 @@ class ReportPreparer:
         await self.app.append_event(session_id, event)
 
     async def _queue(self, committee_id: str, session_id: str, blob: str) -> None:
-        """Puts the report into the outbox."""
         services, now = self.services, self.services.clock()
         digest = (await self._package(blob)).sha256
 

@@ -137,10 +137,7 @@ async def _list_lost_at_older(link: Link) -> Inventory:
 
 
 def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:
-    """Returns whether a fetched review replaces the stored one.
-
-    An acceptance is final, and a restored committee may answer with an earlier state.
-    """
+    """Returns whether a fetched review is newer than ours. An acceptance is always final."""
     if before.state == "accepted" or status.reviewed_at is None:
         return False
     later = before.reviewed_at is None or status.reviewed_at > before.reviewed_at

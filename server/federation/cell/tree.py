@@ -68,10 +68,7 @@ def _is_unclaimed(conn: Connection, to: Peer, cell_id: str, today: date) -> bool
 async def sync_tree(
     services: CoreServices, client: PeerClient, to: Peer, own: OwnClaim | None = None
 ) -> None:
-    """Sends our tree to the committee and applies its answer, if its release supports that.
-
-    Raises PeerUnavailable or PeerRefused.
-    """
+    """Syncs our tree with the committee, if supported. Raises PeerUnavailable or PeerRefused."""
     read = services.database.read
     formats = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
     if formats.lacks(TREE):

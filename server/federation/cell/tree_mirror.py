@@ -190,10 +190,7 @@ class TreeMirror:
         return level, ""
 
     def _is_mirrored(self, remote_id: str) -> bool:
-        """Returns whether a remote parent has or needs a local counterpart.
-
-        The paired body and its ancestors are not created here merely for being parents.
-        """
+        """Returns whether a remote parent is linked here, or not at or above the paired body."""
         above = self.answer.chain(self.answer.paired, self.parents)
         return remote_id in self.ours or remote_id not in ("", *above)
 

@@ -122,10 +122,7 @@ def _trustee_key(
 def counted_ballots(
     log: WitnessedLog, request: Request, box: belenios.Box, texts: Mapping[str, str], rules: RuleSet
 ) -> list[str]:
-    """Validates the cast ballots and returns the hash of each voter's last one.
-
-    `texts` maps hashes to ballots whose proofs were already verified.
-    """
+    """Validates the cast ballots against the proven `texts`; returns each voter's last hash."""
     motion = request.address.motion
     [keyed] = (event for _, event in log.each(e.BoxKeyed) if event.box == box.id)
     _require((keyed.election, keyed.trustees) == (box.election, box.trustees), "box_key_differs")

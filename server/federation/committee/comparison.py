@@ -29,7 +29,10 @@ async def answer_comparison(
 
     def list_held(conn: Connection, wanted: Collection[str]) -> dict[str, dict[str, list[str]]]:
         of_peer = cache(lambda shared: subjects.among(conn, shared.above(peer_id), wanted))
-        scopes = {kind: Scope(call.services, peer_id, of_peer(kind.subjects)) for kind in replicas}
+        scopes = {
+            replica: Scope(call.services, peer_id, of_peer(replica.subjects))
+            for replica in replicas
+        }
         return {
             replica.name: inventory(replica.above(conn, scope)) if scope.subjects else {}
             for replica, scope in scopes.items()

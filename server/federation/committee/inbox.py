@@ -311,10 +311,7 @@ def _receive(
     corrects: str | None,
     now: datetime,
 ) -> ReportReceipt:
-    """Enters a report into the inbox and returns its signed receipt.
-
-    Raises Conflict or WriteConflict if `corrects` is no longer the stored, returned report.
-    """
+    """Stores a report and signs its receipt. Fails if `corrects` is no longer the stored one."""
     manifest, keys = package.manifest, services.keys
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)

@@ -111,7 +111,6 @@ def request_reset(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def was_reset(conn: Connection, account_id: str) -> bool:
-    """Returns whether two people have ever reset this account's password and factors."""
     done = select(reset.c.id).where(
         reset.c.account_id == account_id, reset.c.approved_at.is_not(None)
     )

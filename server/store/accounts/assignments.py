@@ -69,11 +69,7 @@ def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
 
 
 def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Cell, dict[str, str]]:
-    """Returns the officers assigned to each cell in its current body.
-
-    Former officers are included, so that a cell does not become open to all when its officer
-    leaves.
-    """
+    """Returns each cell's assigned officers, even former ones, so leaving opens it to nobody."""
     tree = tree_on(conn, today)
     placements, _ = scopes.placement_history(conn, tree, today, only)
     return scopes.present_assignments(scopes.assignments_by_body(conn, tree, only), placements)

@@ -22,7 +22,6 @@ MOST_NAMED = 3
 
 
 def lock(conn: Connection, account_id: str) -> None:
-    """Locks the account's row until the transaction ends."""
     query = select(account_table.c.id).filter_by(id=account_id)
     conn.execute(query.with_for_update(key_share=True))
 

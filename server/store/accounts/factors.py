@@ -134,10 +134,7 @@ def create_passkey(conn: Connection, values: dict[str, Any]) -> None:
 
 
 def advance_passkey_counter(conn: Connection, factor_id: str, counter: int) -> bool:
-    """Advances a passkey's counter. Returns False if it did not grow, which suggests a clone.
-
-    Passkeys synced between a person's devices always report 0.
-    """
+    """Advances a passkey's counter; False suggests a clone. Synced passkeys always send 0."""
     moved = passkey.c.counter < counter if counter else passkey.c.counter == 0
     done = conn.execute(
         update(passkey).where(passkey.c.factor_id == factor_id, moved).values(counter=counter)

@@ -57,7 +57,6 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
 
 
 def next_due_at(conn: Connection, way: str) -> datetime | None:
-    """Returns when the next unsent message of this channel is due."""
     pending = message.c.state.in_(("waiting", "sending"))
     query = select(func.min(message.c.next_try_at)).where(pending, message.c.way == way)
     return conn.execute(query).scalar()

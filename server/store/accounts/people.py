@@ -67,7 +67,6 @@ def cell_by_id(conn: Connection, cell_id: str) -> CountedCell | None:
 
 
 def lock_cell(conn: Connection, cell_id: str) -> None:
-    """Locks the cell's row until the transaction ends. SQLite serialises all writes anyway."""
     conn.execute(select(cell.c.id).where(cell.c.id == cell_id).with_for_update())
 
 

@@ -34,8 +34,6 @@ class CellRow:
 
 @dataclass(frozen=True, slots=True)
 class CountedCell(CellRow):
-    """A cell with its numbers of current official and probationary members."""
-
     official: int
     probationary: int
 
@@ -126,8 +124,6 @@ class PasskeyRow:
 
 @dataclass(frozen=True, slots=True)
 class AccountPasskey(PasskeyRow):
-    """A passkey with the id, account and label of its second factor."""
-
     id: str
     account_id: str
     label: str

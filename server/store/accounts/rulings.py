@@ -151,7 +151,6 @@ def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRo
 
 
 def withdrawal_reasons(conn: Connection) -> dict[str, str]:
-    """Maps the id of each withdrawn ruling to the reason for its withdrawal."""
     rows = conn.execute(select(*ruling_withdrawal.c["ruling_id", "reason"]))
     return {row.ruling_id: row.reason for row in rows}
 

@@ -61,7 +61,6 @@ def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 
 def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
-    """Records that the second factor was verified again for this sign-in."""
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id)

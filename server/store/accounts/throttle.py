@@ -34,7 +34,6 @@ def forget(conn: Connection, keys: list[str]) -> None:
 
 
 def refund_attempt(conn: Connection, keys: list[str]) -> None:
-    """Subtracts one failed attempt from each throttle key."""
     counted = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
     conn.execute(update(throttle).where(counted).values(failures=throttle.c.failures - 1))
 

@@ -59,7 +59,6 @@ def without_documents(conn: Connection, peer_id: str) -> list[str]:
 
 
 def is_held(conn: Connection, session_id: str) -> bool:
-    """Returns whether anything of that session is under a legal hold here."""
     holds = (
         select(table.c.session_id).filter_by(session_id=session_id).where(table.c.hold.is_not(None))
         for table in (disposal, kept_recording)

@@ -58,10 +58,7 @@ def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
 def due_for_fixity_check(
     conn: Connection, new: datetime, intact: datetime, bad: datetime
 ) -> list[str]:
-    """Returns the ids of a few sessions whose fixity check is due.
-
-    The cutoffs are `new` for unchecked sessions, `intact` for intact and `bad` for damaged ones.
-    """
+    """Returns a few sessions due for a check, by cutoffs for new, intact and damaged ones."""
     never = _c.checked_at.is_(None) & (_archived.c.since < new)
     due = never | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
     return list(conn.execute(_ALL.where(due).limit(5)).scalars())

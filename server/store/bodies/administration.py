@@ -51,7 +51,6 @@ def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
 
 
 def last_parents(conn: Connection) -> dict[str, str]:
-    """Returns the parent that each ended body had last."""
     query = (
         select(*body_parent.c["body_id", "parent_id"])
         .join(body, body.c.id == body_parent.c.body_id)
@@ -91,7 +90,6 @@ def administrators_over(conn: Connection, tree: Tree, body_id: str) -> set[str]:
 
 
 def has_bodies(conn: Connection) -> bool:
-    """Returns whether there is, or was, a body below the root."""
     return conn.scalar(select(body_parent.c.body_id).limit(1)) is not None
 
 

@@ -45,7 +45,6 @@ def cell_periods(conn: Connection, peer_id: str | None = None) -> dict[Cell, lis
 
 
 def cells_with_sessions(conn: Connection, peer_id: str) -> set[str]:
-    """Returns the cells of a paired installation of which a session is known here."""
     return set(conn.scalars(select(followed.c.cell_id).filter_by(peer_id=peer_id).distinct()))
 
 

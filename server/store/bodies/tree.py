@@ -31,7 +31,7 @@ OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "
 
 
 def own_body(conn: Connection) -> str:
-    """Returns the id of the root, which is the installation's id."""
+    """Returns the id of the root body, which is the installation's id."""
     return str(conn.scalar(select(OWN_BODY)))
 
 
@@ -78,7 +78,6 @@ def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[st
 
 
 def lock_tree(conn: Connection) -> None:
-    """Locks the tree of bodies until the transaction ends."""
     conn.execute(select(body.c.id).where(body.c.id == OWN_BODY).with_for_update())
 
 

@@ -66,7 +66,6 @@ def _changes(conn: Connection, which: ColumnElement[bool]) -> list[TreeChange]:
 
 
 def names_on(conn: Connection, day: date) -> dict[str, str]:
-    """Returns the name that each body had on that day."""
     names = {row.id: row.name for row in conn.execute(select(*body.c["id", "name"]))}
     return names | {row.body_id: row.former_name for row in renamings(conn) if row.day > day}
 

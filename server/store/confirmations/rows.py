@@ -67,8 +67,6 @@ class ConfirmationAnswerRow:
 
 @dataclass(frozen=True, slots=True)
 class SentLink(ConfirmationLinkRow):
-    """A confirmation link with the delivery state of its message."""
-
     state: str
     error: str
 

@@ -96,10 +96,7 @@ def find(
     skip: int,
     limit: int,
 ) -> Sequence[FoundPassage]:
-    """Searches the passages within the scope for all phrases, newest first.
-
-    A session that has not ended has no summary, but its summons may be indexed.
-    """
+    """Searches the scope for all phrases, newest first, even in sessions without a summary."""
     if conn.dialect.name != "sqlite":
         conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
     source: Any = passage

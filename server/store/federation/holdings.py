@@ -161,11 +161,9 @@ def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    col = box_ballot.c
-    query = select(col.session_id, func.count()).where(
-        one_of(col.session_id, sessions), col.counted
-    )
-    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(col.session_id))]
+    c = box_ballot.c
+    query = select(c.session_id, func.count()).where(one_of(c.session_id, sessions), c.counted)
+    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(c.session_id))]
 
 
 def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:

@@ -80,7 +80,6 @@ def peer_by_id(conn: Connection, peer_id: str) -> PeerRow | None:
 
 
 def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
-    """Returns a peer's row and locks it until the transaction ends."""
     return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id).with_for_update())
 
 
@@ -202,11 +201,7 @@ def put_followed(conn: Connection, values: Values) -> None:
 
 
 def all_followed(conn: Connection, since: datetime, scope: AccessScope) -> Sequence[BoardSession]:
-    """Returns the sessions for an officer's board, with the state of their reports.
-
-    Within the officer's own bodies: those since `since`, those without an accepted report, and the
-    readable ones of the year before.
-    """
+    """Returns an officer's recent or unaccepted sessions, plus a year of readable older ones."""
     query = (
         select(
             followed,
@@ -403,7 +398,6 @@ def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequenc
 
 
 def correct_received(conn: Connection, values: Values) -> None:
-    """Replaces a returned report in the inbox with its corrected version."""
     conn.execute(
         update(inbox)
         .where(inbox.c.peer_id == values["peer_id"], inbox.c.session_id == values["session_id"])

@@ -36,7 +36,6 @@ def create(conn: Connection, row: ReferralRow) -> bool:
 
 
 def lock(conn: Connection, referral_id: str) -> ReferralRow | None:
-    """Returns a referral and locks it until the transaction ends."""
     query = select(referral).filter_by(id=referral_id).with_for_update()
     return fetch_first(conn, ReferralRow, query)
 
@@ -46,7 +45,6 @@ def change(conn: Connection, referral_id: str, values: Values) -> None:
 
 
 def of_session(conn: Connection, session_id: str) -> dict[str, ReferralRow]:
-    """Returns a session's referrals, by petition id."""
     rows = fetch_all(conn, ReferralRow, select(referral).filter_by(session_id=session_id))
     return {row.about: row for row in rows}
 

@@ -41,10 +41,7 @@ def allow_sign_in(conn: Connection) -> None:
 
 
 def sign_in_waits(conn: Connection, now: datetime) -> bool:
-    """Returns whether sign-in is blocked after a restore.
-
-    The block ends when all peers have answered, or `PATIENCE` after the first answer.
-    """
+    """Returns whether sign-in is blocked after a restore, pending the peers' answers."""
     if not (silent := key_values.with_prefix(conn, AWAITED)):
         return False
     if (first := key_values.get(conn, FIRST_ANSWER)) and now - first[1] >= PATIENCE:

@@ -40,13 +40,11 @@ def is_cell_of(conn: Connection, peer_id: str, cell_id: str, day: date) -> bool:
 
 
 def bodies_of_cells(conn: Connection, day: date, root: str) -> dict[str, str]:
-    """Returns every cell's body, by the cell's id."""
     query = select(cell.c.id, cell_body.c.body_id).outerjoin(cell_body, _placed(cell.c.id, day))
     return {cell_id: body_id or root for cell_id, body_id in conn.execute(query)}
 
 
 def committees_of_cells(conn: Connection, day: date) -> dict[str, str | None]:
-    """Returns the id of every cell's committee, by the cell's id."""
     routing = routing_on(conn, day)
     committee_of, bodies = (
         cache(routing.committee_of),
@@ -73,7 +71,6 @@ def reports_to(conn: Connection, peer_id: str, day: date) -> ColumnElement[bool]
 
 
 def cell_names(conn: Connection, peer_id: str, day: date) -> dict[str, str]:
-    """Returns the cells that report to this committee, by id."""
     query = select(*cell.c["id", "name"]).where(reports_to(conn, peer_id, day))
     return {row.id: row.name for row in conn.execute(query)}
 

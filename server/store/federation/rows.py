@@ -139,8 +139,6 @@ class ReceivedReport(InboxRow):
 
 @dataclass(frozen=True, slots=True)
 class RecentReport(ReceivedReport):
-    """A received report with the session's last reported status."""
-
     status: dict[str, Any]
 
 

@@ -21,7 +21,6 @@ def texts(conn: Connection, session_id: str) -> dict[str, ResolutionText]:
 
 
 def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, ResolutionText]) -> None:
-    """Replaces a session's draft resolutions."""
     conn.execute(delete(resolution_draft).filter_by(session_id=session_id))
     for item_id, text in by_item.items():
         row = {"session_id": session_id, "item_id": item_id, "text": asdict(text)}

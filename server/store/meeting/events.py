@@ -125,5 +125,4 @@ def _payload_row(line: Entry) -> dict[str, Any]:
 
 
 def set_witnessed(conn: Connection, session_id: str, seq: int) -> None:
-    """Stores the seq of the last log entry that the committee countersigned."""
     conn.execute(update(session).where(session.c.id == session_id).values(witnessed_seq=seq))

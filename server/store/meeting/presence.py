@@ -95,10 +95,7 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
 
 
 def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
-    """Records which sources devices send in rehearsals, and returns the leases to renew.
-
-    Leases of deleted rehearsals are dropped, since they would fail the whole renewal.
-    """
+    """Records rehearsals' active sources. Drops deleted ones' leases, which would fail all."""
     ids = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
     existing = rehearsals.existing(conn, ids) if ids else set()
     sending = {
@@ -134,13 +131,11 @@ def sessions_with_leases(conn: Connection) -> set[str]:
 
 
 def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None:
-    """Records the latest time at which a person was reminded in a session."""
     key = (reminder.c.session_id == session_id, reminder.c.person == person)
     conn.execute(delete(reminder).where(*key))
     conn.execute(reminder.insert().values(session_id=session_id, person=person, reminded_at=at))
 
 
 def last_reminders(conn: Connection, session_ids: list[str]) -> dict[str, dict[str, datetime]]:
-    """Returns when each person was last reminded, by session."""
     rows = fetch_grouped(conn, _REMINDED, session_ids)
     return {session_id: dict(rows[session_id]) for session_id in session_ids}

@@ -33,8 +33,6 @@ class SessionRow:
 
 @dataclass(frozen=True, slots=True)
 class CellSession(SessionRow):
-    """A session with the names of its cell and upper committee."""
-
     cell_name: str
     committee: str
 
@@ -117,8 +115,6 @@ class DraftCommentRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedComment(DraftCommentRow):
-    """A comment on a draft resolution, with its author's name."""
-
     name: str
 
 
@@ -138,8 +134,6 @@ class SummonsRow:
 
 @dataclass(frozen=True, slots=True)
 class NamedSummons(SummonsRow):
-    """A summons with the member's name and phone."""
-
     name: str
     phone: str
 

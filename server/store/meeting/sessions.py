@@ -255,7 +255,6 @@ def paired_rooms(conn: Connection, *session_ids: str) -> Sequence[RoomDeviceRow]
 
 
 def paired_room(conn: Connection, device: str) -> RoomDeviceRow | None:
-    """Returns a meeting room's device; None if it is not paired."""
     query = select(room_device).where(
         room_device.c.id == device, room_device.c.paired_at.is_not(None), _active()
     )

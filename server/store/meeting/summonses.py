@@ -37,15 +37,15 @@ def reply(
     conn: Connection,
     session_id: str,
     member_id: str,
-    choice: str,
+    text: str,
     reason: str,
     entered_by: str = "",
 ) -> bool:
     """Stores a member's reply, resetting the leader's answer if changed. False if unsummoned."""
     matching = summons.c.session_id == session_id, summons.c.member_id == member_id
-    same = (summons.c.reply == choice) & (summons.c.reason == reason)
+    same = (summons.c.reply == text) & (summons.c.reason == reason)
     answer = case((same, summons.c.answer), else_="none")
-    values = {"reply": choice, "reason": reason, "answer": answer, "entered_by": entered_by}
+    values = {"reply": text, "reason": reason, "answer": answer, "entered_by": entered_by}
     return conn.execute(update(summons).where(*matching).values(values)).rowcount == 1
 
 

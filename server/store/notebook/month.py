@@ -19,5 +19,4 @@ def cell_sessions(conn: Connection, cell_id: str) -> Sequence[SessionRow]:
 
 
 def lock_cell(conn: Connection, cell_id: str) -> None:
-    """Locks the cell's row until the transaction ends."""
     conn.execute(select(cell.c.id).where(cell.c.id == cell_id).with_for_update(key_share=True))

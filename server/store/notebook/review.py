@@ -60,7 +60,6 @@ def review_session(conn: Connection, cell_id: str, year: int) -> SessionRow | No
 
 
 def assessments(conn: Connection, cell_id: str, year: int) -> dict[str, SelfAssessmentRow]:
-    """Returns a cell's self-assessments for a year, by member id."""
     query = (
         select(self_assessment)
         .join(member, member.c.id == self_assessment.c.member_id)

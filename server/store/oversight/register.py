@@ -21,7 +21,6 @@ def cell(conn: Connection, peer_id: str, cell_id: str) -> RegisteredCell | None:
 
 
 def cells(conn: Connection, /, **having: str) -> Sequence[RegisteredCell]:
-    """Returns the registered cells with these column values."""
     return fetch_all(conn, RegisteredCell, select(registered_cell).filter_by(**having))
 
 

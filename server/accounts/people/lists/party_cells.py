@@ -49,9 +49,6 @@ def may_name_a_cell(sheet_name: str) -> bool:
 
 
 def key_of(name: str) -> str:
-    """Returns a key for comparing cell names.
-
-    It is equal for “CHI BỘ BẢN NÀ LẦU”, “CB Nà Lầu” and “Nà Lầu”, but differs for “Nà Lâu”.
-    """
+    """Returns a key to compare cell names: “CB Nà Lầu” equals “Nà Lầu”, but not “Nà Lâu”."""
     words = " ".join(re.sub(r"[-–.:_]", " ", normalized("NFC", name)).split())
     return canonical_spelling(_PREFIX.sub("", words) or words)

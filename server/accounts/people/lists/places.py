@@ -122,10 +122,7 @@ class PlaceTracker:
         return self.place
 
     def _follow_columns(self, row: Row, *, literal: bool) -> None:
-        """Updates the current place from a row's columns.
-
-        With `literal`, a blank in a column that is normally filled in every row means "none".
-        """
+        """Updates the place from a row. If `literal`, a blank in a full column means none."""
         was = self.place
         texts = {level: row.cells.get(level, "")[:300] for level in _LEVELS}
         if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):

@@ -94,10 +94,7 @@ def field_of(title: str) -> Field | None:
 
 
 def _names_both_days(title: str) -> bool:
-    """Returns whether a column title names both the admission and official membership dates.
-
-    “Ngày vào Đảng, ngày chính thức” does; “Ngày vào Đảng chính thức”, even on two lines, does not.
-    """
+    """Returns whether a title names two dates, as “Ngày vào Đảng, ngày chính thức” does."""
     for separator, day in ((r"[,;/&+]", ""), (r"\n", "ngay")):
         parts = [fold_for_matching(part) for part in re.split(separator, title)]
         admitted = [n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part]

@@ -39,10 +39,7 @@ def upgrade() -> None:
 
 
 def _managing(entries: list[Any]) -> Any:
-    """Picks the roster entry that manages a shared account.
-
-    Returns None if only the entries' age would decide; the member or an administrator then chooses.
-    """
+    """Picks the entry that manages a shared account, or None if a person has to choose."""
     current = [entry for entry in entries if entry.left_at is None]
     if not current:
         return max(reversed(entries), key=lambda entry: (entry.temporary != "here", entry.left_at))
