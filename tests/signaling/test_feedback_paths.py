@@ -114,7 +114,7 @@ def test_native_reader_leaves_clock_jump_to_python() -> None:
 
 @pytest.mark.usefixtures("native_library")
 def test_native_feedback_saves_python_work_and_detects_congestion_equally(monkeypatch) -> None:
-    read, found = {}, {}
+    read, detected_at = {}, {}
     for path in "01":
         monkeypatch.setenv(media_path.SETTING, path)
         call = Call()
@@ -123,9 +123,9 @@ def test_native_feedback_saves_python_work_and_detects_congestion_equally(monkey
         call.down.rate = 300_000
         while call.downlink.budget(call.world.now) is None and call.time < 15:
             call.run(0.05)
-        found[path] = call.time
+        detected_at[path] = call.time
     assert read["1"] < read["0"] / 4
-    assert found["1"] == found["0"] < 12
+    assert detected_at["1"] == detected_at["0"] < 12
 
 
 @pytest.mark.usefixtures("native_library", "setting_kept")

@@ -203,7 +203,7 @@ requests = st.one_of(
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(messages=st.lists(requests, max_size=12))
-def test_any_messages_leave_the_engine_standing(messages: list[SignalRequest | bytes]) -> None:
+def test_random_signalling_messages_never_raise(messages: list[SignalRequest | bytes]) -> None:
     async def run() -> None:
         engine = Engine(MediaConfig(KEY, SECRET, udp_port=0, tcp_port=0))
         await engine.start()

@@ -112,7 +112,7 @@ def test_python_and_native_forwarding_send_identical_bytes(seed: int) -> None:
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
 def test_sequence_number_is_never_reused_for_different_content() -> None:
-    """An AEAD cipher would give its key away; header extensions count as text."""
+    """Nonce reuse would leak an AEAD cipher's key. Header extensions count as content."""
     for seed in range(6, 9):
         for path in PATHS:
             seen: dict[tuple[int, int, int], bytes] = {}
@@ -172,7 +172,6 @@ def bursts(chance: random.Random) -> list[list[bytes]]:
 def test_python_and_native_forwarding_treat_malformed_packets_alike(
     noise: list[bytes], seed: int
 ) -> None:
-    """Anything a publisher may send inside its encryption, in a stream that is forwarded."""
     chance = random.Random(seed)
     sent = []
     for path in PATHS:

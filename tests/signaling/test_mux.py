@@ -1,4 +1,4 @@
-"""The UDP and TCP ports as a client, or somebody who is none, finds them."""
+"""Tests the engine's UDP and TCP media ports with authenticated and unknown clients."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ HOST = "127.0.0.1"
 
 @pytest.fixture
 async def mux() -> AsyncIterator[tuple[Mux, int]]:
-    made = Mux(time.monotonic)
-    port = made.bind(HOST, 0)
-    yield made, port
-    made.close()
+    bound = Mux(time.monotonic)
+    port = bound.bind(HOST, 0)
+    yield bound, port
+    bound.close()
 
 
 class Client:
-    """A UDP socket that waits for one datagram."""
+    """A UDP test client that sends to the media port and awaits single datagrams."""
 
     def __init__(self, port: int) -> None:
         self.sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -58,7 +58,7 @@ def check(ufrag: str, password: str) -> bytes:
 
 
 def media_of(agent: IceLite) -> list[bytes]:
-    """The media that the agent's peer is given from now on, on either path, without encryption."""
+    """Returns a list that collects the media packets delivered to the ICE agent's peer."""
     got: list[bytes] = []
     agent.on_media = lambda data, now: got.append(data)
     media = media_path.media()
@@ -68,10 +68,10 @@ def media_of(agent: IceLite) -> list[bytes]:
     return got
 
 
-async def test_ipv6_clients_are_served_on_a_port_open_to_both() -> None:
-    made = Mux(time.monotonic)
-    port = made.bind("::", 0)
-    agent = made.new_agent()
+async def test_dual_stack_port_answers_ipv6_and_ipv4_clients() -> None:
+    dual = Mux(time.monotonic)
+    port = dual.bind("::", 0)
+    agent = dual.new_agent()
     for family, host in ((socket.AF_INET6, "::1"), (socket.AF_INET, HOST)):
         with socket.socket(family, socket.SOCK_DGRAM) as sock:
             sock.setblocking(False)
@@ -81,10 +81,10 @@ async def test_ipv6_clients_are_served_on_a_port_open_to_both() -> None:
             data = await asyncio.wait_for(loop.sock_recv(sock, 2048), 20)
             seen = reference.parse_message(data).attributes["XOR-MAPPED-ADDRESS"]
             assert seen == sock.getsockname()[:2]
-    made.close()
+    dual.close()
 
 
-async def test_an_authenticated_check_is_answered_and_names_the_address(
+async def test_authenticated_stun_check_returns_mapped_address(
     mux: tuple[Mux, int],
 ) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
@@ -95,7 +95,7 @@ async def test_an_authenticated_check_is_answered_and_names_the_address(
 
 
 @pytest.mark.parametrize("media_path", ["native"], indirect=True)
-async def test_a_packet_is_dated_by_when_it_came_however_late_it_is_read(
+async def test_packet_arrival_time_comes_from_kernel_timestamp(
     mux: tuple[Mux, int],
 ) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
@@ -110,7 +110,7 @@ async def test_a_packet_is_dated_by_when_it_came_however_late_it_is_read(
     assert 0.09 < agent.native.waited <= time.monotonic() - sent
 
 
-async def test_only_authenticated_addresses_reach_a_peer(mux: tuple[Mux, int]) -> None:
+async def test_media_is_accepted_only_from_authenticated_addresses(mux: tuple[Mux, int]) -> None:
     agent, client, stranger = mux[0].new_agent(), Client(mux[1]), Client(mux[1])
     got = media_of(agent)
     for data in (
@@ -133,7 +133,7 @@ async def test_only_authenticated_addresses_reach_a_peer(mux: tuple[Mux, int]) -
     assert got == [b"\x81" * 40]
 
 
-async def test_a_client_that_moves_is_followed(mux: tuple[Mux, int]) -> None:
+async def test_media_follows_clients_new_address(mux: tuple[Mux, int]) -> None:
     agent, before, after = mux[0].new_agent(), Client(mux[1]), Client(mux[1])
     for client in (before, after):
         client.send(check(agent.ufrag, agent.password))
@@ -143,7 +143,7 @@ async def test_a_client_that_moves_is_followed(mux: tuple[Mux, int]) -> None:
     assert await after.receive() == b"media"
 
 
-async def test_after_a_restart_old_and_new_credentials_work_until_the_next(
+async def test_previous_ice_credentials_work_until_next_restart(
     mux: tuple[Mux, int],
 ) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
@@ -169,29 +169,29 @@ async def test_addresses_of_one_client_are_limited(mux: tuple[Mux, int]) -> None
     assert len(agent.addresses) <= MAX_ADDRESSES
 
 
-async def test_consent_ends_when_checks_stop(mux: tuple[Mux, int]) -> None:
+async def test_ice_consent_expires_when_checks_stop(mux: tuple[Mux, int]) -> None:
     agent = mux[0].new_agent()
     assert agent.check_consent(1e9)
-    agent.checked(1, Way("udp"), asked(agent), 100.0)
+    agent.checked(1, FakePath("udp"), parsed_check(agent), 100.0)
     assert agent.check_consent(100.0 + CONSENT)
     assert not agent.check_consent(100.1 + CONSENT)
 
 
-async def test_a_restart_is_awaited_beyond_consent_without_sending(mux: tuple[Mux, int]) -> None:
-    agent, way, routes = mux[0].new_agent(), Way("udp"), []
+async def test_ice_restart_gets_grace_period_after_consent_expires(mux: tuple[Mux, int]) -> None:
+    agent, way, routes = mux[0].new_agent(), FakePath("udp"), []
     agent.on_path = routes.append
-    agent.checked(1, way, asked(agent), 0.0)
+    agent.checked(1, way, parsed_check(agent), 0.0)
     agent.restart()
     assert agent.check_consent(CONSENT + 5)
     assert agent.path is None
-    agent.checked(1, way, asked(agent), CONSENT + 6)
+    agent.checked(1, way, parsed_check(agent), CONSENT + 6)
     assert routes == [way, None, way]
     agent.restart()
     assert not agent.check_consent(3 * CONSENT)
 
 
-class Way:
-    """A path that only notes what is sent by it."""
+class FakePath:
+    """A fake network path that records what is sent over it."""
 
     def __init__(self, kind: str) -> None:
         self.preference = {"udp": HOST_UDP, "tcp": HOST_TCP}[kind]
@@ -201,20 +201,20 @@ class Way:
         self.sent.append(data)
 
 
-def asked(agent: IceLite, nominate: bool = True, priority: int = 0) -> stun.Request:
-    """A check of its own, as the mux hands it over."""
+def parsed_check(agent: IceLite, nominate: bool = True, priority: int = 0) -> stun.Request:
+    """Returns a new parsed STUN check with the agent's credentials."""
     data = stun.request(f"{agent.ufrag}:c", agent.password, os.urandom(12), nominate, priority)
     request = stun.parse(data)
     assert request is not None
     return request
 
 
-def test_of_all_that_firefox_nominates_the_best_path_is_used() -> None:
-    """It nominates each pair at its first check, and then asks only on the one it uses."""
+def test_best_path_is_chosen_under_aggressive_nomination() -> None:
+    """Firefox nominates each pair at its first check, then checks only the one it uses."""
     agent = IceLite(lambda agent: None)
     place = ("192.0.2.9", 5000)
     agent.note_relay(*place)
-    udp, slow, tcp, relay = Way("udp"), Way("udp"), Way("tcp"), Way("udp")
+    udp, slow, tcp, relay = FakePath("udp"), FakePath("udp"), FakePath("tcp"), FakePath("udp")
     work_queue = [(place, relay, 9), ("tcp", tcp, 8), ("udp", udp, 7), ("slow", slow, 5)]
     for _ in range(2):
         for order, best in (
@@ -222,50 +222,50 @@ def test_of_all_that_firefox_nominates_the_best_path_is_used() -> None:
             (work_queue[::-1], [slow, udp, udp, udp]),
         ):
             for (key, path, priority), expected in zip(order, best, strict=True):
-                check = asked(agent, priority=priority)
+                check = parsed_check(agent, priority=priority)
                 for _ in range(3):  # sent again while our answer is on its way
                     agent.checked(key, path, check, 0.1)
                 assert agent.path is expected
             agent.restart()  # after which all is nominated anew
 
 
-def test_others_are_followed_where_they_nominate_again() -> None:
+def test_renomination_switches_path() -> None:
     """Chromium nominates the pair it uses with every check, and only that."""
     agent = IceLite(lambda agent: None)
-    udp, tcp = Way("udp"), Way("tcp")
+    udp, tcp = FakePath("udp"), FakePath("tcp")
     for _ in range(3):
-        agent.checked("udp", udp, asked(agent), 0.0)
-        agent.checked("tcp", tcp, asked(agent, nominate=False), 0.0)
+        agent.checked("udp", udp, parsed_check(agent), 0.0)
+        agent.checked("tcp", tcp, parsed_check(agent, nominate=False), 0.0)
     assert agent.path is udp
     for _ in range(2):
-        agent.checked("tcp", tcp, asked(agent), 5.0)
+        agent.checked("tcp", tcp, parsed_check(agent), 5.0)
     assert agent.path is tcp
 
 
-def test_a_path_on_which_nothing_is_heard_gives_way_to_one_that_lives() -> None:
+def test_silent_path_is_replaced_by_active_one() -> None:
     agent = IceLite(lambda agent: None)
-    before, after = Way("udp"), Way("udp")
-    agent.checked("before", before, asked(agent), 0.0)
+    before, after = FakePath("udp"), FakePath("udp")
+    agent.checked("before", before, parsed_check(agent), 0.0)
     for second in (5.0, 10.0, 15.0, 20.0):  # Firefox behind a router that gave it a new port
-        agent.checked("after", after, asked(agent, nominate=False), second)
+        agent.checked("after", after, parsed_check(agent, nominate=False), second)
     assert agent.path is after
 
 
-def test_when_the_path_in_use_ends_the_best_of_the_others_is_used_at_once() -> None:
+def test_lost_path_fails_over_to_best_remaining() -> None:
     agent = IceLite(lambda agent: None)
-    udp, tcp, relay = Way("udp"), Way("tcp"), Way("udp")
+    udp, tcp, relay = FakePath("udp"), FakePath("tcp"), FakePath("udp")
     agent.note_relay("192.0.2.9", 5000)
     for key, path in ((("192.0.2.9", 5000), relay), ("udp", udp), ("tcp", tcp)):
-        agent.checked(key, path, asked(agent), 0.0)
+        agent.checked(key, path, parsed_check(agent), 0.0)
     for key, path in (("udp", tcp), ("tcp", relay)):
         agent.lose(key)
         assert agent.path is path
     agent.lose(("192.0.2.9", 5000))
-    agent.checked("new", udp, asked(agent, nominate=False), 1.0)
+    agent.checked("new", udp, parsed_check(agent, nominate=False), 1.0)
     assert agent.path is udp
 
 
-async def test_a_closed_peer_is_forgotten(mux: tuple[Mux, int]) -> None:
+async def test_closed_ice_agent_no_longer_answers(mux: tuple[Mux, int]) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
     client.send(check(agent.ufrag, agent.password))
     await client.receive()
@@ -276,7 +276,7 @@ async def test_a_closed_peer_is_forgotten(mux: tuple[Mux, int]) -> None:
         await agent.records._recv()
 
 
-async def test_a_flood_of_strangers_leaves_no_trace(mux: tuple[Mux, int]) -> None:
+async def test_unauthenticated_flood_leaves_no_address_state(mux: tuple[Mux, int]) -> None:
     agent, stranger, client = mux[0].new_agent(), Client(mux[1]), Client(mux[1])
     for n in range(500):
         stranger.send(check(f"u{n}", "x"))
@@ -291,7 +291,7 @@ def stranger_addresses(mux: Mux, agent: object) -> list[object]:
     return [address for address, owner in mux._by_address.items() if owner is not agent]
 
 
-async def test_a_port_is_heard_while_it_is_busy_and_after_it_fell_quiet(
+async def test_port_delivers_all_packets_through_busy_and_idle_periods(
     mux: tuple[Mux, int],
 ) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
@@ -309,7 +309,7 @@ async def test_a_port_is_heard_while_it_is_busy_and_after_it_fell_quiet(
     assert got == sent
 
 
-async def test_one_datagram_that_fails_does_not_deafen_a_busy_port(mux: tuple[Mux, int]) -> None:
+async def test_handler_exception_does_not_stop_port_reading(mux: tuple[Mux, int]) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
     got = media_of(agent)
     client.send(check(agent.ufrag, agent.password))
@@ -330,7 +330,7 @@ async def test_one_datagram_that_fails_does_not_deafen_a_busy_port(mux: tuple[Mu
     await until(lambda: len(got) > before, 20)
 
 
-async def test_ice_over_tcp_frames_both_ways(mux: tuple[Mux, int]) -> None:
+async def test_ice_over_tcp_frames_packets_in_both_directions(mux: tuple[Mux, int]) -> None:
     server = TcpServer(mux[0], time.monotonic)
     port = await server.bind(HOST, 0)
     agent = mux[0].new_agent()
@@ -354,7 +354,7 @@ async def test_ice_over_tcp_frames_both_ways(mux: tuple[Mux, int]) -> None:
     server.close()
 
 
-async def test_a_tcp_connection_that_does_not_begin_with_a_check_is_closed(
+async def test_tcp_connection_without_initial_stun_check_is_closed(
     mux: tuple[Mux, int],
 ) -> None:
     server = TcpServer(mux[0], time.monotonic)

@@ -3,22 +3,22 @@ import random
 from signaling.sfu.nack import INTERVAL, MAX_MISSING, MAX_TRIES, NackTracker
 
 
-def test_a_gap_is_asked_for_at_once_then_patiently_then_given_up() -> None:
+def test_missing_packet_is_nacked_at_intervals_up_to_retry_limit() -> None:
     missing = NackTracker()
     for seq in (10, 11, 14):
         assert missing.received(seq)
     assert missing.due(0.0) == [12, 13]
     assert missing.due(INTERVAL / 2) == []
     assert missing.received(12)
-    asked = 1
+    tries = 1
     now = 0.0
     while missing.due(now := now + INTERVAL):
-        asked += 1
-    assert asked == MAX_TRIES
+        tries += 1
+    assert tries == MAX_TRIES
     assert not missing.received(13)
 
 
-def test_a_long_round_trip_slows_the_requests() -> None:
+def test_nack_interval_grows_with_round_trip_time() -> None:
     missing = NackTracker()
     missing.received(1)
     missing.received(3)
@@ -27,14 +27,14 @@ def test_a_long_round_trip_slows_the_requests() -> None:
     assert missing.due(0.3, round_trip=0.3) == [2]
 
 
-def test_duplicates_are_recognised() -> None:
+def test_duplicate_packets_are_recognised() -> None:
     missing = NackTracker()
     assert missing.received(5)
     assert not missing.received(5)
     assert not missing.received(4)
 
 
-def test_a_huge_gap_does_not_grow_memory() -> None:
+def test_huge_sequence_gap_keeps_missing_list_bounded() -> None:
     missing = NackTracker()
     missing.received(0)
     missing.received(900)
@@ -43,7 +43,7 @@ def test_a_huge_gap_does_not_grow_memory() -> None:
     assert len(missing) == 0
 
 
-def test_thirty_percent_loss_is_repaired_in_virtual_time() -> None:
+def test_nacks_repair_thirty_percent_loss() -> None:
     chance = random.Random(7)
     missing, now, got = NackTracker(), 0.0, set()
     for seq in range(2000):

@@ -1,4 +1,4 @@
-"""The native media path is built where it can be, and its absence costs nothing but speed."""
+"""Tests building the native forwarding library and falling back to Python without it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from signaling.sfu import media_path
 from signaling.sfu.fanout import PythonFanout
 
 
-def test_without_a_compiler_one_line_says_so_and_nothing_fails(
+def test_native_build_without_compiler_succeeds_with_notice(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("CC", "no-such-compiler")
@@ -23,7 +23,7 @@ def test_without_a_compiler_one_line_says_so_and_nothing_fails(
     assert not list(tmp_path.iterdir())
 
 
-def test_sources_that_do_not_compile_leave_the_python_path(
+def test_failed_native_compilation_falls_back_to_python(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     if build.missing():
@@ -35,10 +35,10 @@ def test_sources_that_do_not_compile_leave_the_python_path(
     assert not list(tmp_path.iterdir())
 
 
-def test_a_library_of_other_sources_is_not_loaded(
+def test_native_library_from_stale_sources_is_not_loaded(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its name holds a digest of the sources: after a change there is none until it is built."""
+    """The library's file name contains a digest of its sources."""
     copy = tmp_path / "native"
     copy.mkdir()
     for path in [*native.SOURCES.glob("*.c"), *native.SOURCES.glob("*.h")]:
@@ -51,13 +51,15 @@ def test_a_library_of_other_sources_is_not_loaded(
     assert native.load(native.library()) is None
 
 
-def test_a_library_for_another_system_leaves_the_python_path(tmp_path: Path) -> None:
-    """As a wheel brings it that was built with a newer C library, or for another processor."""
+def test_native_library_for_other_platform_is_not_loaded(tmp_path: Path) -> None:
+    """A wheel may have been built with a newer C library or for another processor."""
     (tmp_path / "other.so").write_bytes(b"\x7fELF of something else")
     assert native.load(tmp_path / "other.so") is None
 
 
-def test_the_setting_forces_python(native_library: None, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_setting_can_disable_native_forwarding(
+    native_library: None, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv(media_path.SETTING, "0")
     assert media_path.media() is None
     assert isinstance(media_path.fanout("opus", 48000, 128), PythonFanout)

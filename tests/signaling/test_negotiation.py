@@ -43,7 +43,7 @@ def nobody(kind: str, mid: str, track: str) -> None:
     return None
 
 
-def test_a_published_track_gets_one_codec_with_its_repair() -> None:
+def test_published_track_is_answered_with_one_codec_and_rtx() -> None:
     offer = sdp.Description(
         [section("0", "audio", "sendonly", "c"), section("1", "video", "sendonly", "v")]
     )
@@ -61,7 +61,7 @@ def test_a_published_track_gets_one_codec_with_its_repair() -> None:
     assert [item.track_sid for item in answer.received] == ["TR_a", "TR_v"]
 
 
-def test_nobody_may_leave_it_to_others_to_turn_the_picture() -> None:
+def test_video_orientation_extension_is_never_negotiated() -> None:
     orientation = "urn:3gpp:video-orientation"
     sections = [
         section("0", "video", "sendonly", "published"),
@@ -81,7 +81,7 @@ def test_nobody_may_leave_it_to_others_to_turn_the_picture() -> None:
     assert orientation not in answer.text
 
 
-def test_redundant_audio_is_asked_for_where_it_was_offered_and_wanted() -> None:
+def test_red_is_negotiated_when_offered_and_enabled() -> None:
     offer = sdp.Description([section("0", "audio", "sendonly", "c")])
     for red in (True, False):
         answer = Answerer(1).answer(
@@ -96,10 +96,8 @@ def test_redundant_audio_is_asked_for_where_it_was_offered_and_wanted() -> None:
 @pytest.mark.parametrize(
     ("inside", "takes"), [(111, True), (109, False), (0, False)], ids=["same", "other", "none"]
 )
-def test_redundant_audio_goes_whole_only_to_those_who_number_opus_alike(
-    inside: int, takes: bool
-) -> None:
-    """The number stands inside the packets, which nobody rewrites."""
+def test_red_is_forwarded_only_with_matching_opus_payload_type(inside: int, takes: bool) -> None:
+    """The payload type also appears inside RED packets, which are not rewritten."""
     track = replace(sent("TR_1", "audio", "opus"), red=inside)
     answerer, offerer = Answerer(1), Offerer(1)
     answerer.add(track)
@@ -117,7 +115,7 @@ def test_redundant_audio_goes_whole_only_to_those_who_number_opus_alike(
     assert (bound.payload_type, bound.redundant) == (111, False)
 
 
-def test_lost_sound_is_asked_for_again_both_ways_though_browsers_do_not_offer_it() -> None:
+def test_audio_nack_is_negotiated_even_if_not_offered() -> None:
     offer = sdp.Description(
         [section("0", "audio", "sendonly", "c"), section("1", "audio", "recvonly")]
     )
@@ -151,7 +149,7 @@ def test_an_unknown_or_refused_track_is_answered_inactive() -> None:
     assert answer.received == ()
 
 
-def test_tracks_of_others_go_into_receiving_sections_without_another_offer() -> None:
+def test_subscribed_tracks_use_offered_receive_sections_without_renegotiation() -> None:
     answerer = Answerer(1)
     answerer.add(sent("TR_1"))
     offer = sdp.Description([section(str(n), "video", "recvonly") for n in range(3)])
@@ -167,7 +165,7 @@ def test_tracks_of_others_go_into_receiving_sections_without_another_offer() -> 
     assert answerer.requirement() is None
 
 
-def test_sections_are_ordered_once_even_while_an_offer_is_on_its_way() -> None:
+def test_extra_sdp_sections_are_requested_only_once() -> None:
     answerer = Answerer(1)
     for n in range(5):
         answerer.add(sent(f"TR_{n}"))
@@ -184,7 +182,7 @@ def test_sections_are_ordered_once_even_while_an_offer_is_on_its_way() -> None:
     assert answerer.requirement() is None
 
 
-def test_a_section_is_inactive_once_before_it_carries_another_track() -> None:
+def test_sdp_section_goes_inactive_before_reuse() -> None:
     """A browser reports a new track only if the section had stopped receiving in between."""
     answerer = Answerer(1)
     answerer.add(sent("TR_1"))
@@ -199,7 +197,7 @@ def test_a_section_is_inactive_once_before_it_carries_another_track() -> None:
     assert third.tracks_by_mid == {"0": "TR_2"}
 
 
-def test_a_codec_the_client_does_not_know_is_said_to_be_unsupported() -> None:
+def test_codec_not_offered_by_client_is_reported_unsupported() -> None:
     answerer = Answerer(1)
     answerer.add(sent("TR_1", codec="av1"))
     answer = answerer.answer(sdp.Description([section("0", "video", "recvonly")]), nobody, LOCAL)
@@ -226,8 +224,8 @@ def test_h264_profiles_must_agree() -> None:
     assert not matches(codec, "h264", "profile-level-id=rubbish;packetization-mode=1")
 
 
-def test_h264_is_published_so_that_a_browser_with_one_profile_can_see_it() -> None:
-    """Chromium offers four kinds, the plain baseline first; Firefox knows the constrained one."""
+def test_h264_publishing_picks_profile_that_firefox_can_decode() -> None:
+    """Chromium offers Baseline first, but Firefox supports only Constrained Baseline."""
     offered = section("0", "video", "sendonly", "v")
     offered.codecs = {
         number: sdp.Codec(number, "h264", 90000, 1, f"packetization-mode={mode};{profile}")
@@ -242,14 +240,14 @@ def test_h264_is_published_so_that_a_browser_with_one_profile_can_see_it() -> No
     answer = Answerer(1).answer(
         sdp.Description([offered]), lambda *_: Published("TR_v", "h264"), LOCAL
     )
-    made = answer.received[0].codec.fmtp
+    fmtp = answer.received[0].codec.fmtp
     firefox = "profile-level-id=42e01f;level-asymmetry-allowed=1;packetization-mode=1"
-    assert matches(sdp.Codec(126, "h264", 90000, 1, firefox), "h264", made)
-    assert all(matches(offered.codecs[number], "h264", made) for number in (103, 109, 117))
+    assert matches(sdp.Codec(126, "h264", 90000, 1, firefox), "h264", fmtp)
+    assert all(matches(offered.codecs[number], "h264", fmtp) for number in (103, 109, 117))
 
 
 def answer_to(text: str, setup: str = "active") -> sdp.Description:
-    """A subscriber that takes everything it knows."""
+    """Returns the SDP answer of a subscriber that accepts everything in the offer."""
     offer = sdp.parse(text)
     for item in offer.sections:
         item.setup = setup
@@ -281,7 +279,7 @@ def test_the_server_offers_data_first_then_tracks_and_reuses_sections() -> None:
     assert offerer.offer(LOCAL).tracks_by_mid == {"1": "TR_3", "2": "TR_2"}
 
 
-def test_a_refused_section_of_an_answer_is_unsupported() -> None:
+def test_rejected_answer_section_marks_track_unsupported() -> None:
     offerer = Offerer(1)
     offerer.add(sent("TR_1"))
     answer = answer_to(offerer.offer(LOCAL).text)
@@ -292,7 +290,7 @@ def test_a_refused_section_of_an_answer_is_unsupported() -> None:
     assert offerer.answered(unnamed) == ([], ["TR_1"])
 
 
-def test_repeats_get_a_stream_of_their_own_where_the_client_takes_them() -> None:
+def test_answer_uses_rtx_only_if_client_offers_it() -> None:
     repeated = Sent("TR_v", "video", "vp8", "", 1234, "PA_x|TR_v", "PA_x", rtx_ssrc=5678)
     offer = sdp.Description([section("0", "video", "recvonly")])
     answerer = Answerer(1)
@@ -316,7 +314,7 @@ def test_repeats_get_a_stream_of_their_own_where_the_client_takes_them() -> None
     assert answer.bound[0].rtx is None
 
 
-def test_our_own_offers_offer_repeats_and_heed_who_refuses_them() -> None:
+def test_server_offers_rtx_and_respects_refusal() -> None:
     for takes in (True, False):
         offerer = Offerer(1)
         offerer.add(Sent("TR_v", "video", "vp8", "", 1234, "PA_x|TR_v", "PA_x", rtx_ssrc=5678))

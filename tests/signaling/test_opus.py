@@ -28,7 +28,7 @@ def test_packets_of_a_real_encoder_last_20_ms(tmp_path: Path) -> None:
         (b"\xfb\x42\x01" + bytes(3), 1920),  # two frames and a byte of padding
     ],
 )
-def test_lengths_follow_the_table(packet: bytes, length: int) -> None:
+def test_opus_packet_duration_is_read_from_toc_byte(packet: bytes, length: int) -> None:
     assert samples(packet) == length
 
 
@@ -45,10 +45,10 @@ def test_lengths_follow_the_table(packet: bytes, length: int) -> None:
         b"\xfb\x43\x30" + bytes(3),  # R6: more padding than packet
     ],
 )
-def test_packets_that_break_a_rule_are_refused(packet: bytes) -> None:
+def test_invalid_opus_packets_are_refused(packet: bytes) -> None:
     assert samples(packet) is None
 
 
 @given(st.binary(max_size=60))
-def test_junk_is_never_an_error(packet: bytes) -> None:
+def test_parsing_random_bytes_as_opus_never_raises(packet: bytes) -> None:
     samples(packet)

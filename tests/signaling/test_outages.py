@@ -1,4 +1,4 @@
-"""A camera whose layers fall silent one by one, as on a busy phone or server, is seen again."""
+"""Tests that video recovers after simulcast layers stall at random."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ TICK = 0.05
 
 
 class Camera:
-    """Sends a keyframe of a layer when it is asked for one, and what it is let send."""
+    """A simulated three-layer camera with one subscriber; it sends keyframes on request."""
 
     def __init__(self, seed: int) -> None:
         self.chance = random.Random(seed)
@@ -45,7 +45,7 @@ class Camera:
         self.track.update(self.now)
 
     def run(self, seconds: float) -> int:
-        """All is well. Returns how many packets came."""
+        """Sends all layers for that long and returns how many packets the subscriber got."""
         self.received.clear()
         for _ in range(round(seconds / TICK)):
             self.send([True] * 3)
@@ -66,7 +66,7 @@ class Camera:
 
 
 @pytest.mark.parametrize("seed", range(30))
-def test_after_any_outage_the_requested_layer_flows_again(seed: int) -> None:
+def test_requested_layer_resumes_after_random_outages(seed: int) -> None:
     camera = Camera(seed)
     for _ in range(6):
         camera.run(camera.chance.uniform(1, 4))

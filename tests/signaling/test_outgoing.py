@@ -1,4 +1,4 @@
-"""Bursts that native code hands to the kernel in one piece arrive as the packets they were."""
+"""Tests that packets sent in batches (UDP segmentation offload) arrive unchanged."""
 
 from __future__ import annotations
 
@@ -24,17 +24,17 @@ def media() -> Iterator[NativeMedia]:
     module = native.load()
     if module is None:
         pytest.skip("the native media path could not be built here")
-    found = NativeMedia(module)
+    library = NativeMedia(module)
     # In place of libsrtp: the text as it is.
-    same = found.ffi.callback("int(void *, void *, int *)", lambda session, packet, size: 0)
-    pointer = int(found.ffi.cast("uintptr_t", same))
-    found.use_srtp(pointer, pointer, pointer)
-    yield found
+    same = library.ffi.callback("int(void *, void *, int *)", lambda session, packet, size: 0)
+    pointer = int(library.ffi.cast("uintptr_t", same))
+    library.use_srtp(pointer, pointer, pointer)
+    yield library
     del same
 
 
 class Viewer:
-    """A subscriber with a socket of its own, which takes one stream."""
+    """A subscriber to one stream, with its own UDP socket."""
 
     def __init__(self, media: NativeMedia, ours: socket.socket, host: str) -> None:
         self.socket = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, ours.type)
@@ -52,7 +52,7 @@ class Viewer:
 
 
 def _sent(media: NativeMedia, viewers: list[Viewer], sizes: list[int]) -> list[bytes]:
-    """Packets with payloads of these sizes, in one batch to all viewers."""
+    """Sends payloads of these sizes to all viewers in one batch, and returns them."""
     chance = random.Random(str(sizes))
     fanout = NativeFanout(media, "h264", 90_000, 1024)
     payloads = [chance.randbytes(size) for size in sizes]
@@ -102,7 +102,7 @@ def test_every_viewer_gets_every_packet_in_order(
     assert media.lib.media_dropped(media.handle) == 0
 
 
-def test_what_the_kernel_will_not_cut_leaves_one_by_one(media: NativeMedia) -> None:
+def test_packets_are_sent_singly_when_kernel_refuses_segmentation(media: NativeMedia) -> None:
     with ExitStack() as stack:
         ours = stack.enter_context(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
         # Without checksums there is nothing to cut with: Linux refuses it.
@@ -114,7 +114,7 @@ def test_what_the_kernel_will_not_cut_leaves_one_by_one(media: NativeMedia) -> N
             assert _sent(media, [viewer], fanout_sizes) == viewer.received(3)
 
 
-def test_a_viewer_that_moves_in_mid_batch_is_followed(media: NativeMedia) -> None:
+def test_address_change_during_batch_applies_to_later_packets(media: NativeMedia) -> None:
     with ExitStack() as stack:
         ours = stack.enter_context(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
         viewer, other = (Viewer(media, ours, "127.0.0.1") for _ in range(2))

@@ -3,7 +3,7 @@
 from signaling.shared.overload import MIN_DURATION, OverloadTracker
 
 
-def test_bursts_are_no_news_and_what_lasts_is_dated_by_its_end() -> None:
+def test_only_sustained_overload_is_reported_with_its_end_time() -> None:
     overload = OverloadTracker()
     for second in range(100):
         overload.update(second % MIN_DURATION != 0, second)

@@ -1,4 +1,4 @@
-"""A process that is far behind leaves out the work that would keep it there."""
+"""Tests that an overloaded engine skips the work that would keep it behind."""
 
 import asyncio
 import socket
@@ -25,7 +25,7 @@ def client(native_library: None, setting_kept: None) -> NativeTransport:
 
 
 def read_late(client: NativeTransport, *datagrams: bytes) -> int:
-    """Returns how many of them the port had room for."""
+    """Sends datagrams to a port that is read late, and returns how many fit its buffer."""
     with socket.socket(type=socket.SOCK_DGRAM) as sock:
         sock.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 200_000)
@@ -40,7 +40,7 @@ def read_late(client: NativeTransport, *datagrams: bytes) -> int:
 
 
 @pytest.mark.parametrize("count", [100, 2000])
-def test_only_at_a_port_that_is_nearly_full_the_recorder_alone_is_served(client, count) -> None:
+def test_nearly_full_receive_buffer_forwards_only_to_recorder(client, count) -> None:
     track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, pytest.fail, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {})
@@ -60,19 +60,19 @@ def test_only_at_a_port_that_is_nearly_full_the_recorder_alone_is_served(client,
 
 
 @pytest.mark.parametrize("records", [False, True])
-def test_of_stale_feedback_only_clocks_and_the_recorders_are_read(client, records: bool) -> None:
+def test_stale_rtcp_is_dropped_except_sender_reports_and_recorders(client, records: bool) -> None:
     seen = []
     client.on_rtcp = lambda data, now: seen.append(data)
     client.state.records = records
-    clock, asked = rtcp.sender_report(1, 2, 3, 4, 5), rtcp.nack(1, 2, [7])
-    assert read_late(client, clock, asked) == 2
-    assert seen == ([clock, asked] if records else [clock])
+    clock, nack = rtcp.sender_report(1, 2, 3, 4, 5), rtcp.nack(1, 2, [7])
+    assert read_late(client, clock, nack) == 2
+    assert seen == ([clock, nack] if records else [clock])
 
 
 @pytest.mark.parametrize("taken", [False, True])
-def test_only_a_picture_that_somebody_takes_is_repaired(client, taken: bool) -> None:
-    said = []
-    track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, said.append, client)
+def test_only_subscribed_video_is_nacked(client, taken: bool) -> None:
+    sent = []
+    track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, sent.append, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {})
     down = DownTrack(track, 8, lambda data: None, SendHistory())
@@ -82,11 +82,11 @@ def test_only_a_picture_that_somebody_takes_is_repaired(client, taken: bool) -> 
     client.ingest(first, 0.9)
     assert read_late(client, third) == 1
     uplink.tick(1.0, 0.05)
-    asked = [one.seqs for data in said for one in rtcp.parse(data) if isinstance(one, rtcp.Nack)]
-    assert asked == ([(0,)] if taken else [])
+    nacked = [m.seqs for data in sent for m in rtcp.parse(data) if isinstance(m, rtcp.Nack)]
+    assert nacked == ([(0,)] if taken else [])
 
 
-def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
+def test_awaited_keyframe_is_forwarded_even_when_read_late(client) -> None:
     got = []
     track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, pytest.fail, client)
     client.on_rtp = uplink.on_rtp
@@ -101,7 +101,7 @@ def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
     assert [rtp.parse(data).payload for data in got] == frames[1:]
 
 
-def test_nor_does_the_layer_that_is_being_left_overtake_it(client) -> None:
+def test_layer_switch_keeps_frame_order_when_read_late(client) -> None:
     got = []
     track = UpTrack("TR_1", "video", "vp8", "", 90000, ["q", "f"])
     uplink = Uplink(1, pytest.fail, client)
@@ -126,20 +126,20 @@ def test_nor_does_the_layer_that_is_being_left_overtake_it(client) -> None:
 
 @pytest.mark.usefixtures("media_path")
 def test_a_port_that_runs_over_asks_for_no_repeat_and_seldom_for_a_keyframe() -> None:
-    said = []
-    track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, said.append)
+    sent = []
+    track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, sent.append)
     uplink.configure([Source("0", track, 96, None, [7])], {})
     track.layers[0].needs_keyframe = True
     for n in range(101):
         uplink.overrun = n < 100
         uplink.on_rtp(rtp.build(rtp.Packet(96, 0, 2 * n, n, 7, {}, b"\x10\1" * 50)), n / 20)
         uplink.tick(n / 20, 0.05)
-    asked = [one for data in said for one in rtcp.parse(data)]
-    assert [one.seqs for one in asked if isinstance(one, rtcp.Nack)] == [(199,)]
-    assert sum(isinstance(one, rtcp.KeyframeRequest) for one in asked) == 3
+    feedback = [packet for data in sent for packet in rtcp.parse(data)]
+    assert [packet.seqs for packet in feedback if isinstance(packet, rtcp.Nack)] == [(199,)]
+    assert sum(isinstance(packet, rtcp.KeyframeRequest) for packet in feedback) == 3
 
 
-async def test_signalling_that_is_overdue_no_longer_waits_a_turn_for_each_piece() -> None:
+async def test_overdue_signalling_work_runs_in_one_batch() -> None:
     now, done = 0.0, []
     work_queue = WorkQueue(lambda: now)
     for n in range(10):

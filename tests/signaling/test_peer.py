@@ -19,7 +19,7 @@ pytestmark = pytest.mark.usefixtures("media_path")
 DTLS_HANDSHAKE = 22  # the content type of a record
 
 
-async def test_media_is_protected_and_replays_are_refused() -> None:
+async def test_media_is_encrypted_and_replays_are_refused() -> None:
     server, client, to_client, _ = await connect()
     got: list[bytes] = []
     client.on_rtp = lambda data, now: got.append(data)
@@ -51,7 +51,7 @@ async def test_a_retransmission_is_accepted_by_a_receiver_that_missed_it() -> No
         await peer.close()
 
 
-async def test_the_handshake_survives_loss() -> None:
+async def test_dtls_handshake_survives_packet_loss() -> None:
     lost: list[bytes] = []
 
     def lose(data: bytes) -> bool:
@@ -71,10 +71,9 @@ async def test_the_handshake_survives_loss() -> None:
         await peer.close()
 
 
-async def test_lost_flights_are_there_again_before_anybody_asks(
+async def test_early_resends_complete_handshake_without_openssl_timer(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """With OpenSSL's own timer switched off, copies alone carry the handshake through."""
     monkeypatch.setattr(SSL.Connection, "DTLSv1_get_timeout", lambda self: None)
     seen: set[bytes] = set()
 
@@ -89,7 +88,7 @@ async def test_lost_flights_are_there_again_before_anybody_asks(
         await peer.close()
 
 
-async def test_who_sends_first_sends_media_before_the_last_word_of_the_other() -> None:
+async def test_dtls_client_sends_media_before_servers_final_flight() -> None:
     server, client, to_client, to_server = await connect(
         lambda data: data[0] == flights.CHANGE_CIPHER, channels=("_reliable",)
     )
@@ -122,7 +121,7 @@ async def test_data_channels_opened_by_us_carry_messages_both_ways() -> None:
         await peer.close()
 
 
-async def test_the_wrong_certificate_is_refused() -> None:
+async def test_dtls_server_refuses_wrong_certificate() -> None:
     mux = Mux(time.monotonic)
     server, client = Peer(mux), Peer(mux)
     closed: list[Peer] = []
@@ -137,7 +136,7 @@ async def test_the_wrong_certificate_is_refused() -> None:
         await peer.close()
 
 
-async def test_who_sends_first_has_no_keys_for_the_wrong_certificate() -> None:
+async def test_dtls_client_never_connects_with_wrong_certificate() -> None:
     mux = Mux(time.monotonic)
     server, client = Peer(mux), Peer(mux)
     closed: list[Peer] = []
@@ -154,7 +153,7 @@ async def test_who_sends_first_has_no_keys_for_the_wrong_certificate() -> None:
         await peer.close()
 
 
-async def test_a_goodbye_is_noticed() -> None:
+async def test_remote_dtls_close_is_detected() -> None:
     server, client, _, _ = await connect()
     gone: list[bool] = []
     server.on_closed = lambda: gone.append(True)

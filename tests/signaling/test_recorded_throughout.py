@@ -18,7 +18,7 @@ TICK = 0.05
 
 
 class Scene:
-    """A camera that does what it is told `lag` seconds later, the engine, and its recorder."""
+    """Simulates a camera that obeys layer requests after `lag` seconds, and its recorder."""
 
     def __init__(self, lag: float) -> None:
         self.now, self.lag = 10.0, lag
@@ -37,7 +37,7 @@ class Scene:
             layer.reset(layer.index + 1)
 
     def run(self, seconds: float, shed_level: ShedLevel, overrun: bool = False) -> None:
-        """A port that runs over loses every request for a keyframe."""
+        """Runs the simulation at a shed level. With `overrun`, keyframe requests are lost."""
         for _ in range(round(seconds / TICK)):
             self.now += TICK
             self._send()
@@ -74,7 +74,7 @@ class Scene:
 
 @pytest.mark.parametrize("between", [0.05, 0.1, 0.15, 0.2, 0.3])
 @pytest.mark.parametrize("lag", [0.0, 0.1])
-def test_a_step_that_is_taken_back_at_once_stops_no_recording(between: float, lag: float) -> None:
+def test_brief_shed_level_change_leaves_no_recording_gap(between: float, lag: float) -> None:
     scene = Scene(lag)
     scene.run(2, ShedLevel.NONE)
     scene.run(3, ShedLevel.LOW_LAYER_ONLY)
@@ -84,7 +84,7 @@ def test_a_step_that_is_taken_back_at_once_stops_no_recording(between: float, la
     assert scene.longest_silence() < 1
 
 
-def test_a_camera_keeps_its_large_layer_until_the_recorder_has_reached_the_small_one() -> None:
+def test_high_layer_stays_on_until_recorder_has_switched_down() -> None:
     scene = Scene(0.05)
     scene.run(2, ShedLevel.NONE)
     scene.run(3.5, ShedLevel.LOW_LAYER_ONLY, overrun=True)
@@ -95,7 +95,7 @@ def test_a_camera_keeps_its_large_layer_until_the_recorder_has_reached_the_small
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_any_steps_at_any_time(seed: int) -> None:
+def test_random_shed_levels_leave_no_recording_gap(seed: int) -> None:
     chance = random.Random(seed)
     scene = Scene(chance.choice((0.0, 0.05, 0.15)))
     scene.run(1, ShedLevel.NONE)

@@ -1,4 +1,4 @@
-"""Redundant audio: what each kind of subscriber gets when packets are lost on the way to us."""
+"""Tests forwarding redundant audio (RED) to subscribers with and without RED support."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def redundant(blocks: list[Block], data: bytes) -> bytes:
 
 
 class Speech:
-    """A sender of redundant packets; `silence` lets time pass without any, as DTX does."""
+    """Generates RED audio packets; `silence` advances time without packets, as DTX does."""
 
     def __init__(self, depth: int = 1) -> None:
         self.depth = depth
@@ -45,7 +45,7 @@ class Speech:
             for stamp, earlier in self.said[-self.depth :]
             if 0 < self.timestamp - stamp < 1 << 14
         ]
-        made = rtp.Packet(
+        packet = rtp.Packet(
             RED,
             0,
             self.seq & 0xFFFF,
@@ -57,7 +57,7 @@ class Speech:
         self.said.append((self.timestamp, data))
         self.seq += 1
         self.timestamp += STEP
-        return made
+        return packet
 
     def silence(self, packets: int) -> None:
         self.timestamp += packets * STEP
@@ -95,7 +95,7 @@ class Room:
         return [packet for data in self.wire[name] if (packet := rtp.parse(data)) is not None]
 
 
-def test_everything_passes_in_the_form_each_subscriber_takes() -> None:
+def test_subscribers_get_red_or_plain_opus_as_negotiated() -> None:
     room, speech = Room(), Speech()
     sent = [speech.packet() for _ in range(5)]
     for index, packet in enumerate(sent):
@@ -113,8 +113,7 @@ def test_everything_passes_in_the_form_each_subscriber_takes() -> None:
 
 
 @pytest.mark.parametrize("depth", [1, 2])
-def test_what_is_lost_on_the_way_to_us_stands_again_in_plain_audio(depth: int) -> None:
-    """Every loss that the next packet repeats is made good, in order, at its own time."""
+def test_uplink_loss_is_recovered_from_red_for_plain_subscribers(depth: int) -> None:
     chance, room, speech = random.Random(depth), Room(), Speech(depth)
     expected: list[int] = []
     lost: list[int] = []
@@ -131,17 +130,17 @@ def test_what_is_lost_on_the_way_to_us_stands_again_in_plain_audio(depth: int) -
         repeats = {packet.timestamp - block.age & 0xFFFFFFFF for block in repeated[0]}
         expected += [stamp for stamp in lost if stamp in repeats] + [packet.timestamp]
         lost = []
-    said = {stamp & 0xFFFFFFFF: data for stamp, data in speech.said}
+    spoken = {stamp & 0xFFFFFFFF: data for stamp, data in speech.said}
     plain = room.got("plain")
     assert [packet.timestamp for packet in plain] == expected
-    assert all(said[packet.timestamp] == packet.payload for packet in plain)
-    order = {stamp: index for index, stamp in enumerate(said)}
+    assert all(spoken[packet.timestamp] == packet.payload for packet in plain)
+    order = {stamp: index for index, stamp in enumerate(spoken)}
     first = plain[0].seq
     assert all(packet.seq == first + order[packet.timestamp] & 0xFFFF for packet in plain)
     assert len(plain) > len(room.got("whole")) + 200
 
 
-def test_loss_stays_loss_in_the_report_to_the_sender_but_is_not_asked_for_again() -> None:
+def test_loss_recovered_from_red_is_reported_but_not_nacked() -> None:
     room, speech = Room(), Speech()
     for index in range(100):
         packet = speech.packet()
@@ -153,7 +152,7 @@ def test_loss_stays_loss_in_the_report_to_the_sender_but_is_not_asked_for_again(
     assert not room.track.layers[0].missing
 
 
-def test_what_no_repetition_made_good_is_asked_for_while_it_can_still_be_played() -> None:
+def test_loss_not_recovered_from_red_is_nacked_while_playable() -> None:
     room, speech = Room(), Speech()
     packets = [speech.packet() for _ in range(90)]
     for index, packet in enumerate(packets):
@@ -161,13 +160,13 @@ def test_what_no_repetition_made_good_is_asked_for_while_it_can_still_be_played(
             continue
         room.hear(packet, index * 0.02)
     room.uplink.tick(2.0, 0.05)
-    asked = [i.seqs for data in room.asked for i in rtcp.parse(data) if isinstance(i, rtcp.Nack)]
-    assert asked == [(packets[80].seq,)]  # the one after it stood in the next packet
+    nacks = [i.seqs for data in room.asked for i in rtcp.parse(data) if isinstance(i, rtcp.Nack)]
+    assert nacks == [(packets[80].seq,)]  # the one after it stood in the next packet
 
 
 @pytest.mark.parametrize("form", [RED, OPUS])
-def test_padding_that_tries_the_link_leaves_no_hole_in_either_form(form: int) -> None:
-    """Chromium numbers its probes as sound, under the payload type of its last packet."""
+def test_probe_padding_leaves_no_gap_in_red_or_plain_audio(form: int) -> None:
+    """Chromium's bandwidth probes use audio sequence numbers and the last payload type."""
     room, speech = Room(), Speech()
     for index in range(60):
         if index in (3, 4, 30):
@@ -194,7 +193,7 @@ def test_padding_that_tries_the_link_leaves_no_hole_in_either_form(form: int) ->
     assert not [i for data in room.asked for i in rtcp.parse(data) if isinstance(i, rtcp.Nack)]
 
 
-def test_a_packet_that_is_late_or_repeated_disturbs_nobody() -> None:
+def test_late_and_duplicate_red_packets_are_forwarded_once() -> None:
     room, speech = Room(), Speech()
     packets = [speech.packet() for _ in range(6)]
     for index in (0, 1, 3, 2, 2, 3, 4, 5):
@@ -204,7 +203,7 @@ def test_a_packet_that_is_late_or_repeated_disturbs_nobody() -> None:
     assert len(room.got("whole")) == 6
 
 
-def test_a_sender_that_falls_back_to_plain_packets_is_heard_by_both() -> None:
+def test_plain_opus_from_red_sender_reaches_all_subscribers() -> None:
     room, speech = Room(), Speech()
     room.hear(speech.packet(), 0.0)
     packet = speech.packet()
@@ -217,7 +216,7 @@ def test_a_sender_that_falls_back_to_plain_packets_is_heard_by_both() -> None:
     assert last.payload == pack(OPUS, speech.said[-1][1])
 
 
-def test_while_muted_nothing_passes_in_either_form() -> None:
+def test_muted_track_forwards_neither_red_nor_plain_audio() -> None:
     room, speech = Room(), Speech()
     room.hear(speech.packet(), 0.0)
     room.track.set_muted(True, 0.01)
@@ -228,7 +227,7 @@ def test_while_muted_nothing_passes_in_either_form() -> None:
     assert [len(room.got(name)) for name in ("plain", "whole")] == [2, 2]
 
 
-def test_repetitions_begin_and_end_on_the_way_as_one_stream() -> None:
+def test_toggling_red_keeps_sequence_numbers_continuous() -> None:
     room, speech = Room(), Speech()
     room.wire["plain"].clear()
     down = DownTrack(room.track, 5, room.wire["plain"].append, SendHistory())
@@ -242,16 +241,16 @@ def test_repetitions_begin_and_end_on_the_way_as_one_stream() -> None:
     assert [packet.seq for packet in mine] == [first + n & 0xFFFF for n in range(len(mine))]
     types = [packet.payload_type for packet in mine]
     assert types == [OPUS] * 11 + [RED] * 10 + [OPUS] * 10  # the eleventh goes out in both forms
-    said = [data for _, data in speech.said]
+    spoken = [data for _, data in speech.said]
     heard = [unpack(p.payload) if p.payload_type == RED else ([], p.payload) for p in mine]
-    assert list(dict.fromkeys(found[1] for found in heard if found)) == said
+    assert list(dict.fromkeys(parts[1] for parts in heard if parts)) == spoken
     room.wire["plain"].clear()
     down.on_nack((mine[5].seq, mine[15].seq, mine[-2].seq), 1.0)
     again = [packet.seq for packet in room.got("plain") if packet.ssrc == 5]
     assert again == [mine[-2].seq]  # never an old number under another type
 
 
-def test_repetitions_are_for_links_that_lose_and_have_room() -> None:
+def test_red_is_enabled_on_lossy_links_with_enough_bandwidth() -> None:
     repeating = RedPolicy()
     assert not repeating.update(0.02, None, 1.0)
     assert repeating.update(0.05, None, 2.0)
@@ -262,7 +261,7 @@ def test_repetitions_are_for_links_that_lose_and_have_room() -> None:
 
 
 @given(st.binary(max_size=80), st.integers(0, 10), st.integers(0, 70))
-def test_noise_and_torn_packets_pass_only_as_far_as_they_can_be_read(
+def test_malformed_red_packets_are_forwarded_only_if_parseable(
     noise: bytes, repetitions: int, size: int
 ) -> None:
     for payload in (noise, redundant([Block(STEP, b"ab")] * repetitions, b"new")[:size]):
@@ -271,12 +270,12 @@ def test_noise_and_torn_packets_pass_only_as_far_as_they_can_be_read(
         packet = speech.packet()
         packet.payload = payload
         room.hear(packet, 0.02)
-        found = unpack(payload)
-        assert [each.payload for each in room.got("whole")[1:]] == ([payload] if found else [])
-        assert b"".join(each.payload for each in room.got("plain")[1:]) == (found or (0, b""))[1]
+        parts = unpack(payload)
+        assert [sent.payload for sent in room.got("whole")[1:]] == ([payload] if parts else [])
+        assert b"".join(sent.payload for sent in room.got("plain")[1:]) == (parts or (0, b""))[1]
 
 
 @given(st.lists(st.tuples(st.integers(0, 0x3FFF), st.binary(max_size=40)), max_size=4), st.binary())
-def test_blocks_come_out_as_they_went_in(blocks: list[tuple[int, bytes]], data: bytes) -> None:
-    made = [Block(age, repeated) for age, repeated in blocks]
-    assert unpack(redundant(made, data)) == (made, data)
+def test_red_blocks_round_trip(blocks: list[tuple[int, bytes]], data: bytes) -> None:
+    expected = [Block(age, repeated) for age, repeated in blocks]
+    assert unpack(redundant(expected, data)) == (expected, data)

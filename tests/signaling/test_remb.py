@@ -5,7 +5,7 @@ import itertools
 from signaling.sfu.remb import RembEstimator
 
 
-def test_a_link_is_unlimited_until_it_shows_congestion() -> None:
+def test_bitrate_is_unlimited_without_congestion() -> None:
     estimator = RembEstimator()
     for step in range(100):
         estimator.on_estimate(500_000, 480_000, step / 10)
@@ -14,7 +14,7 @@ def test_a_link_is_unlimited_until_it_shows_congestion() -> None:
     assert estimator.limit is None
 
 
-def test_a_squeeze_shows_within_seconds_and_ends_by_trying_for_more() -> None:
+def test_low_remb_estimate_limits_bitrate_until_probing_lifts_it() -> None:
     estimator = RembEstimator()
     for step in range(15):
         estimator.on_estimate(400_000, 2_000_000, 10 + step / 10)
@@ -27,14 +27,14 @@ def test_a_squeeze_shows_within_seconds_and_ends_by_trying_for_more() -> None:
     assert now < 45
 
 
-def test_heavy_loss_limits_even_where_no_estimate_comes() -> None:
+def test_heavy_loss_limits_bitrate_without_remb() -> None:
     estimator = RembEstimator()
     estimator.on_loss(0.3, 1_000_000, 10.0)
     assert estimator.limit is not None
     assert estimator.limit < 1_000_000
 
 
-def test_random_loss_on_a_link_that_is_not_full_never_takes_the_picture_away() -> None:
+def test_random_loss_on_uncongested_link_keeps_minimum_video_bitrate() -> None:
     estimator = RembEstimator()
     for second in range(10, 60):
         estimator.on_estimate(400_000, 200_000, second)
@@ -49,7 +49,7 @@ def test_random_loss_on_a_link_that_is_not_full_never_takes_the_picture_away() -
     assert full.limit < 100_000
 
 
-def test_an_attempt_that_fails_is_repeated_more_slowly() -> None:
+def test_failed_bandwidth_probes_back_off() -> None:
     estimator, now, attempts = RembEstimator(), 10.0, []
     estimator.on_loss(0.5, 1_000_000, now)
     limit = estimator.limit

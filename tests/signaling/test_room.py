@@ -1,4 +1,4 @@
-"""The room as a state machine: what each participant hears, without a socket or a clock."""
+"""Tests the media room's state machine and its messages, without sockets or a clock."""
 
 from __future__ import annotations
 
@@ -52,9 +52,9 @@ def room() -> Room:
 
 
 def enter(room: Room, identity: str, **grants: Any) -> Participant:
-    given = Grants(identity, identity, "", {}, 0, {"roomJoin": True, "room": "r"} | grants)
-    info = ParticipantInfo(sid=f"PA_{identity}", identity=identity, permission=given.permission)
-    participant = Participant(info, given)
+    claims = Grants(identity, identity, "", {}, 0, {"roomJoin": True, "room": "r"} | grants)
+    info = ParticipantInfo(sid=f"PA_{identity}", identity=identity, permission=claims.permission)
+    participant = Participant(info, claims)
     room.join(participant)
     room.enter(participant.sid)
     room.activate(participant.sid)
@@ -88,34 +88,34 @@ def test_a_track_is_announced_before_it_is_subscribed(room: Room) -> None:
     assert [t.sid for t in update.update.participants[0].tracks] == [sid]
 
 
-def test_a_late_joiner_is_told_of_tracks_and_takes_them(room: Room) -> None:
+def test_late_joiner_is_subscribed_to_existing_tracks(room: Room) -> None:
     lan = enter(room, "lan")
     sid, _ = publish(room, lan)
-    given = Grants("minh", "", "", {}, 0, {"roomJoin": True, "room": "r"})
+    grants = Grants("minh", "", "", {}, 0, {"roomJoin": True, "room": "r"})
     minh = Participant(
-        ParticipantInfo(sid="PA_m", identity="minh", permission=given.permission), given
+        ParticipantInfo(sid="PA_m", identity="minh", permission=grants.permission), grants
     )
     room.join(minh)
     assert [t.sid for p in room.described_to(minh) for t in p.tracks] == [sid]
     assert room.enter(minh.sid) == [Subscribe("PA_m", lan.sid, sid)]
 
 
-def test_a_second_join_expels_the_first(room: Room) -> None:
+def test_second_join_with_same_identity_disconnects_first(room: Room) -> None:
     lan = enter(room, "lan")
-    given = lan.grants
+    grants = lan.grants
     again = Participant(
-        ParticipantInfo(sid="PA_2", identity="lan", permission=given.permission), given
+        ParticipantInfo(sid="PA_2", identity="lan", permission=grants.permission), grants
     )
     effects = room.join(again)
     assert Disconnect(lan.sid, DisconnectReason.DUPLICATE_IDENTITY) in effects
     assert list(room.participants) == ["PA_2"]
 
 
-def test_nobody_hears_of_a_hidden_participant_but_of_recording_they_do(room: Room) -> None:
+def test_hidden_recorder_is_not_announced_but_recording_is(room: Room) -> None:
     lan = enter(room, "lan")
-    given = Grants("rec", "", "", {}, 0, {"hidden": True, "recorder": True, "room": "r"})
+    grants = Grants("rec", "", "", {}, 0, {"hidden": True, "recorder": True, "room": "r"})
     recorder = Participant(
-        ParticipantInfo(sid="PA_r", identity="rec", permission=given.permission), given
+        ParticipantInfo(sid="PA_r", identity="rec", permission=grants.permission), grants
     )
     effects = room.join(recorder) + room.activate("PA_r")
     assert not messages(effects, lan.sid, "update")
@@ -157,13 +157,13 @@ def test_a_track_that_is_not_allowed_is_refused_with_a_reason(
     assert not lan.publications
 
 
-def test_the_room_chooses_the_codec(room: Room) -> None:
+def test_rooms_codec_overrides_publishers_preference(room: Room) -> None:
     lan = enter(room, "lan")
     sid, _ = publish(room, lan, simulcast_codecs=[SimulcastCodec(codec="h264", cid="c")])
     assert lan.publications[sid].info.mime_type == "video/VP8"
 
 
-def test_revoked_rights_end_the_track_for_everybody_at_once(room: Room) -> None:
+def test_revoking_publish_permission_unpublishes_track(room: Room) -> None:
     lan, minh = enter(room, "lan"), enter(room, "minh")
     sid, _ = publish(room, lan)
     effects = room.update_participant(lan.sid, permission=ParticipantPermission(can_subscribe=True))
@@ -173,29 +173,28 @@ def test_revoked_rights_end_the_track_for_everybody_at_once(room: Room) -> None:
     assert not messages(effects, minh.sid, "update")[0].update.participants[0].tracks
 
 
-def test_nobody_becomes_hidden_or_a_recorder_by_an_update(room: Room) -> None:
+def test_permission_update_cannot_grant_hidden_or_recorder(room: Room) -> None:
     lan = enter(room, "lan")
     room.update_participant(lan.sid, permission=ParticipantPermission(hidden=True, recorder=True))
     assert not lan.permission.hidden
     assert not lan.permission.recorder
 
 
-def test_track_permissions_bind_members_but_not_the_recorder(room: Room) -> None:
+def test_subscription_permissions_restrict_members_but_not_recorder(room: Room) -> None:
     lan, minh = enter(room, "lan"), enter(room, "minh")
     recorder = enter(room, "rec", hidden=True, recorder=True)
     sid, _ = publish(room, lan)
     effects = room.restrict(lan.sid, SubscriptionPermission())
     assert Unsubscribe(minh.sid, sid) in effects
     assert Unsubscribe(recorder.sid, sid) not in effects
-    (told,) = messages(effects, minh.sid, "subscription_permission_update")
-    assert not told.subscription_permission_update.allowed
+    (update,) = messages(effects, minh.sid, "subscription_permission_update")
+    assert not update.subscription_permission_update.allowed
     allowing = TrackPermission(participant_identity="minh", track_sids=[sid])
     effects = room.restrict(lan.sid, SubscriptionPermission(track_permissions=[allowing]))
     assert Subscribe(minh.sid, lan.sid, sid) in effects
 
 
-def test_a_long_list_of_track_permissions_is_not_searched_for_everybody(room: Room) -> None:
-    """What it costs is that it is read, whether few or many are in the room."""
+def test_permission_list_cost_does_not_scale_with_room_size(room: Room) -> None:
     lan = enter(room, "lan")
     few = [enter(room, f"p{n}") for n in range(8)]
     sid, _ = publish(room, lan)
@@ -224,8 +223,8 @@ def test_a_long_list_of_track_permissions_is_not_searched_for_everybody(room: Ro
         {"audio_features": [AudioTrackFeature.TF_STEREO] * 1000},
     ],
 )
-def test_a_track_is_described_in_few_words(room: Room, fields: dict[str, Any]) -> None:
-    """Everybody is sent them again with each change, and they wait in everybody's queue."""
+def test_oversized_track_description_is_refused(room: Room, fields: dict[str, Any]) -> None:
+    """Track descriptions are sent to every participant again with each change."""
     lan = enter(room, "lan")
     enter(room, "minh")
     request = AddTrackRequest(
@@ -239,9 +238,8 @@ def test_a_track_is_described_in_few_words(room: Room, fields: dict[str, Any]) -
 
 
 @pytest.mark.parametrize("stream", ["x\r\na=candidate:1 1 udp 1 192.0.2.1 9 typ host", "a b", "ơ"])
-def test_nobody_writes_lines_into_the_descriptions_of_others(room: Room, stream: str) -> None:
-    """A track's stream stands in the offers to all others: a line of the sender's own there could
-    break the media of everybody, or lead it elsewhere."""
+def test_stream_id_cannot_inject_sdp_lines(room: Room, stream: str) -> None:
+    """A track's stream id is written into the SDP offers to all other participants."""
     lan = enter(room, "lan")
     request = {"cid": "c", "type": TrackType.VIDEO, "source": TrackSource.CAMERA}
     (answer,) = room.add_track(lan.sid, AddTrackRequest(**request, stream=stream))
@@ -250,7 +248,7 @@ def test_nobody_writes_lines_into_the_descriptions_of_others(room: Room, stream:
     publish(room, lan, stream="camera_1.a+b")
 
 
-def test_a_choice_holds_and_repeating_it_changes_nothing(room: Room) -> None:
+def test_subscription_changes_are_idempotent(room: Room) -> None:
     lan, minh = enter(room, "lan"), enter(room, "minh")
     sid, _ = publish(room, lan)
     assert room.choose(minh.sid, True, [sid]) == []
@@ -258,7 +256,7 @@ def test_a_choice_holds_and_repeating_it_changes_nothing(room: Room) -> None:
     assert room.choose(minh.sid, False, [sid]) == []
 
 
-def test_the_publisher_is_not_told_of_its_own_unpublishing(room: Room) -> None:
+def test_publisher_is_not_notified_of_own_unpublish(room: Room) -> None:
     lan = enter(room, "lan")
     sid, _ = publish(room, lan)
     effects = room.unpublish(lan.sid, sid)
@@ -275,7 +273,7 @@ def test_a_mute_stops_media_and_is_announced(room: Room) -> None:
     assert messages(effects, minh.sid, "update")[0].update.participants[0].tracks[0].muted
 
 
-def test_own_metadata_needs_the_right(room: Room) -> None:
+def test_updating_own_metadata_requires_permission(room: Room) -> None:
     lan = enter(room, "lan")
     request = UpdateParticipantMetadata(metadata="m", name="N", request_id=4)
     (answer,) = room.own_metadata(lan.sid, request)
@@ -288,7 +286,7 @@ def test_own_metadata_needs_the_right(room: Room) -> None:
     assert messages(effects, lan.sid, "update")
 
 
-def test_data_carries_its_true_sender_and_reaches_those_named(room: Room) -> None:
+def test_data_packet_names_real_sender_and_reaches_only_recipients(room: Room) -> None:
     lan, minh = enter(room, "lan"), enter(room, "minh")
     hoa = enter(room, "hoa", canPublishData=False)
     packet = DataPacket(user=UserPacket(payload=b"x"), participant_identity="minh")
@@ -301,7 +299,7 @@ def test_data_carries_its_true_sender_and_reaches_those_named(room: Room) -> Non
     assert room.data(hoa.sid, "_reliable", packet) == []
 
 
-def test_only_moves_of_the_table_happen(room: Room) -> None:
+def test_participant_state_changes_only_by_allowed_transitions(room: Room) -> None:
     lan = enter(room, "lan")
     assert lan.info.state == State.ACTIVE
     assert room.activate(lan.sid) == []
@@ -310,7 +308,7 @@ def test_only_moves_of_the_table_happen(room: Room) -> None:
         assert not lan.move(state)
 
 
-def test_requests_of_somebody_who_has_left_do_nothing(room: Room) -> None:
+def test_requests_from_departed_participant_are_ignored(room: Room) -> None:
     assert room.leave("PA_none") == []
     assert room.activate("PA_none") == []
     assert room.track_live("PA_none", "TR_x", "0") == []

@@ -1,4 +1,4 @@
-"""The send history, under honest and hostile feedback."""
+"""Tests the history of sent packets against valid and forged transport-wide feedback."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from signaling.sfu.send_history import OVERHEAD, SIZE, SendHistory
 from signaling.sfu.twcc import Feedback
 
 
-def test_numbers_follow_each_other_and_wrap() -> None:
+def test_transport_sequence_numbers_increment_and_wrap() -> None:
     log = SendHistory()
     numbers = [log.add(100, 1.0) for _ in range(70_000)]
     assert numbers == [n & 0xFFFF for n in range(70_000)]
 
 
-def test_a_report_tells_size_and_both_times_once() -> None:
+def test_feedback_yields_each_packets_size_and_times_once() -> None:
     log = SendHistory()
     for step in range(65_530, 65_545):
         log.counter[0] = step
@@ -28,18 +28,22 @@ def test_a_report_tells_size_and_both_times_once() -> None:
     assert log.outcomes(feedback) == []
 
 
-def test_what_was_asked_for_again_is_marked() -> None:
+def test_retransmitted_packet_is_flagged_in_feedback() -> None:
     log = SendHistory()
     for _ in range(3):
         log.add(100, 1.0)
     log.repeated(1)
     log.repeated(60_000)  # never sent
-    told = log.outcomes(Feedback(0, 0, (1.0, 1.1, 1.2)))
-    assert [(o.number & 0xFFFF, o.repeated) for o in told] == [(0, False), (1, True), (2, False)]
+    outcomes = log.outcomes(Feedback(0, 0, (1.0, 1.1, 1.2)))
+    assert [(o.number & 0xFFFF, o.repeated) for o in outcomes] == [
+        (0, False),
+        (1, True),
+        (2, False),
+    ]
     assert log.outcomes(Feedback(0, 0, (1.0, 1.1, 1.2))) == []
 
 
-def test_a_packet_that_comes_late_is_told_of_again() -> None:
+def test_packet_reported_lost_can_later_be_reported_received() -> None:
     log = SendHistory()
     for _ in range(3):
         log.add(100, 1.0)
@@ -53,7 +57,7 @@ def test_a_packet_that_comes_late_is_told_of_again() -> None:
     st.integers(0, 20_000),
     st.lists(st.tuples(st.integers(0, 65535), st.integers(1, 5000)), max_size=5),
 )
-def test_nothing_is_believed_that_was_not_sent(sent: int, claims: list[tuple[int, int]]) -> None:
+def test_feedback_about_unsent_packets_is_ignored(sent: int, claims: list[tuple[int, int]]) -> None:
     log = SendHistory()
     log.counter[0] = (1 << 16) + 100
     begin = log.counter[0]

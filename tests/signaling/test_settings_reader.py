@@ -25,13 +25,13 @@ def test_an_empty_variable_counts_as_unset() -> None:
     assert read.problems == []
 
 
-def test_a_secrets_file_takes_precedence_and_loses_its_newline(tmp_path: Path) -> None:
+def test_secret_file_overrides_variable_and_is_stripped(tmp_path: Path) -> None:
     (tmp_path / "key").write_text("from the file\n")
     assert reader(KEY="direct", KEY_FILE=str(tmp_path / "key")).secret("KEY") == "from the file"
     assert reader(KEY="direct").secret("KEY") == "direct"
 
 
-def test_every_invalid_value_is_noted_and_gives_its_default(tmp_path: Path) -> None:
+def test_invalid_settings_are_collected_and_fall_back_to_defaults(tmp_path: Path) -> None:
     missing = tmp_path / "missing"
     read = reader(A="-1", B="65536", C="3, x,,0", KEY_FILE=str(missing))
     assert read.number("A", 1, INVALID) == 1
@@ -46,7 +46,7 @@ def test_every_invalid_value_is_noted_and_gives_its_default(tmp_path: Path) -> N
     ]
 
 
-def test_the_engine_names_invalid_values_and_invalid_combinations_at_once() -> None:
+def test_engine_config_reports_all_problems_together() -> None:
     env = {"LIVEKIT_API_SECRET": "s" * 32, "CHIBO_MEDIA_PORT": "http", "CHIBO_MEDIA_WORKERS": "x"}
     with pytest.raises(LocalError) as caught:
         MediaConfig.from_env(env)

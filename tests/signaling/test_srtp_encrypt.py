@@ -1,4 +1,4 @@
-"""What native code encrypts itself is to the byte what libsrtp makes of it."""
+"""Tests that native SRTP encryption matches libsrtp byte for byte."""
 
 import random
 
@@ -16,8 +16,10 @@ PROFILES = {28: Policy.SRTP_PROFILE_AEAD_AES_128_GCM, 44: Policy.SRTP_PROFILE_AE
 
 
 def sent(size: int, rtx: bool, itself: bool) -> tuple[list[bytes], bool]:
-    """Media with holes, late packets, padding and repeats, whose numbers wrap several times; and
-    whether native code encrypted them."""
+    """Sends a seeded stream; returns its SRTP packets and whether native code encrypted them.
+
+    The stream has gaps, late packets, padding, retransmissions and several wraparounds.
+    """
     chance, media, wire = random.Random(size), media_path.media(), []
     master = chance.randbytes(size)
     policy = Policy(key=master, ssrc_type=Policy.SSRC_ANY_OUTBOUND, srtp_profile=PROFILES[size])
@@ -50,14 +52,16 @@ def sent(size: int, rtx: bool, itself: bool) -> tuple[list[bytes], bool]:
 
 @pytest.mark.parametrize("rtx", [False, True])
 @pytest.mark.parametrize("size", PROFILES)
-def test_every_byte_is_that_of_libsrtp(size: int, rtx: bool) -> None:
+def test_native_encryption_matches_libsrtp(size: int, rtx: bool) -> None:
     (ours, itself), (theirs, _) = sent(size, rtx, True), sent(size, rtx, False)
     assert itself
     assert len(ours) == len(theirs) > 4500
     assert [n for n, packet in enumerate(ours) if packet != theirs[n]] == []
 
 
-def test_libsrtp_encrypts_where_its_openssl_is_hidden(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_encryption_falls_back_to_libsrtp_without_openssl_symbols(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(srtp_encrypt, "_openssl", srtp_encrypt._openssl.__wrapped__)
     monkeypatch.setattr(srtp_encrypt, "openssl_function", lambda name: None)
     assert sent(28, False, True) == sent(28, False, False)

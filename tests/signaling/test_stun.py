@@ -12,7 +12,7 @@ PASSWORD = "p" * 24
 
 
 def check(username: str = "server:client", password: str = PASSWORD) -> bytes:
-    """A connectivity check as another implementation writes it."""
+    """Builds a STUN connectivity check with an independent library."""
     message = reference.Message(
         message_method=reference.Method.BINDING, message_class=reference.Class.REQUEST
     )
@@ -24,7 +24,7 @@ def check(username: str = "server:client", password: str = PASSWORD) -> bytes:
     return bytes(message)
 
 
-def test_a_check_of_another_implementation_is_understood_and_verified() -> None:
+def test_stun_check_from_reference_library_is_parsed_and_verified() -> None:
     request = stun.parse(check())
     assert request is not None
     assert (request.local_ufrag, request.remote_ufrag) == ("server", "client")
@@ -37,7 +37,7 @@ def test_a_check_of_another_implementation_is_understood_and_verified() -> None:
     ("host", "seen"),
     [("192.0.2.9", "192.0.2.9"), ("2001:db8::9", "2001:db8::9"), ("::ffff:192.0.2.9", "192.0.2.9")],
 )
-def test_another_implementation_accepts_our_answer(host: str, seen: str) -> None:
+def test_reference_library_accepts_our_stun_response(host: str, seen: str) -> None:
     request = stun.parse(check())
     assert request is not None
     answer = stun.success(request, host, 5000, PASSWORD)
@@ -48,13 +48,13 @@ def test_another_implementation_accepts_our_answer(host: str, seen: str) -> None
     assert message.attributes["XOR-MAPPED-ADDRESS"] == (seen, 5000)
 
 
-def test_our_own_requests_parse() -> None:
+def test_own_stun_request_parses_and_verifies() -> None:
     request = stun.parse(stun.request("a:b", PASSWORD, os.urandom(12)))
     assert request is not None
     assert request.is_signed_by(PASSWORD)
 
 
-def test_what_follows_the_signature_is_not_trusted() -> None:
+def test_attributes_after_message_integrity_are_ignored() -> None:
     signed = stun.request("a:b", PASSWORD, b"t" * 12, nominate=False)[:-8]
     forged = bytearray(signed + struct.pack("!HH", stun.USE_CANDIDATE, 0))
     struct.pack_into("!H", forged, 2, len(forged) - 20)
@@ -64,12 +64,12 @@ def test_what_follows_the_signature_is_not_trusted() -> None:
 
 
 @given(st.binary(max_size=200))
-def test_noise_is_ignored(data: bytes) -> None:
+def test_parsing_random_bytes_as_stun_never_raises(data: bytes) -> None:
     stun.parse(data)
 
 
 @given(st.integers(0, 95), st.integers(0, 255))
-def test_one_changed_byte_never_passes(position: int, value: int) -> None:
+def test_any_changed_byte_fails_stun_integrity_check(position: int, value: int) -> None:
     original = stun.request("server:client", PASSWORD, b"t" * 12)
     position %= len(original) - 8  # the fingerprint behind the signature is not covered
     changed = bytearray(original)
