@@ -1,4 +1,4 @@
-"""An officer finds a cell in a list, and a downloaded file in a folder."""
+"""The sort order of officers' lists of cells, and the names of downloaded files."""
 
 from server.base.times import VIETNAM
 from server.store.database import Connection
@@ -19,7 +19,7 @@ def add_cells(conn: Connection) -> None:
         conn.execute(followed.insert().values(**row | other))
 
 
-async def test_downloads_name_their_session_and_cells_are_in_vietnamese_order(
+async def test_download_filenames_identify_session_and_cells_sort_in_vietnamese(
     pair: tuple[Installation, Installation],
 ) -> None:
     cell, upper = pair
@@ -36,12 +36,12 @@ async def test_downloads_name_their_session_and_cells_are_in_vietnamese_order(
     }
     officer, administrator = await upper.officer(), await upper.officer("administrator")
     async with officer, administrator:
-        found = {path: (await officer.get(path)).headers["content-disposition"] for path in names}
+        headers = {path: (await officer.get(path)).headers["content-disposition"] for path in names}
         lists = [
             ok(await officer.get("/api/officer/board"))["tiles"],
             ok(await officer.get("/api/officer/calendars"))["cells"],
             ok(await administrator.get("/api/admin/followers"))["cells"],
         ]
-    assert {path: header.split('"')[1] for path, header in found.items()} == names
+    assert {path: header.split('"')[1] for path, header in headers.items()} == names
     for listed in lists:
-        assert [one["name"] for one in listed if one["name"] in IN_ORDER] == IN_ORDER
+        assert [row["name"] for row in listed if row["name"] in IN_ORDER] == IN_ORDER

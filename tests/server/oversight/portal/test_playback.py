@@ -22,7 +22,7 @@ PATH = f"/api/officer/sessions/{SESSION}/recording"
 __all__ = ["media", "recorded"]
 
 
-async def test_every_file_comes_whole_and_in_ranges(pair: Pair, recorded: Recorded):
+async def test_officer_gets_recording_files_whole_and_by_range(pair: Pair, recorded: Recorded):
     async with await pair[1].officer() as officer:
         shown = ok(await officer.get(PATH))
         urls = [segment["url"] for track in shown["tracks"] for segment in track["segments"]]
@@ -38,7 +38,7 @@ async def test_every_file_comes_whole_and_in_ranges(pair: Pair, recorded: Record
         assert (await officer.get(f"{PATH}/manifest.jsonl")).status_code == 404
 
 
-async def test_recordings_need_a_second_factor_given_lately(pair: Pair, recorded: Recorded):
+async def test_officer_playback_needs_step_up(pair: Pair, recorded: Recorded):
     committee = pair[1]
     async with await committee.officer() as officer:
 
@@ -51,9 +51,7 @@ async def test_recordings_need_a_second_factor_given_lately(pair: Pair, recorded
         assert (await officer.get(f"{PATH}/x")).status_code == 403
 
 
-async def test_who_opened_played_and_judged_is_on_record_on_both_sides(
-    pair: Pair, recorded: Recorded
-):
+async def test_access_log_is_readable_by_cell_and_detects_tampering(pair: Pair, recorded: Recorded):
     cell_side, committee = pair
     session = f"/api/officer/sessions/{SESSION}"
     async with await committee.officer() as officer:
@@ -82,7 +80,7 @@ async def test_who_opened_played_and_judged_is_on_record_on_both_sides(
         assert ok(await officer.get(session))["access"]["intact"] is False
 
 
-async def test_a_cell_that_is_away_is_said_in_words(pair: Pair, recorded: Recorded):
+async def test_playback_from_unreachable_cell_returns_503(pair: Pair, recorded: Recorded):
     cell_side, committee = pair
     await cell_side.stop()
     async with await committee.officer() as officer:
@@ -92,12 +90,12 @@ async def test_a_cell_that_is_away_is_said_in_words(pair: Pair, recorded: Record
     await cell_side.start()
 
 
-def test_only_the_last_part_of_the_cells_addresses_is_believed():
+def test_recording_urls_from_cell_are_rebased_to_own_origin():
     segment = SegmentListed(url="https://else.example/a/../b c.webm", start_ms=0, duration_ms=1)
     track = TrackListed(
         id="t", person=None, name="", kind="video", source="camera", segments=[segment]
     )
-    found = Recording(
+    recording = Recording(
         session_id="s1",
         title="",
         cell_name="",
@@ -108,18 +106,18 @@ def test_only_the_last_part_of_the_cells_addresses_is_believed():
         marks=[],
         gaps=[],
     )
-    own = rebase_urls(found, "/here")
+    own = rebase_urls(recording, "/here")
     assert own.tracks[0].segments[0].url == "/here/b%20c.webm"
     assert own.thumbnail == "/here/javascript%3Aalert%281%29"
 
 
-def test_a_released_committee_can_read_what_the_cell_tells_of_its_recording():
-    """It refuses a field that it does not know."""
+def test_peer_recording_response_keeps_fields_of_older_releases():
+    """A committee on an older release refuses unknown fields."""
     known = "session_id title cell_name started_at duration_ms thumbnail tracks marks gaps"
-    route = next(one for one in ROUTES if one.path == "/api/peer/sessions/{session_id}/recording")
+    route = next(row for row in ROUTES if row.path == "/api/peer/sessions/{session_id}/recording")
     assert list(route.answer.model_fields) == known.split()
 
 
-def test_an_answer_may_tell_more_than_we_know():
+def test_unknown_fields_in_peer_response_are_ignored():
     answer = httpx.Response(200, content=b'{"lines": [], "intact": true, "newer": 1}')
     assert parse_response(answer, AccessRecord).intact

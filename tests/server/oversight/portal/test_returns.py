@@ -1,4 +1,4 @@
-"""The committee knows by itself why it returned a report."""
+"""Checking the reason that a log gives for a returned report against the committee's own."""
 
 from datetime import datetime
 
@@ -30,14 +30,16 @@ OURS = PrivateKey.generate()
         ("a" * 64, "Thiếu phần giao việc.", "Thiếu phần giao việc.", ""),
     ],
 )
-def test_another_reason_than_ours_is_named(sha256: str, note: str, signed: str, told: str) -> None:
+def test_misquoted_report_return_reason_is_flagged(
+    sha256: str, note: str, signed: str, told: str
+) -> None:
     at: datetime = from_text(AT)
     signature = OURS.sign(review("s1", sha256, "returned", signed, at)) if signed else ""
     m = meeting()
-    said = e.ReportReviewed(sha256, "returned", note, AT, OURS.key_id if signed else "", signature)
-    m.append([said], e.UPPER)
+    event = e.ReportReviewed(sha256, "returned", note, AT, OURS.key_id if signed else "", signature)
+    m.append([event], e.UPPER)
     log = read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
-    found = " ".join(
-        one.sentence for one in check_returned_reports(log, {"a" * 64: TRUE}, [OURS.public])
+    text = " ".join(
+        row.sentence for row in check_returned_reports(log, {"a" * 64: TRUE}, [OURS.public])
     )
-    assert (told in found) if told else not found
+    assert (told in text) if told else not text

@@ -1,4 +1,4 @@
-"""The stored summary of a verdict: on the board and in the sheets, without anybody opening it."""
+"""Cached verdict summaries, computed in the background for the board and spreadsheets."""
 
 import csv
 from dataclasses import replace
@@ -26,7 +26,7 @@ async def task_of(officer: httpx.AsyncClient) -> Any:
     return task
 
 
-async def test_board_and_sheet_say_what_the_dossier_says(pair: Pair, reported: Meeting):
+async def test_board_and_csv_show_same_verdict_as_dossier(pair: Pair, reported: Meeting):
     services = pair[1].services
     async with await pair[1].officer() as officer:
         assert (await task_of(officer))["verdict"] is None
@@ -37,9 +37,9 @@ async def test_board_and_sheet_say_what_the_dossier_says(pair: Pair, reported: M
         (row,) = csv.DictReader(text.splitlines())
         answers = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]
     three = [answers[question] for question in ("lawful", "intact", "witnesses")]
-    assert stored == [{"tone": one["tone"], "headline": one["headline"]} for one in three]
+    assert stored == [{"tone": part["tone"], "headline": part["headline"]} for part in three]
     assert [row["Đúng thủ tục?"], row["Còn nguyên vẹn?"], row["Ai xác nhận?"]] == [
-        f"{one['headline']}. {one['sentence']}" for one in three
+        f"{part['headline']}. {part['sentence']}" for part in three
     ]
     for_cell = await services.database.read(verdicts.cell_answers, *KEY)
     assert (for_cell.lawful.sentence, for_cell.intact.sentence) == (
@@ -48,7 +48,7 @@ async def test_board_and_sheet_say_what_the_dossier_says(pair: Pair, reported: M
     )
 
 
-async def test_it_is_checked_again_when_evidence_changes_or_time_passes(
+async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
     pair: Pair, reported: Meeting, monkeypatch: pytest.MonkeyPatch
 ):
     now = pair[1].services.clock()
@@ -56,8 +56,8 @@ async def test_it_is_checked_again_when_evidence_changes_or_time_passes(
     read, write, job = services.database.read, services.database.write, VerdictChecker(services)
     verify = summaries.verify_received_report
 
-    async def with_a_change_meanwhile(*given: Any) -> Any:
-        verdict = await verify(*given)
+    async def with_a_change_meanwhile(*args: Any) -> Any:
+        verdict = await verify(*args)
         await write(verdicts.mark_stale, *KEY)
         return verdict
 
@@ -78,5 +78,5 @@ async def test_it_is_checked_again_when_evidence_changes_or_time_passes(
     stored = await read(verdicts.cell_answers, *KEY)
     assert stored.checked_at == now
     assert not [
-        one for one in stored.intact.grounds if "niêm phong" in one.sentence and one.tone == "good"
+        row for row in stored.intact.grounds if "niêm phong" in row.sentence and row.tone == "good"
     ]

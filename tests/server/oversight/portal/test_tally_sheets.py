@@ -1,4 +1,4 @@
-"""A vote on paper arrives at the upper committee with its photograph."""
+"""The photograph of a paper vote's tally sheet reaches the upper committee."""
 
 from server.base.keys import Keyring
 from server.session.log.events import SheetPhotographed
@@ -8,20 +8,20 @@ from tests.support.reported import delivered, get_verdict, sentences
 from tests.support.witness import say, told
 
 
-async def test_the_officer_sees_the_sheet_beside_its_figures(pair: Pair):
+async def test_officer_sees_tally_sheet_photo_with_vote_counts(pair: Pair):
     key = Keyring.open(pair[0].config.keys_dir).seal
     m = await delivered(pair, classified(seal=key, starts_at=AN_HOUR_AGO).closed())
     async with await pair[1].officer() as officer:
         [sheet] = ok(await officer.get(f"/api/officer/sessions/{SESSION}/tally-sheets"))["sheets"]
-    events = (line.logged().event for line in m.entries)
-    assert [sheet["jpeg"]] == [one.jpeg for one in events if isinstance(one, SheetPhotographed)]
+    logged = (line.logged().event for line in m.entries)
+    assert [sheet["jpeg"]] == [row.jpeg for row in logged if isinstance(row, SheetPhotographed)]
     assert "Đảng viên 02: 1/4/1/0 phiếu, hoàn thành tốt nhiệm vụ" in sheet["figures"]
     verdict = await get_verdict(pair[1])
     assert sentences(verdict, "broken") == ""
     assert "ảnh biên bản kiểm phiếu phải do người đối chiếu" in sentences(verdict)
 
 
-async def test_results_may_be_told_in_any_order_but_not_of_another_motion(pair: Pair):
+async def test_live_results_attributed_to_wrong_motion_fail_verification(pair: Pair):
     key = Keyring.open(pair[0].config.keys_dir).seal
     m = classified(seal=key, starts_at=AN_HOUR_AGO).closed()
     body = told(m, 0)

@@ -31,7 +31,7 @@ OTHERS = [MEMBERS[0].model_copy(update={"id": f"other{n}", "name": f"Khác {n}"}
 
 @pytest.fixture(scope="module")
 def session() -> SessionClaims:
-    """Four of five voted in favour and three were needed, so two voters could reverse it."""
+    """The claims of a session whose vote passed 4 of 5, so two voters could reverse it."""
     m = Meeting(convened()).gather().open().roll_call().to_items().to_vote()
     m.voted(**{f"p0{n}": "approve" for n in range(1, 5)}).to_close()
     return read_claims(read_log(log_as_jsonl(m.entries).splitlines(), Findings()))
@@ -40,17 +40,19 @@ def session() -> SessionClaims:
 def steps(
     session: SessionClaims, *states: tuple[float, Sequence[RosterMember]], restored: bool = False
 ) -> list[Step]:
-    """Each state arrived so many days after the opening."""
-    found: list[Step] = []
+    """Builds a register history from pairs of (days after the session's opening, members)."""
+    history: list[Step] = []
     for days, members in states:
-        at, after = session.opened_at + timedelta(days=days), {one.id: one for one in members}
-        changes = list(compare_members(found[-1].members if found else {}, after))
-        found.append(Step(RegisterEntry.model_construct(at=at, restored=restored), after, changes))
-    return found
+        at, after = session.opened_at + timedelta(days=days), {row.id: row for row in members}
+        changes = list(compare_members(history[-1].members if history else {}, after))
+        history.append(
+            Step(RegisterEntry.model_construct(at=at, restored=restored), after, changes)
+        )
+    return history
 
 
 def tones(grounds: Iterable[Ground]) -> dict[str, str]:
-    return {one.code.partition("_")[2] or one.code: one.tone for one in grounds}
+    return {row.code.partition("_")[2] or row.code: row.tone for row in grounds}
 
 
 @pytest.mark.parametrize(
@@ -74,19 +76,21 @@ def tones(grounds: Iterable[Ground]) -> dict[str, str]:
         ([(-30, MEMBERS), (0.1, MEMBERS[1:])], {"agrees": "good"}),
     ],
 )
-def test_the_roster_against_the_register(session: SessionClaims, states: list, expected: dict):
+def test_session_roster_is_compared_with_register_history(
+    session: SessionClaims, states: list, expected: dict
+):
     assert tones(roster_grounds(session, steps(session, *states), WEEK)) == expected
 
 
-def test_a_part_of_the_cell_and_a_restored_cell_raise_no_doubt(session: SessionClaims):
+def test_subgroup_session_or_restored_cell_raises_no_roster_doubt(session: SessionClaims):
     part = replace(session, whole_cell=False)
-    found = roster_grounds(part, steps(part, (-30, MEMBERS), (-2, MEMBERS + OTHERS)), WEEK)
-    assert tones(found) == {"agrees": "good"}
+    grounds = roster_grounds(part, steps(part, (-30, MEMBERS), (-2, MEMBERS + OTHERS)), WEEK)
+    assert tones(grounds) == {"agrees": "good"}
     again = steps(session, (-30, MEMBERS + OTHERS[:1]), (-2, MEMBERS), restored=True)
     assert tones(roster_grounds(session, again, WEEK)) == {"agrees": "good", "restored": "info"}
 
 
-def test_names_are_compared_with_earlier_logs_or_the_register(session: SessionClaims):
+def test_recently_renamed_member_raises_doubt_but_respelling_does_not(session: SessionClaims):
     earlier = {"member1": "Lò Văn An", "member2": "Dang vien 02"}
     assert tones(name_grounds(session, [], earlier, WEEK)) == {
         "renamed": "doubt",
@@ -110,17 +114,19 @@ def test_names_are_compared_with_earlier_logs_or_the_register(session: SessionCl
         ("Cà Văn Thanh", False),
     ],
 )
-def test_a_corrected_spelling_is_not_another_person(other: str, same: bool):
+def test_spelling_correction_is_distinguished_from_different_name(other: str, same: bool):
     assert is_respelling("Lò Văn Thanh", other) is is_respelling(other, "Lò Văn Thanh") is same
 
 
 @pytest.mark.parametrize(("sharing", "tone"), [(2, "info"), (6, "doubt")])
-def test_one_mailbox_for_many_members(session: SessionClaims, sharing: int, tone: str):
-    given = [one.model_copy(update={"email": f"van+{one.id}@example.vn"}) for one in MEMBERS]
-    history = steps(session, (-30, MEMBERS), (-1, given[:sharing] + MEMBERS[sharing:]))
+def test_mailbox_shared_by_many_members_raises_doubt(
+    session: SessionClaims, sharing: int, tone: str
+):
+    shared = [row.model_copy(update={"email": f"van+{row.id}@example.vn"}) for row in MEMBERS]
+    history = steps(session, (-30, MEMBERS), (-1, shared[:sharing] + MEMBERS[sharing:]))
     assert tones(contact_grounds(session, history, WEEK)) == {"shared": tone, "changed": "info"}
-    notes = [one for one in contact_grounds(session, history, WEEK) if one.tone == "info"]
-    assert not any("Đảng viên" in one.sentence for one in notes)
+    notes = [row for row in contact_grounds(session, history, WEEK) if row.tone == "info"]
+    assert not any("Đảng viên" in row.sentence for row in notes)
 
 
 @pytest.mark.parametrize(
@@ -132,9 +138,11 @@ def test_one_mailbox_for_many_members(session: SessionClaims, sharing: int, tone
         (3, -40, "", {}),
     ],
 )
-def test_contacts_taken_from_several_members(session: SessionClaims, count, days, email, expected):
+def test_recently_replaced_contacts_of_several_members_raise_doubt(
+    session: SessionClaims, count, days, email, expected
+):
     def reached(address: str) -> list[RosterMember]:
-        return [one.model_copy(update={"email": address.format(one.id)}) for one in MEMBERS]
+        return [row.model_copy(update={"email": address.format(row.id)}) for row in MEMBERS]
 
     before = reached("{}@example.vn")
     history = steps(session, (-90, before), (days, reached(email)[:count] + before[count:]))
@@ -152,12 +160,14 @@ def test_contacts_taken_from_several_members(session: SessionClaims, count, days
         (None, 120, {"not_applied": "doubt"}),
     ],
 )
-def test_rulings(session: SessionClaims, cited: int | None, ruled: int | None, expected: dict):
-    theirs, ours = (
+def test_rulings_cited_by_cell_are_compared_with_committees_own(
+    session: SessionClaims, cited: int | None, ruled: int | None, expected: dict
+):
+    of_cell, of_committee = (
         session.rules.adjusted({"session.min_minutes": value} if value else {}, "88-QĐ/ĐU")
         for value in (cited, ruled)
     )
-    assert tones(ruling_grounds(theirs, ours)) == expected
+    assert tones(ruling_grounds(of_cell, of_committee)) == expected
 
 
 @pytest.mark.parametrize(
@@ -173,7 +183,7 @@ def test_rulings(session: SessionClaims, cited: int | None, ruled: int | None, e
         ("11-CV/ĐU", -9, -8, True, {"other": "doubt"}),
     ],
 )
-def test_a_revocation_counts_by_its_time_and_its_arrival(
+def test_revoked_permit_finding_depends_on_revocation_and_delivery_time(
     session: SessionClaims, number: str, revoked: float, told: float, current: bool, expected: dict
 ):
     issued_at, revoked_at, told_at = (
@@ -185,17 +195,17 @@ def test_a_revocation_counts_by_its_time_and_its_arrival(
 
 
 @pytest.mark.parametrize("kind", get_args(SessionKind))
-def test_under_a_third_of_the_minimum_length_is_a_doubt(session: SessionClaims, kind: str):
+def test_session_under_third_of_minimum_length_raises_doubt(session: SessionClaims, kind: str):
     def doubted(minutes: int) -> bool:
-        held = replace(session, kind=kind, length=timedelta(minutes=minutes))
-        return any(length_grounds(held, session.rules))
+        claims = replace(session, kind=kind, length=timedelta(minutes=minutes))
+        return any(length_grounds(claims, session.rules))
 
     first_credible = {"monthly": 30, "group": 30, "monthly_thematic": 40}.get(kind, 0)
     assert list(filter(doubted, range(130))) == list(range(first_credible))
 
 
-def test_only_the_committees_own_ruling_shortens_the_minimum(session: SessionClaims):
+def test_only_committees_own_ruling_lowers_minimum_session_length(session: SessionClaims):
     small_cell = session.rules.adjusted({"session.min_minutes": 45}, "88-QĐ/ĐU")
-    held = replace(session, rules=small_cell, length=timedelta(minutes=20))
-    assert any(length_grounds(held, session.rules))
-    assert not any(length_grounds(held, small_cell))
+    claims = replace(session, rules=small_cell, length=timedelta(minutes=20))
+    assert any(length_grounds(claims, session.rules))
+    assert not any(length_grounds(claims, small_cell))

@@ -28,7 +28,7 @@ def appoint(conn: Connection, n: int) -> None:
     apply_change(conn, Actor("leader1", now, new_id, now), change)
 
 
-async def test_each_secretary_reaches_the_register_once_if_it_can_take_them(
+async def test_secretary_changes_reach_committee_register_once_if_supported(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     below, above = pair
@@ -45,7 +45,7 @@ async def test_each_secretary_reaches_the_register_once_if_it_can_take_them(
         await send_once(below.services, "office_list", "offices")
     async with await above.officer() as officer:
         shown = (await page(officer))["offices"]
-    assert [[(one["name"], one["document"]) for one in entry["holders"]] for entry in shown] == [
+    assert [[(row["name"], row["document"]) for row in entry["holders"]] for entry in shown] == [
         [("Đảng viên 03", "3-QĐ/ĐU ngày 07/08/2026, Đảng ủy xã")],
         [("Đảng viên 01", "1-QĐ/ĐU ngày 07/08/2026, Đảng ủy xã")],
     ]

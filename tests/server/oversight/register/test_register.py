@@ -1,4 +1,4 @@
-"""The roster's way from the cell to the officer's page, between two installations."""
+"""Syncing a cell's roster to the committee's register."""
 
 from datetime import UTC, date, datetime
 
@@ -19,7 +19,7 @@ from tests.support.waiting import until
 WHERE = "installation1", "cell1"
 
 
-async def test_each_change_reaches_the_officers_page(pair: Pair):
+async def test_roster_changes_appear_in_committee_register_history(pair: Pair):
     below, above = pair
     await with_members(below)
     read = above.services.database.read
@@ -29,7 +29,7 @@ async def test_each_change_reaches_the_officers_page(pair: Pair):
 
     async with below.worker():
         await until(lambda: has_entries(1))
-        first = {one.person_id: one for one in await read(store.members_of, *WHERE)}
+        first = {row.person_id: row for row in await read(store.members_of, *WHERE)}
         await change(below, "member2", name="Lò Văn Khác")
         await until(lambda: has_entries(2))
     await change(below, "member1", name="Dang vien 01", email="nha.an+1@gmail.com")
@@ -47,20 +47,20 @@ async def test_each_change_reaches_the_officers_page(pair: Pair):
     last, renaming, entering = (line["changes"] for line in shown["history"])
     assert (renaming, entering) == (["đổi tên Đảng viên 02 thành Lò Văn Khác"], [])
     assert {"bớt Đảng viên 04", "Đảng viên 03 được miễn sinh hoạt"} < set(last)
-    members = {one["name"]: one for one in shown["members"]}
+    members = {row["name"]: row for row in shown["members"]}
     assert len(members) == 5
     assert members["Đảng viên 06"]["phone"] == ""
     assert members["Đảng viên 03"]["shares_with"] == ["Dang vien 01"]
-    changed = {name for name, one in members.items() if one["contact_changed_at"]}
+    changed = {name for name, row in members.items() if row["contact_changed_at"]}
     assert changed == {"Dang vien 01", "Đảng viên 03"}
-    assert not any("483920" in one.body for one in await read(store.entries, *WHERE))
-    now = {one.person_id: one for one in await read(store.members_of, *WHERE)}
-    assert all(one.id == first[person].id for person, one in now.items())
-    others = [one for one in now if now[one].identity_since != first[one].identity_since]
+    assert not any("483920" in row.body for row in await read(store.entries, *WHERE))
+    now = {row.person_id: row for row in await read(store.members_of, *WHERE)}
+    assert all(row.id == first[person].id for person, row in now.items())
+    others = [id_ for id_ in now if now[id_].identity_since != first[id_].identity_since]
     assert others == ["member2"]
 
 
-async def test_either_side_may_be_restored_and_an_edit_at_the_committee_shows(pair: Pair):
+async def test_register_resyncs_after_restore_and_detects_tampering(pair: Pair):
     below, above = pair
     await with_members(below)
     await synchronise(below)
@@ -75,9 +75,9 @@ async def test_either_side_may_be_restored_and_an_edit_at_the_committee_shows(pa
         shown = await page(officer)
         assert [line["restored"] for line in shown["history"]] == [True, False, False, False, False]
         assert shown["intact"]
-        one = registered_member.update().filter_by(person_id="member1")
+        edit = registered_member.update().filter_by(person_id="member1")
         for phone, intact in (("0999999999", False), ("0912000001", True)):
-            await write(lambda conn, phone=phone: conn.execute(one.values(phone=phone)))
+            await write(lambda conn, phone=phone: conn.execute(edit.values(phone=phone)))
             assert (await page(officer))["intact"] is intact
         forged = func.replace(register_entry.c.body, '"restored":true', '"restored":false')
         await write(lambda conn: conn.execute(register_entry.update().values(body=forged)))
@@ -89,7 +89,7 @@ async def test_either_side_may_be_restored_and_an_edit_at_the_committee_shows(pa
         assert (shown["intact"], len(shown["members"]), len(shown["history"])) == (True, 6, 1)
 
 
-async def test_an_older_committee_gets_no_roster_and_nothing_waits(
+async def test_roster_is_not_sent_or_queued_for_older_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     below, above = pair

@@ -1,4 +1,4 @@
-"""A revoked permit: at the officer's page, at the cell, and in the verdict."""
+"""Revoking a permit to meet online: effects at the committee, the cell and the verdict."""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -27,15 +27,15 @@ UNTIL = f"{datetime.now(UTC) + timedelta(days=90):%F}"
 
 
 async def issued(pair: Pair, officer: httpx.AsyncClient) -> str:
-    """The address that revokes a permit which has reached a cell that announced no formats."""
+    """Sends the cell a permit to meet online, and returns the URL that revokes it."""
     await exchange(pair[0])
     ok(await send(officer, "permit", "Đồng ý", number=NUMBER, until=UNTIL))
     await exchange(pair[0])
     return f"{CELL}/permits/{(await page(officer))['permits'][0]['id']}/revocation"
 
 
-async def test_the_cell_learns_of_it_once_its_release_can(pair: Pair):
-    ours = "/api/cells/cell1"
+async def test_permit_revocation_reaches_upgraded_cell_and_blocks_convening(pair: Pair):
+    cell = "/api/cells/cell1"
     await with_members(pair[0])
     async with await pair[1].officer() as officer, await of_cell(pair[0], "deputy") as leader:
         revoke = await issued(pair, officer)
@@ -54,18 +54,18 @@ async def test_the_cell_learns_of_it_once_its_release_can(pair: Pair):
         await synchronise(pair[0])
         assert (await page(officer))["permits"][0]["told_at"]
         assert "đã thu hồi văn bản" in (await leader.get("/api/me/notices")).text
-        (held,) = ok(await leader.get(f"{ours}/authorisations"))["authorisations"]
-        assert held["revoked_at"]
-        by_hand = {name: held[name] for name in ("issuer", "date", "valid_until")}
+        (permit,) = ok(await leader.get(f"{cell}/authorisations"))["authorisations"]
+        assert permit["revoked_at"]
+        by_hand = {name: permit[name] for name in ("issuer", "date", "valid_until")}
         for refused in (
-            await leader.post(f"{ours}/authorisations", json={**by_hand, "number": "12 cv/đu"}),
+            await leader.post(f"{cell}/authorisations", json={**by_hand, "number": "12 cv/đu"}),
             await send(officer, "permit", "Đồng ý lại", number=NUMBER, until=UNTIL),
         ):
             assert refused.json()["code"] == "permit_number_revoked"
 
         starts_at = (datetime.now(UTC) + timedelta(days=5)).isoformat()
         body = draft_body(starts_at=starts_at)
-        session = f"/api/sessions/{ok(await leader.post(f'{ours}/sessions', json=body))['id']}"
+        session = f"/api/sessions/{ok(await leader.post(f'{cell}/sessions', json=body))['id']}"
         sentence = f"Cấp trên đã thu hồi văn bản cho họp trực tuyến số {NUMBER}"
         assert sentence in (await leader.post(f"{session}/convene")).json()["message"]
         ok(await send(officer, "permit", "Đồng ý", number="13-CV/ĐU", until=UNTIL))
@@ -77,17 +77,17 @@ async def test_the_cell_learns_of_it_once_its_release_can(pair: Pair):
         assert (await officer.post(revoke, json=REASON)).json()["code"] == "step_up_needed"
 
 
-async def test_a_session_opened_against_a_known_revocation_is_unlawful(pair: Pair):
+async def test_session_opened_after_known_permit_revocation_is_unlawful(pair: Pair):
     above, then = pair[1].services, datetime.now(UTC) - timedelta(days=1)
-    said = {
+    data = {
         "receiver": "installation1",
         "cell_id": "cell1",
         "issuer": "",
         "by": "",
         "number": NUMBER,
     }
-    permit = dispatch_envelopes.sign_dispatch(above.keys, then, kind="permit", until=UNTIL, **said)
-    revoked = dispatch_envelopes.sign_dispatch(above.keys, then, kind="revocation", **said)
+    permit = dispatch_envelopes.sign_dispatch(above.keys, then, kind="permit", until=UNTIL, **data)
+    revoked = dispatch_envelopes.sign_dispatch(above.keys, then, kind="revocation", **data)
     receipt = dispatch_envelopes.sign_reply(
         pair[0].services.keys, then, revoked, kind="receipt", issuer="", by=""
     )
@@ -96,24 +96,24 @@ async def test_a_session_opened_against_a_known_revocation_is_unlawful(pair: Pai
         for envelope, tone in ((permit, "good"), (revoked, "doubt"), (receipt, "bad")):
             await above.database.write(dispatches.put, "installation1", envelope, then)
             answer = await first_answer(officer)
-            about = [one for one in answer["grounds"] if one["code"].startswith("permit")]
+            about = [row for row in answer["grounds"] if row["code"].startswith("permit")]
             assert about[0]["tone"] == tone
     assert (answer["tone"], answer["grounds"][0]["code"]) == ("bad", "permit_revoked")
 
 
-async def test_it_blocks_the_opening_and_does_not_end_a_running_session(tmp_path: Path):
+async def test_permit_revocation_blocks_opening_but_not_running_session(tmp_path: Path):
     async with live_session.inhabited(Config.load(settings(tmp_path))) as (
         people,
         services,
     ):
         chair, write, now = people["p01"], services.database.write, services.clock()
         cell_id = (await services.session.log.state(live_session.SESSION)).convened.cell_id
-        said = {"receiver": "", "cell_id": cell_id, "issuer": "", "by": "", "number": NUMBER}
-        revoked = dispatch_envelopes.sign_dispatch(services.keys, now, kind="revocation", **said)
+        data = {"receiver": "", "cell_id": cell_id, "issuer": "", "by": "", "number": NUMBER}
+        revoked = dispatch_envelopes.sign_dispatch(services.keys, now, kind="revocation", **data)
 
         async def blocked() -> bool:
-            why = (await chair.view())["next"]["blocked"] or {}
-            return why.get("code") == "authorisation_revoked"
+            blocker = (await chair.view())["next"]["blocked"] or {}
+            return blocker.get("code") == "authorisation_revoked"
 
         await write(dispatches.put, "committee", revoked, now)
         with live_session.recorder(services):

@@ -1,4 +1,4 @@
-"""What the officer reads when a reported session differs from what the committee keeps."""
+"""The verdict when a reported session differs from the committee's register and rulings."""
 
 from datetime import timedelta
 from typing import Any
@@ -19,12 +19,12 @@ from tests.support.witness import say, told
 
 
 def grounds(answer: Any) -> dict[str, Any]:
-    return {one["code"]: one for one in answer["grounds"]}
+    return {ground["code"]: ground for ground in answer["grounds"]}
 
 
-async def test_renamed_members_a_new_cell_and_its_namesake_are_named(pair: Pair):
+async def test_verdict_flags_renamed_members_new_cell_and_duplicate_cell_name(pair: Pair):
     services = pair[1].services
-    members = [one.model_copy(update={"name": f"Lò Văn {n}"}) for n, one in enumerate(MEMBERS[:2])]
+    members = [row.model_copy(update={"name": f"Lò Văn {n}"}) for n, row in enumerate(MEMBERS[:2])]
     roster = CellRoster(cell_id="cell1", name="Chi bộ bản Thử", members=members + MEMBERS[2:])
     sent, then = RosterBody(roster=roster, after=0), AN_HOUR_AGO - timedelta(days=30)
     await services.database.write(enter_roster, services, "installation1", sent, then)
@@ -33,18 +33,18 @@ async def test_renamed_members_a_new_cell_and_its_namesake_are_named(pair: Pair)
     async with await pair[1].officer() as officer:
         answer = await first_answer(officer)
         listed = ok(await officer.get("/api/officer/register"))["cells"]
-    found = grounds(answer)
+    by_code = grounds(answer)
     assert answer["tone"] == "doubt"
     assert (
-        "Lò Văn 0 thành Đảng viên 01; Lò Văn 1 thành Đảng viên 02" in found["renamed"]["sentence"]
+        "Lò Văn 0 thành Đảng viên 01; Lò Văn 1 thành Đảng viên 02" in by_code["renamed"]["sentence"]
     )
-    assert found["same_name"]["tone"] == "doubt"
+    assert by_code["same_name"]["tone"] == "doubt"
     assert len(listed[0]["key"]) == 9
-    assert listed[0]["key"] in found["same_name"]["sentence"]
-    assert found["first_report"]["tone"] == "info"
+    assert listed[0]["key"] in by_code["same_name"]["sentence"]
+    assert by_code["first_report"]["tone"] == "info"
 
 
-async def test_a_ruling_that_the_committee_lacks_sets_neither_quorum_nor_length(pair: Pair):
+async def test_committee_ignores_unknown_ruling_on_quorum_and_length(pair: Pair):
     invented = {"quorum.roll_call_half": False, "session.min_minutes": 1}
     m = meeting_of(pair[0], rules=invented).gather().open().roll_call()
     live = told(m, 0)
@@ -58,7 +58,7 @@ async def test_a_ruling_that_the_committee_lacks_sets_neither_quorum_nor_length(
         await delivered(pair, m)
         await Indexer(pair[1].services).index()
         (shown,) = ok(await officer.get(f"/api/officer/sessions/{SESSION}/figures"))["sessions"]
-        assert "short" in [one["kind"] for one in shown["anomalies"]]
+        assert "short" in [anomaly["kind"] for anomaly in shown["anomalies"]]
         answer = await first_answer(officer)
     assert answer["tone"] == "doubt"
     assert "chi bộ dùng 1 phút, mức của cấp ủy là 90 phút" in answer["sentence"]

@@ -44,7 +44,7 @@ ONLY_PERMISSION = {"x-only-permission": "1"}  # a request with this header stops
 
 
 class Province(Site):
-    """`people["officer", "east"]` is that person's browser."""
+    """A test site with a tree of committees; `people["officer", "east"]` is a browser."""
 
     people: dict[tuple[str, str], Browser]
 
@@ -72,17 +72,17 @@ class Province(Site):
         paired = {"spki": spki, "key_id": "k", "enrolled_at": now, "confirmed_at": now}
         conn.execute(peer.insert().values(id=PEER, name="Máy chủ chung", kind="cell", **paired))
         for phone, (role, key) in enumerate(_staff(), 900000200):
-            named = {"id": f"{role}-{key}", "name": f"{role} {key}", "phone": f"0{phone}"}
-            conn.execute(t.account.insert().values(**named, created_at=now))
+            user = {"id": f"{role}-{key}", "name": f"{role} {key}", "phone": f"0{phone}"}
+            conn.execute(t.account.insert().values(**user, created_at=now))
             limited = key != "province"
             name = "body_administrator" if role == "administrator" and limited else role
-            held = {"id": named["id"], "account_id": named["id"], "role": name, "granted_at": now}
+            grant = {"id": user["id"], "account_id": user["id"], "role": name, "granted_at": now}
             body_id = self.body("east" if key == "merged" else key)  # a merger moves the staff
-            conn.execute(t.role.insert().values(**held, body_id=body_id if limited else None))
+            conn.execute(t.role.insert().values(**grant, body_id=body_id if limited else None))
         conn.execute(t.account.insert().values(id="asker", phone="0900000299", created_at=now))
         for number, key in enumerate(CELLS):
-            for where in (PEER, ""):
-                cell = where, f"cell-{key}"
+            for peer_id in (PEER, ""):
+                cell = peer_id, f"cell-{key}"
                 tree.place_cell(conn, cell, self.body("east" if key == "moved" else key), ALWAYS)
                 if key == "merged":
                     tree.place_cell(conn, cell, self.body("east"), today - timedelta(days=20))
@@ -98,9 +98,9 @@ def _staff() -> Iterator[tuple[str, str]]:
 
 
 def _seed_cell(conn: Connection, key: str, phone: str, now: datetime) -> None:
-    """A cell that reports here, and one of this installation with the same id."""
+    """Stores a remote cell that reports here, and a local cell with the same id."""
     cell_id, name, member = f"cell-{key}", f"Chi bộ {key}", f"member-{key}"
-    of, person = {"peer_id": PEER, "cell_id": cell_id}, {"name": f"Bí mật {key}"}
+    ids, person = {"peer_id": PEER, "cell_id": cell_id}, {"name": f"Bí mật {key}"}
     registered = {"body_id": "", "digest": "", "entries": 0, "registered_at": now}
     on_roster = {
         "body_id": "",
@@ -110,11 +110,11 @@ def _seed_cell(conn: Connection, key: str, phone: str, now: datetime) -> None:
     }
     local = {"cell_id": cell_id, "account_id": member, "phone": phone, "kind": "official"}
     for table, values in (
-        (told_cell, {**of, "name": name}),
-        (registered_cell, {**of, **registered, "name": name, "changed_at": now}),
-        (registered_member, {"id": member, **of, **person, **on_roster}),
+        (told_cell, {**ids, "name": name}),
+        (registered_cell, {**ids, **registered, "name": name, "changed_at": now}),
+        (registered_member, {"id": member, **ids, **person, **on_roster}),
         (committee_opinion, {"id": f"opinion-{key}", "member_id": member, "sent_at": now}),
-        (reading_grant, {"id": f"grant-{key}", **of, "account_id": "asker", "asked_at": now}),
+        (reading_grant, {"id": f"grant-{key}", **ids, "account_id": "asker", "asked_at": now}),
         (t.cell, {"id": cell_id, "name": name, "committee": "", "created_at": now}),
         (t.account, {"id": member, "phone": phone, **person, "created_at": now}),
         (t.member, {"id": member, **local, **person, "created_at": now}),
@@ -123,7 +123,7 @@ def _seed_cell(conn: Connection, key: str, phone: str, now: datetime) -> None:
 
 
 def _seed_session(conn: Connection, number: int, key: str, cell: str, at: datetime) -> None:
-    """What the lists show of a received report. Its texts begin with "Bí mật"."""
+    """Stores the list rows of a received report; its private texts start with "Bí mật"."""
     of = {"peer_id": PEER, "session_id": f"session-{key}"}
     named = {"cell_id": f"cell-{cell}", "cell_name": f"Chi bộ {cell}", "starts_at": at}
     named["title"] = f"Bí mật {key}"
@@ -151,8 +151,8 @@ def _switchable(route: Route) -> Route:
 @asynccontextmanager
 async def running_province(folder: Path, database_url: str = "") -> AsyncIterator[Province]:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(server.app, "ROUTES", [_switchable(one) for one in ROUTES])
-        made = Province(folder, database_url, CHIBO_KIND="committee", CHIBO_NAME="Tỉnh ủy")
-    async with made.running():
-        await made.settle()
-        yield made
+        patch.setattr(server.app, "ROUTES", [_switchable(route) for route in ROUTES])
+        site = Province(folder, database_url, CHIBO_KIND="committee", CHIBO_NAME="Tỉnh ủy")
+    async with site.running():
+        await site.settle()
+        yield site

@@ -1,4 +1,4 @@
-"""What passes between bodies: grants, assignments after a move, and dispatches down the tree."""
+"""Access grants, officer assignments and dispatches across the tree of Party bodies."""
 
 from collections.abc import AsyncIterator
 from datetime import timedelta
@@ -22,8 +22,8 @@ SEND = "/api/officer/dispatches"
 
 @pytest.fixture
 async def province(tmp_path: Path) -> AsyncIterator[Province]:
-    async with running_province(tmp_path) as made:
-        yield made
+    async with running_province(tmp_path) as site:
+        yield site
 
 
 def officers(province: Province, *keys: str) -> list[Browser]:
@@ -62,13 +62,13 @@ async def move(province: Province, key: str, to: str) -> None:
 
 
 async def sent(province: Province, kind: str) -> dict[str, Dispatch]:
-    """The last of this kind to each cell."""
-    found = await province.services.database.read(dispatches.find, kind=kind)
-    assert all(map(has_valid_signature, found))
-    return {one.cell_id.removeprefix("cell-"): one for one in map(parse_dispatch, found)}
+    """Returns the latest dispatch of this kind to each cell, by cell."""
+    envelopes = await province.services.database.read(dispatches.find, kind=kind)
+    assert all(map(has_valid_signature, envelopes))
+    return {row.cell_id.removeprefix("cell-"): row for row in map(parse_dispatch, envelopes)}
 
 
-async def test_a_higher_officer_reads_a_dossier_only_by_its_own_bodys_grant(
+async def test_higher_officer_needs_lower_committees_grant_to_read_dossier(
     province: Province,
 ) -> None:
     top, east, base, west = officers(province, "province", "east", "base", "west")
@@ -76,8 +76,8 @@ async def test_a_higher_officer_reads_a_dossier_only_by_its_own_bodys_grant(
     assert await refusal(west, "/api/officer/grants", ask) == "not_found"
     of_cell = {**cell("base"), "purpose": "Giám sát"}
     assert await refusal(west, "/api/officer/grants", of_cell) == "not_found"
-    asked = (await top.ok("POST", "/api/officer/grants", ask))["grants"]
-    grant = next(one for one in asked if one["purpose"] == "Giám sát")
+    grants = (await top.ok("POST", "/api/officer/grants", ask))["grants"]
+    grant = next(row for row in grants if row["purpose"] == "Giám sát")
     decision = f"/api/grants/{grant['id']}/decision"
     until = {"until": str(vietnam_day(province.clock()))}
     assert await refusal(top, decision, until) == "grant_of_others"
@@ -86,14 +86,14 @@ async def test_a_higher_officer_reads_a_dossier_only_by_its_own_bodys_grant(
     assert await dossier(top, "base") == 403
 
     decided = (await base.ok("POST", decision, until))["grants"]
-    assert [one["from_body"] for one in decided if one["id"] == grant["id"]] == ["Tỉnh ủy"]
+    assert [row["from_body"] for row in decided if row["id"] == grant["id"]] == ["Tỉnh ủy"]
     assert (await dossier(top, "base"), await dossier(top, "east")) == (REACHED, 403)
     assert await review(top, "base") == 403
     tasks = (await top.ok("GET", "/api/officer/tasks"))["tasks"]
-    assert [one["session_id"] for one in tasks] == ["session-province"]
+    assert [row["session_id"] for row in tasks] == ["session-province"]
 
-    asked = (await east.ok("POST", "/api/officer/grants", of_cell))["grants"]
-    grant = next(one for one in asked if one["purpose"] == "Giám sát")
+    grants = (await east.ok("POST", "/api/officer/grants", of_cell))["grants"]
+    grant = next(row for row in grants if row["purpose"] == "Giám sát")
     decision = f"/api/grants/{grant['id']}/decision"
     await province.people["administrator", "base"].ok("POST", decision, until)
     assert await dossier(east, "base") == REACHED
@@ -101,15 +101,17 @@ async def test_a_higher_officer_reads_a_dossier_only_by_its_own_bodys_grant(
     assert await dossier(east, "base") == 403, "the grant lapses; the figures of its time stay"
 
 
-async def test_an_assignment_binds_only_the_body_in_which_it_was_made(province: Province) -> None:
+async def test_officer_assignment_does_not_restrict_moved_cells_new_committee(
+    province: Province,
+) -> None:
     east, colleague, west = officers(province, "east", "merged", "west")
     administrator, path = province.people["administrator", "east"], "/api/admin/followers"
-    for of, who, code in (
+    for key, who, code in (
         ("east", "officer-west", "not_an_officer"),
         ("east", "officer-province", "not_an_officer"),
         ("west", "officer-west", "not_found"),
     ):
-        assert await refusal(administrator, path, {**cell(of), "officers": [who]}, "PUT") == code
+        assert await refusal(administrator, path, {**cell(key), "officers": [who]}, "PUT") == code
     await administrator.ok("PUT", path, {**cell("east"), "officers": ["officer-east"]})
     assert (await dossier(east, "east"), await dossier(colleague, "east")) == (REACHED, 403)
 
@@ -121,45 +123,45 @@ async def test_an_assignment_binds_only_the_body_in_which_it_was_made(province: 
     assert (await east("GET", register)).status_code == 403
     assert (await west("GET", register)).status_code == 200
     tiles = (await east.ok("GET", "/api/officer/board"))["tiles"]
-    assert [one["name"] for one in tiles] == ["Chi bộ merged"]
+    assert [tile["name"] for tile in tiles] == ["Chi bộ merged"]
 
 
-async def test_a_search_finds_only_what_the_officer_may_read(
+async def test_search_returns_only_sessions_officer_may_read(
     province: Province, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def unchanged(*_: Any) -> list[str]:  # the reports have no logs to check against
         return []
 
     monkeypatch.setattr("server.oversight.desk.api.check_index", unchanged)
-    assert [await found_by(one) for one in officers(province, "province", "east", "west")] == [
+    assert [await found_by(user) for user in officers(province, "province", "east", "west")] == [
         {"province"},
         {"east", "merged", "before"},
         {"west", "before", "after"},
     ]
 
 
-async def test_figures_list_a_session_under_the_body_of_its_day(province: Province) -> None:
-    """As the month's sums and the signed summaries do."""
+async def test_statistics_attribute_session_to_committee_at_its_date(province: Province) -> None:
+    """Monthly totals and signed summaries attribute sessions in the same way."""
     (above,) = officers(province, "province")
     years = {vietnam_day(province.clock() - timedelta(days=back)).year for back in (1, 15)}
 
     async def listed(body: str) -> dict[str, str]:
         paths = (f"/api/officer/periods/{y}/figures?body={province.body(body)}" for y in years)
-        rows = [one for path in paths for one in (await above.ok("GET", path))["sessions"]]
+        rows = [row for path in paths for row in (await above.ok("GET", path))["sessions"]]
         return {x["session_id"]: x["body_name"] for x in rows if x["cell_id"] == "cell-moved"}
 
     assert await listed("east") == {"session-before": "Đảng ủy east"}
     assert await listed("west") == {"session-after": "Đảng ủy west"}
 
 
-async def test_a_lower_body_cannot_undo_a_higher_ones_permit_or_revocation(
+async def test_lower_committee_cannot_override_higher_permit_or_revocation(
     database_url: str, tmp_path: Path
 ) -> None:
     async with running_province(tmp_path / "data", database_url) as province:
         top, east = officers(province, "province", "east")
         listed = await top.ok("GET", "/api/officer/cells")
-        assert [one["name"] for one in listed["cells"]] == ["Chi bộ province"]
-        assert [(one["name"], one["cells"]) for one in listed["bodies"]] == [
+        assert [row["name"] for row in listed["cells"]] == ["Chi bộ province"]
+        assert [(row["name"], row["cells"]) for row in listed["bodies"]] == [
             ("Đảng ủy east", 3),
             ("Đảng ủy west", 2),
         ]
@@ -171,13 +173,13 @@ async def test_a_lower_body_cannot_undo_a_higher_ones_permit_or_revocation(
         assert await refusal(east, SEND, permit) == "dispatch_nobody"
         for _ in range(2):
             await top.ok("POST", SEND, permit | whole)
-        issuers = {key: one.issuer for key, one in (await sent(province, "permit")).items()}
+        issuers = {key: row.issuer for key, row in (await sent(province, "permit")).items()}
         assert issuers == dict.fromkeys(("east", "merged", "base"), "Tỉnh ủy")
 
-        at = f"/api/officer/cells/{PEER}/cell-east"
-        (shown,) = (await east.ok("GET", f"{at}/register"))["permits"]
+        url = f"/api/officer/cells/{PEER}/cell-east"
+        (shown,) = (await east.ok("GET", f"{url}/register"))["permits"]
         assert (shown["issuer"], shown["from_above"]) == ("Tỉnh ủy", True)
-        revocation = f"{at}/permits/{shown['id']}/revocation"
+        revocation = f"{url}/permits/{shown['id']}/revocation"
         assert await refusal(east, revocation, {"reason": "Thử việc"}) == "permit_from_above"
 
         revoke = {"kind": "revocation", "title": "Thu hồi", "number": "1-cv/tu", "text": "Hết bão"}
@@ -195,25 +197,25 @@ async def test_a_lower_body_cannot_undo_a_higher_ones_permit_or_revocation(
         assert (await sent(province, "permit"))["east"].issuer == "Đảng ủy east"
 
 
-async def test_a_notice_goes_down_and_only_sums_come_up(province: Province) -> None:
+async def test_province_sees_only_read_totals_of_its_notice(province: Province) -> None:
     top, east, west = officers(province, "province", "east", "west")
     path = "/api/officer/notices"
     await east.ok("POST", path, {"title": "Của xã", "cells": [cell("east")]})
-    said = {"title": "Của tỉnh", "bodies": [province.body("east")]}
-    (notice,) = (await top.ok("POST", path, said))["notices"]
+    request = {"title": "Của tỉnh", "bodies": [province.body("east")]}
+    (notice,) = (await top.ok("POST", path, request))["notices"]
     assert (await west.ok("GET", path))["notices"] == []
-    below = {one["title"]: one for one in (await east.ok("GET", path))["notices"]}
+    below = {row["title"]: row for row in (await east.ok("GET", path))["notices"]}
     assert (below["Của tỉnh"]["from_above"], below["Của xã"]["from_above"]) == (True, False)
 
-    at, now = f"{path}/{notice['id']}", province.clock()
+    url, now = f"{path}/{notice['id']}", province.clock()
     readers = [{"name": "Lò Văn An", "read_at": now.isoformat()}, {"name": "B", "read_at": None}]
     report = notices.NoticeReportRow((await sent(province, "notice"))["merged"].id, readers, now)
     await province.services.database.write(notices.put_report, report)
     sums = {"name": "Đảng ủy east", "cells": 3, "received": 0, "recipients": 2, "read": 1}
-    assert await top.ok("GET", f"{at}/readers") == {"cells": [], "bodies": [sums]}
-    assert "Lò Văn An" in (await east("GET", f"{at}/readers")).text
+    assert await top.ok("GET", f"{url}/readers") == {"cells": [], "bodies": [sums]}
+    assert "Lò Văn An" in (await east("GET", f"{url}/readers")).text
 
-    assert await refusal(west, f"{at}/withdraw") == "not_found"
-    assert await refusal(east, f"{at}/withdraw") == "notice_from_above"
-    assert (await top.ok("POST", f"{at}/withdraw"))["notices"][0]["withdrawn"]
+    assert await refusal(west, f"{url}/withdraw") == "not_found"
+    assert await refusal(east, f"{url}/withdraw") == "notice_from_above"
+    assert (await top.ok("POST", f"{url}/withdraw"))["notices"][0]["withdrawn"]
     assert (await sent(province, "notice_withdrawal")).keys() == {"east", "merged", "base"}

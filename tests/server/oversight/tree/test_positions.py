@@ -1,4 +1,4 @@
-"""Every route, for each officer and administrator, from every position in the tree."""
+"""Permissions of every route, for officers and administrators anywhere in the tree."""
 
 import io
 import zipfile
@@ -72,8 +72,8 @@ FOR_EVERY_ACCOUNT = (Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, Who.WATCHING
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def province(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Province]:
-    async with running_province(tmp_path_factory.mktemp("province")) as made:
-        yield made
+    async with running_province(tmp_path_factory.mktemp("province")) as site:
+        yield site
 
 
 def address(province: Province, route: Route, session: str, form: str = "xlsx") -> str:
@@ -96,10 +96,10 @@ def relation(route: Route) -> str:
     return route.who.name.removesuffix("_STEPPED_UP")
 
 
-async def test_each_position_gets_what_the_table_says(province: Province) -> None:
-    """A relation without a row must refuse, so a new route or relation is covered by itself."""
-    wrong, asked = [], set()
-    routes = [one for one in ROUTES if one.who not in FOR_EVERY_ACCOUNT]
+async def test_route_permissions_match_table_for_every_tree_position(province: Province) -> None:
+    """A permission missing from the table must refuse, so new routes are covered by default."""
+    wrong, tried = [], set()
+    routes = [route for route in ROUTES if route.who not in FOR_EVERY_ACCOUNT]
     with walking(province):
         for (role, key), browser in province.people.items():
             headers = headers_of(browser) | ONLY_PERMISSION
@@ -112,9 +112,9 @@ async def test_each_position_gets_what_the_table_says(province: Province) -> Non
                     row = ANYWHERE
                 for session in POSITIONS if row else [key]:  # else refused even at home
                     path = address(province, route, session)
-                    if (question := (role, key, route.method, path)) in asked:
+                    if (question := (role, key, route.method, path)) in tried:
                         continue
-                    asked.add(question)
+                    tried.add(question)
                     position = POSITIONS[session][BODIES.index(key)]
                     status = await status_of(province, route.method, path, headers)
                     if status not in ([row.get(position, 404)] if row else NOT_ALLOWED):
@@ -124,10 +124,10 @@ async def test_each_position_gets_what_the_table_says(province: Province) -> Non
     assert wrong == []
 
 
-async def test_a_route_for_any_position_names_nothing_in_the_tree() -> None:
-    wide = [one for one in ROUTES if relation(one) in ("OFFICER", "ANY_ADMINISTRATOR")]
-    named = ("{body_id}", "{cell_id}", "{session_id}", "{member_id}", "{account_id}")
-    assert [one.path for one in wide if any(name in one.path for name in named)] == []
+async def test_routes_open_to_all_staff_take_no_resource_ids() -> None:
+    wide = [row for row in ROUTES if relation(row) in ("OFFICER", "ANY_ADMINISTRATOR")]
+    params = ("{body_id}", "{cell_id}", "{session_id}", "{member_id}", "{account_id}")
+    assert [row.path for row in wide if any(name in row.path for name in params)] == []
 
 
 def text_of(answer: httpx.Response) -> str:
@@ -138,10 +138,10 @@ def text_of(answer: httpx.Response) -> str:
 
 
 async def everything_shown(province: Province, role: str, key: str, about: str) -> dict[str, str]:
-    """The answers of all lists that the person may call, by route."""
+    """Returns the response text of every GET route that this user may call, by route."""
     browser, shown = province.people[role, key], {}
     relations = {*EXPECTED[role], "SIGNED_IN"} - {"READER", "READER_WATCHING"}
-    for route in (one for one in ROUTES if one.method == "GET" and relation(one) in relations):
+    for route in (row for row in ROUTES if row.method == "GET" and relation(row) in relations):
         answer = await browser("GET", address(province, route, about))
         assert answer.status_code < 500, route.path
         shown[route.path] = text_of(answer)
@@ -171,7 +171,7 @@ ADMINISTRATORS_LISTS = {"/api/cells", "/api/admin/followers", "/api/admin/grants
 @pytest.mark.parametrize(
     ("role", "lists"), [("officer", OFFICERS_LISTS), ("administrator", ADMINISTRATORS_LISTS)]
 )
-async def test_no_list_names_a_sibling_or_a_higher_bodys_cell(
+async def test_lists_do_not_leak_cells_of_sibling_or_higher_committees(
     province: Province, role: str, lists: set[str]
 ) -> None:
     shown = await everything_shown(province, role, "east", about="east")
@@ -181,7 +181,7 @@ async def test_no_list_names_a_sibling_or_a_higher_bodys_cell(
     assert showing(shown, *hidden) == set()
 
 
-async def test_a_higher_officer_gets_figures_and_no_text(province: Province) -> None:
+async def test_higher_officer_sees_lower_cells_statistics_but_no_text(province: Province) -> None:
     shown = await everything_shown(province, "officer", "province", about="west")
     assert "/api/officer/periods/{period}/figures.{form}" in showing(shown, "Chi bộ west")
     assert "/api/officer/cells/{peer_id}/{cell_id}/figures" in showing(shown, "session-west")

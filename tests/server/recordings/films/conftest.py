@@ -1,4 +1,4 @@
-"""The two installations of the submission tests, and real media."""
+"""Fixtures: a paired cell and committee, and real media files."""
 
 from tests.support.peers import cell_side, committee, pair
 from tests.support.recorded import media

@@ -1,4 +1,4 @@
-"""A film is asked for, stopped, made on and taken away, at the cell and at the committee."""
+"""Requesting, stopping, resuming and downloading a film of a session's recording."""
 
 import asyncio
 import hashlib
@@ -22,7 +22,7 @@ from voting.signing import PublicKey
 
 @pytest.fixture
 async def finished(pair: Pair, media: dict[str, bytes], monkeypatch: pytest.MonkeyPatch) -> Pair:
-    """Voices at 0, 20, 30 and 40 seconds; at 10 a file that is no sound."""
+    """A reported recording with voices at 0, 20, 30 and 40 s, and an invalid file at 10 s."""
     write = Recorded.segment
 
     def real(self: Recorded, track: str, *rest: Any) -> None:
@@ -39,7 +39,7 @@ async def film(officer: httpx.AsyncClient) -> dict[str, Any]:
 
 
 @pytest.mark.needs("ffmpeg")
-async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stopped(
+async def test_committee_renders_film_without_cell_and_resumes_after_stop(
     finished: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell_side, committee = finished
@@ -72,23 +72,21 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
 
         assert ok(await officer.post(url))["films"][0]["percent"] == stopped["percent"]
         await render_next_film(committee.services)
-        whole, told = (await officer.get(url)).content, ok(await officer.get(f"{url}/parentage"))
+        whole, proof = (await officer.get(url)).content, ok(await officer.get(f"{url}/parentage"))
         assert (await officer.get(url, headers={"range": "bytes=4-7"})).content == b"ftyp"
         lines = ok(await officer.get(OFFICER))["access"]["lines"]
     digest = hashlib.sha256(whole).hexdigest()
-    assert [(one["act"], one["about"]) for one in lines[1:]] == [("filmed", ""), ("film", digest)]
-    assert PublicKey.from_text(told["spki"]).verify(told["record"], told["signature"])
-    assert (told["record"]["sha256"], told["record"]["left_out"]) == (digest, ["TR_odd-0.webm"])
+    assert [(row["act"], row["about"]) for row in lines[1:]] == [("filmed", ""), ("film", digest)]
+    assert PublicKey.from_text(proof["spki"]).verify(proof["record"], proof["signature"])
+    assert (proof["record"]["sha256"], proof["record"]["left_out"]) == (digest, ["TR_odd-0.webm"])
     (tmp_path / "film.mp4").write_bytes(whole)
     assert [round(at, -2) for at in beeps(tmp_path / "film.mp4")] == [0, 20_000, 30_000, 40_000]
-    kept = [path for path in (data / "blobs/derived").rglob("*") if path.is_file()]
-    assert not [one for one in kept if ".mkv" in str(one) or b"ftypisom" in one.read_bytes()]
+    files = [path for path in (data / "blobs/derived").rglob("*") if path.is_file()]
+    assert not [path for path in files if ".mkv" in str(path) or b"ftypisom" in path.read_bytes()]
 
 
 @pytest.mark.needs("ffmpeg")
-async def test_the_cell_makes_sound_only_and_leaves_out_what_was_altered(
-    finished: Pair, tmp_path: Path
-):
+async def test_audio_only_export_omits_altered_segments(finished: Pair, tmp_path: Path):
     cell_side, url = finished[0], f"/api/sessions/{SESSION}/films/audio"
     with (cell_side.config.recording_dir / SESSION / "segments/TR_mic4-00000.webm").open("ab") as f:
         f.write(b"\0")
@@ -100,5 +98,5 @@ async def test_the_cell_makes_sound_only_and_leaves_out_what_was_altered(
         shutil.rmtree(cell_side.config.data_dir / "blobs/derived")
         assert (await secretary.get(url)).json()["code"] == "film_damaged"
         assert ok(await secretary.post(url))["films"][1]["state"] == "making"
-    assert "video" not in {one["codec_type"] for one in probed(tmp_path / "sound.m4a")["streams"]}
+    assert "video" not in {row["codec_type"] for row in probed(tmp_path / "sound.m4a")["streams"]}
     assert [round(at, -2) for at in beeps(tmp_path / "sound.m4a")] == [0, 30_000, 40_000]

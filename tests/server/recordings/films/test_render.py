@@ -1,4 +1,4 @@
-"""The filters of a film, on the ffmpeg in the PATH and on the newer libraries that PyAV bundles."""
+"""Film rendering filters, on the system's ffmpeg and on PyAV's newer libraries."""
 
 import subprocess
 import sys
@@ -19,7 +19,7 @@ CLIP = Clip("v.webm", 1010, "An")
 
 
 def clip(folder: Path, colours: dict[int, str]) -> bytes:
-    """A shared screen, which sends a frame only when it changes: colours by millisecond."""
+    """Returns a WebM like a screen share, with frames only at the milliseconds in `colours`."""
     with av.open(folder / CLIP.file, "w") as webm:
         stream = webm.add_stream("libvpx", rate=1000, width=320, height=180)
         for at, colour in colours.items():
@@ -41,19 +41,19 @@ def shot(start: int, end: int, picture: Clip | None) -> Shot:
         ({0: "white"}, [1000, 4000]),
     ],
 )
-async def test_frames_keep_their_time_and_the_last_one_stays(
+async def test_film_keeps_frame_timing_and_holds_last_frame(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, colours: dict[int, str], expected: list[int]
 ) -> None:
     monkeypatch.setattr(render, "FFMPEG_TIMEOUT", 30)
     shots = (0, 1000, None), (1000, 3500, CLIP), (3500, 4000, None), (4000, 4500, CLIP)
-    part = Part(0, 4500, tuple(shot(*one) for one in shots), ())
+    part = Part(0, 4500, tuple(shot(*args) for args in shots), ())
     _, used = await render.render_part(part, {CLIP.file: clip(tmp_path, colours)}, 1, tmp_path)
     assert used == {CLIP.file}
     assert flashes(tmp_path / "part.mkv") == expected
 
 
-def test_the_last_frame_stays_if_setpts_discards_the_frame_rate(tmp_path: Path) -> None:
-    """ffmpeg 7 always does. In PyAV's libraries it is the option `strip_fps`."""
+def test_last_frame_is_held_when_setpts_drops_frame_rate(tmp_path: Path) -> None:
+    """ffmpeg 7 always drops it; PyAV's libraries do so with the option `strip_fps`."""
     clip(tmp_path, {0: "black", 500: "white"})
     picture = render._picture(ffmpeg.input(CLIP.file), CLIP, shot(1000, 3000, CLIP), 1)
     arguments = picture.trim(end_frame=40).output("-").get_args()
@@ -65,7 +65,7 @@ def test_the_last_frame_stays_if_setpts_discards_the_frame_rate(tmp_path: Path) 
     assert subprocess.check_output(command, cwd=tmp_path, timeout=30) == b"40\n"
 
 
-async def test_a_run_that_writes_nothing_more_is_ended_and_a_slow_one_is_not(
+async def test_stalled_ffmpeg_is_killed_but_slow_ffmpeg_is_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(render, "STALL_TIMEOUT", 3)

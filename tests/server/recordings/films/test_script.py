@@ -1,4 +1,4 @@
-"""Whom a film shows when, and what ffmpeg makes of it."""
+"""A film's edit list (whose video is shown when), and its rendering by ffmpeg."""
 
 import json
 from pathlib import Path
@@ -18,23 +18,23 @@ from tests.server.recordings.films.watching import beeps, decoded, flashes, prob
 def track(who: str, source: str, *spans: tuple[int, int]) -> dict[str, Any]:
     files = [{"url": f"/{who}-{source}", "start_ms": a, "duration_ms": b - a} for a, b in spans]
     kind = "audio" if source == "microphone" else "video"
-    named = {"id": who, "person": None if who == "room" else who, "name": who}
-    return named | {"kind": kind, "source": source, "segments": files}
+    fields = {"id": who, "person": None if who == "room" else who, "name": who}
+    return fields | {"kind": kind, "source": source, "segments": files}
 
 
 def mark(kind: str, label: str, at: int, end: int, detail: str = "") -> dict[str, Any]:
-    told = {"kind": kind, "label": label, "person": label, "detail": detail}
-    return told | {"at_ms": at, "end_ms": end}
+    fields = {"kind": kind, "label": label, "person": label, "detail": detail}
+    return fields | {"at_ms": at, "end_ms": end}
 
 
 def script(length: int, tracks: list[Any], marks: list[Any]) -> EditList:
-    told = {"session_id": "s1", "title": "Họp", "cell_name": "Chi bộ", "thumbnail": None}
-    told |= {"started_at": "2026-12-03T12:30:00Z", "duration_ms": length, "gaps": []}
-    whole = json.dumps(told | {"tracks": tracks, "marks": marks})
+    fields = {"session_id": "s1", "title": "Họp", "cell_name": "Chi bộ", "thumbnail": None}
+    fields |= {"started_at": "2026-12-03T12:30:00Z", "duration_ms": length, "gaps": []}
+    whole = json.dumps(fields | {"tracks": tracks, "marks": marks})
     return EditList(Recording.model_validate_json(whole))
 
 
-def test_the_picture_follows_screen_then_floor_then_voice():
+def test_film_prefers_screen_share_then_floor_holder_then_speaker():
     tracks = [track(who, "camera", (0, 30_000)) for who in ("An", "Ba", "room")]
     tracks += [track("An", "screen_share", (25_000, 30_000)), track("Em", "microphone", (0, 9))]
     marks = [
@@ -46,7 +46,7 @@ def test_the_picture_follows_screen_then_floor_then_voice():
         mark("floor", "Em", 20_000, 30_000),
     ]
     shots = script(30_000, tracks, marks).part(0).shots
-    assert [(one.start, one.name, one.picture and one.picture.file) for one in shots] == [
+    assert [(shot.start, shot.name, shot.picture and shot.picture.file) for shot in shots] == [
         (0, "An", "An-camera"),
         (5000, "Ba", "Ba-camera"),
         (15_000, "Cúc · room", "room-camera"),
@@ -56,7 +56,7 @@ def test_the_picture_follows_screen_then_floor_then_voice():
 
 
 @pytest.mark.needs("ffmpeg")
-async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path: Path):
+async def test_film_keeps_audio_and_video_in_sync_across_cuts(tmp_path: Path):
     synthetic.flash_and_beep(tmp_path / "video", tmp_path / "audio", seconds=1)
     files = {
         "An-camera": taped(tmp_path, "video", 0, 4000, (1000, 3000)),
@@ -78,7 +78,7 @@ async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path:
     ):
         assert abs(flash - beep) <= 40
         assert abs(beep - true) <= 15
-    chapters = [(one["start"], one["tags"]["title"]) for one in probed(film)["chapters"]]
+    chapters = [(row["start"], row["tags"]["title"]) for row in probed(film)["chapters"]]
     assert chapters == [(0, "Mở đầu"), (2020, item), (30_500, "Kết thúc")]
     subtitles = decoded(film, "-f", "srt").decode()
     assert "02,500 --> 00:00:09,000\nBiểu quyết: <i>Chi</i> & thu --> ｛＼an8｝" in subtitles
@@ -86,7 +86,7 @@ async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path:
 
 
 @pytest.mark.needs("ffmpeg")
-async def test_a_page_that_does_not_move_stays_in_the_picture(tmp_path: Path):
+async def test_static_screen_share_stays_visible_in_film(tmp_path: Path):
     Image.new("RGB", (90, 160), "white").save(tmp_path / "page.png")
     files = {"An-screen_share": decoded(tmp_path / "page.png", "-c:v", "libvpx", "-f", "webm")}
     planned = script(61_000, [track("An", "screen_share", (0, 61_000))], [])

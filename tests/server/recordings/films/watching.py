@@ -1,4 +1,4 @@
-"""What a film holds, as a player finds it."""
+"""Helpers that decode a rendered film to inspect its video and audio."""
 
 import json
 import subprocess
@@ -18,7 +18,7 @@ def probed(film: Path) -> dict[str, Any]:
 
 
 def flashes(film: Path) -> list[int]:
-    """The milliseconds at which the middle of the picture turns white."""
+    """Returns the milliseconds at which the centre of the video turns white."""
     light = decoded(film, "-vf", "crop=iw/2:ih/2,scale=1:1,format=gray", "-f", "rawvideo")
     return _begins([50 * n for n, grey in enumerate(light) if grey > 200])
 

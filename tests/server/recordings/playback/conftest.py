@@ -18,7 +18,7 @@ __all__ = ["media"]
 
 @pytest.fixture
 def held() -> Meeting:
-    """Opened, one vote passed, a member gone and back, the recorder gone and back, closed."""
+    """A closed session with a passed vote, a member's disconnection and a recorder outage."""
     held = meeting().gather().open().roll_call().to_items()
     held.give("p04", "ask-floor")
     held.item("i1").give("p01", "give-floor", person="p04")
@@ -35,23 +35,23 @@ def held() -> Meeting:
 
 @pytest.fixture
 async def recorded(desk: Desk, held: Meeting, media: dict[str, bytes]) -> Recorded:
-    """The recording of `held`, and its log in the desk's database."""
+    """The recording of the `held` session on disk, with its log stored in the database."""
     config = desk.services.config
     signer = Signer.load(config.recorder_spki_file.with_suffix(".pem"))
     object.__setattr__(desk.services, "session", StateOf(held.state))
     assert held.state.waiting_at is not None
     disk = SessionDisk(config.recording_dir, SESSION, SESSION)
     disk.open()
-    made = Recorded(disk, held.state.waiting_at, media)
-    made.segment("TR_cam1", 0, "p01", "camera", 0)
-    made.segment("TR_mic1", 0, "p01", "microphone", 0.2)
-    made.gap(60, 90, "recorder-restart")
-    made.gap(100, 101, "no-keyframe", "TR_cam1")
-    made.segment("TR_cam1", 1, "p01", "camera", 100)
-    made.segment("TR_room", 0, "room", "camera", 101)
-    made.segment("TR_mic4", 0, "p04", "microphone", 299)
+    recording = Recorded(disk, held.state.waiting_at, media)
+    recording.segment("TR_cam1", 0, "p01", "camera", 0)
+    recording.segment("TR_mic1", 0, "p01", "microphone", 0.2)
+    recording.gap(60, 90, "recorder-restart")
+    recording.gap(100, 101, "no-keyframe", "TR_cam1")
+    recording.segment("TR_cam1", 1, "p01", "camera", 100)
+    recording.segment("TR_room", 0, "room", "camera", 101)
+    recording.segment("TR_mic4", 0, "p04", "microphone", 299)
     for began, ended in ((10, 40), (40, 55)):  # the chair, who needs no floor
-        made.speech("p01", began, ended)
+        recording.speech("p01", began, ended)
     body = b'{"session_id":"s1","state":"recording"}'
     facts = disk.end(True)
     end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
@@ -86,4 +86,4 @@ async def recorded(desk: Desk, held: Meeting, media: dict[str, bytes]) -> Record
         )
 
     await desk.services.database.write(keep)
-    return made
+    return recording

@@ -13,7 +13,7 @@ async def shown(desk: Desk):  # type: ignore[no-untyped-def]
 
 
 async def served(desk: Desk, file: str, **headers: str):  # type: ignore[no-untyped-def]
-    """The file as a browser gets it."""
+    """Requests a recording file as a browser would, and returns the response."""
     response = await desk("GET", PATH + "/{file}", session_id=SESSION, file=file)
     transport = httpx.ASGITransport(app=response)
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as client:

@@ -25,7 +25,7 @@ def database(desk: Desk) -> Database:
 
 
 def pass_by(conn: Connection, seconds: int) -> None:
-    """As if the leases had been taken so much earlier."""
+    """Moves the expiry of every lease earlier by `seconds`, to simulate elapsed time."""
     for name, until in conn.execute(select(job_lease.c.name, job_lease.c.expires_at)).all():
         earlier = until - timedelta(seconds=seconds)
         conn.execute(update(job_lease).where(job_lease.c.name == name).values(expires_at=earlier))
@@ -35,7 +35,7 @@ def ends(conn: Connection) -> set[datetime]:
     return set(conn.execute(select(job_lease.c.expires_at)).scalars())
 
 
-async def test_a_lone_recorder_takes_all_and_a_second_shares_what_comes(
+async def test_second_recorder_takes_only_new_sessions(
     database: Database,
 ) -> None:
     assert await assign_sessions(database, ALL, ONE) == ALL
@@ -47,7 +47,7 @@ async def test_a_lone_recorder_takes_all_and_a_second_shares_what_comes(
     assert await assign_sessions(database, more, ONE) == ALL
 
 
-async def test_two_that_begin_together_share_evenly(database: Database) -> None:
+async def test_recorders_starting_together_split_sessions_evenly(database: Database) -> None:
     await assign_sessions(database, frozenset(), ONE)
     await assign_sessions(database, frozenset(), TWO)
     assert len(await assign_sessions(database, ALL, ONE)) == 2
@@ -57,13 +57,13 @@ async def test_two_that_begin_together_share_evenly(database: Database) -> None:
 
 
 @pytest.mark.parametrize("running", [["s1"], ["s1", "s2", "s3"]])
-def test_no_session_is_left_unrecorded_when_they_do_not_divide_evenly(running: list[str]) -> None:
+def test_odd_number_of_sessions_are_all_assigned_to_recorders(running: list[str]) -> None:
     first = fair_share(running, {}, [ONE, TWO], ONE)
     second = fair_share(running, dict.fromkeys(first, ONE), [ONE, TWO], TWO)
     assert sorted(first + second) == running
 
 
-async def test_the_sessions_of_a_dead_recorder_go_to_the_living(database: Database) -> None:
+async def test_dead_recorders_sessions_fail_over_to_another(database: Database) -> None:
     await assign_sessions(database, ALL, ONE)
     await database.write(pass_by, assignment.LEASE_SECONDS - 3)
     assert await assign_sessions(database, ALL, TWO) == set()
@@ -72,14 +72,14 @@ async def test_the_sessions_of_a_dead_recorder_go_to_the_living(database: Databa
     assert await assign_sessions(database, ALL, ONE) == set(), "it comes back, and stops"
 
 
-async def test_a_recorder_started_again_goes_on_at_once(database: Database) -> None:
+async def test_restarted_recorder_resumes_its_sessions_immediately(database: Database) -> None:
     await assign_sessions(database, ALL, ONE)
     successor = "a.recorder/33333333"
     assert await assign_sessions(database, ALL, successor) == ALL
     assert fair_share(["new"], {}, [ONE, successor], successor) == ["new"], "the dead has no part"
 
 
-async def test_leases_are_not_written_at_every_question(database: Database) -> None:
+async def test_recorder_leases_are_not_renewed_on_every_poll(database: Database) -> None:
     await assign_sessions(database, ALL, ONE)
     before = await database.read(ends)
     await assign_sessions(database, ALL, ONE)
@@ -89,7 +89,7 @@ async def test_leases_are_not_written_at_every_question(database: Database) -> N
     assert min(await database.read(ends)) >= min(before)
 
 
-def test_a_recorder_under_a_supervisor_has_a_name_that_is_taken(tmp_path: Path) -> None:
+def test_supervised_recorder_gets_valid_name(tmp_path: Path) -> None:
     seat = Supervisor([]).slot_id(Program("cell/recorder", ("recorder",), {}, bool))
     env = {
         "CHIBO_APP_URL": "http://localhost",
@@ -101,7 +101,7 @@ def test_a_recorder_under_a_supervisor_has_a_name_that_is_taken(tmp_path: Path) 
     assert assignment.NAME.fullmatch(RecorderConfig.from_env(env).name)
 
 
-async def test_a_strange_name_is_refused(desk: Desk) -> None:
+async def test_invalid_recorder_name_is_refused(desk: Desk) -> None:
     desk.query = b"recorder=a%20b/11111111"
     with pytest.raises(BadInput, match="recorder_name"):
         await desk("GET", "/api/recorder/jobs")

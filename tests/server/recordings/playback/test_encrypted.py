@@ -1,4 +1,4 @@
-"""Segments sealed with age: verified without the key, played with it, and clear without it."""
+"""Recordings encrypted with age: verifiable without the key, playable only with it."""
 
 from pathlib import Path
 
@@ -19,7 +19,7 @@ from tests.support.settings import SECRETS
 
 @pytest.fixture
 def keys(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> tuple[Path, str]:
-    """A key as the administrator makes it: the file, and what the recorder is told."""
+    """A key from `chibo recording-key`: the identity file and the public recipient."""
     file = tmp_path / "recording.age"
     assert cli.main(["recording-key", str(file)]) == 0
     printed = dict(line.split("=", 1) for line in capsys.readouterr().out.splitlines())
@@ -29,7 +29,7 @@ def keys(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> tuple[Path, str]
 
 @pytest.fixture
 def sealed(recorded: Recorded, keys: tuple[Path, str], desk: Desk) -> Path:
-    """The recording again, as the recorder writes it when it is told a recipient."""
+    """The folder of the test recording, rewritten with age-encrypted segments."""
     import hashlib
     import json
 
@@ -51,29 +51,29 @@ def sealed(recorded: Recorded, keys: tuple[Path, str], desk: Desk) -> Path:
     return folder
 
 
-def test_what_was_recorded_is_verified_without_the_key(sealed: Path) -> None:
+def test_encrypted_recording_is_verifiable_without_key(sealed: Path) -> None:
     assert verify(sealed) is None
     file = next((sealed / "segments").glob("*.age"))
     file.write_bytes(file.read_bytes()[:-1] + b"x")
     assert "was altered" in str(verify(sealed))
 
 
-async def test_who_may_play_gets_the_media_in_whole_and_in_ranges(
+async def test_encrypted_recording_is_served_decrypted_whole_and_by_range(
     desk: Desk, sealed: Path, recorded: Recorded
 ) -> None:
     assert {track.id for track in (await shown(desk)).tracks} >= {"TR_cam1", "TR_mic1"}
     media = recorded.media["video"]
     whole = await served(desk, "TR_cam1-0.webm")
     assert (whole.status_code, whole.content) == (200, media)
-    for asked, part in (("bytes=10-19", media[10:20]), ("bytes=-7", media[-7:])):
-        ranged = await served(desk, "TR_cam1-0.webm", range=asked)
+    for header, part in (("bytes=10-19", media[10:20]), ("bytes=-7", media[-7:])):
+        ranged = await served(desk, "TR_cam1-0.webm", range=header)
         assert (ranged.status_code, ranged.content) == (206, part)
         assert ranged.headers["content-range"].endswith(f"/{len(media)}")
     beyond = await served(desk, "TR_cam1-0.webm", range=f"bytes={len(media)}-")
     assert beyond.status_code == 416
 
 
-async def test_without_the_key_or_with_another_the_reason_is_said(
+async def test_missing_or_wrong_recording_key_gives_specific_error(
     desk: Desk, sealed: Path, tmp_path: Path
 ) -> None:
     config = desk.services.config
@@ -89,7 +89,9 @@ async def test_without_the_key_or_with_another_the_reason_is_said(
         await desk("GET", PATH + "/{file}", session_id=SESSION, file="TR_cam1-0.webm")
 
 
-def test_a_recipient_that_is_none_stops_the_start(tmp_path: Path, keys: tuple[Path, str]) -> None:
+def test_invalid_recording_encryption_recipient_fails_configuration(
+    tmp_path: Path, keys: tuple[Path, str]
+) -> None:
     env = {
         "CHIBO_DATA": str(tmp_path),
         **SECRETS,

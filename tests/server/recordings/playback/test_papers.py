@@ -1,4 +1,4 @@
-"""A player shows the papers of an item while the session had that item before it."""
+"""The player's timeline shows an agenda item's attachments while that item is discussed."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -14,7 +14,7 @@ def paper(item: str | None, name: str) -> DocumentLine:
     )
 
 
-def test_papers_lie_open_as_long_as_their_item():
+def test_attachment_timeline_mark_spans_its_agenda_item():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().item("i1")
     m.wait(59).give("p01", "finish-item", item="i1")
     start = m.state.waiting_at
@@ -24,7 +24,7 @@ def test_papers_lie_open_as_long_as_their_item():
     state = replace(
         m.state, added=(paper("i1", "Dự thảo"), paper("i2", "Khác"), paper(None, "Chung"))
     )
-    found = list(marks(state, clock))
-    [item] = [one for one in found if one.kind == "item"]
-    [shown] = [one for one in found if one.kind == "paper"]
+    timeline = list(marks(state, clock))
+    [item] = [mark for mark in timeline if mark.kind == "item"]
+    [shown] = [mark for mark in timeline if mark.kind == "paper"]
     assert (shown.label, shown.at_ms, shown.end_ms) == ("Dự thảo", item.at_ms, item.end_ms)

@@ -13,14 +13,14 @@ from tests.support.meeting import Meeting, meeting
 from tests.support.recorded import SESSION, Recorded, StateOf
 
 
-async def test_tracks_bear_names_and_lie_on_one_clock(
+async def test_recording_tracks_have_names_and_share_one_timeline(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     recording = await shown(desk)
     assert recording.title == held.state.convened.title
     assert (recording.started_at, recording.duration_ms) == (recorded.start, 300_000)
-    found = {t.id: (t.person, t.name, t.kind, t.source) for t in recording.tracks}
-    assert found == {
+    tracks = {t.id: (t.person, t.name, t.kind, t.source) for t in recording.tracks}
+    assert tracks == {
         "TR_cam1": ("p01", "Đảng viên 01", "video", "camera"),
         "TR_mic1": ("p01", "Đảng viên 01", "audio", "microphone"),
         "TR_room": (None, "Phòng họp", "video", "camera"),
@@ -30,14 +30,14 @@ async def test_tracks_bear_names_and_lie_on_one_clock(
     assert [(s.start_ms, s.duration_ms) for s in camera.segments] == [(0, 1000), (100_000, 1000)]
 
 
-async def test_only_gaps_of_everything_are_told_in_words(desk: Desk, recorded: Recorded) -> None:
+async def test_player_lists_only_gaps_affecting_all_tracks(desk: Desk, recorded: Recorded) -> None:
     gaps = (await shown(desk)).gaps
     assert [(g.from_ms, g.to_ms, g.reason) for g in gaps] == [
         (60_000, 90_000, "máy ghi khởi động lại")
     ]
 
 
-async def test_items_votes_turns_absences_and_stops_are_marked_where_they_happened(
+async def test_timeline_marks_items_votes_speakers_absences_and_outages(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     marks = (await shown(desk)).marks
@@ -57,13 +57,13 @@ async def test_items_votes_turns_absences_and_stops_are_marked_where_they_happen
     assert (vote.at_ms, vote.end_ms) == (at(motion.opened_at), at(motion.closed_at))
     assert (vote.label, vote.outcome) == ("Thông qua Nghị quyết tháng 12", "passed")
     assert vote.detail == "3/5, cần 3: thông qua"
-    [kept] = by_kind["reserved"]
-    assert (kept.person, kept.detail) == ("p02", "Xin bảo lưu ý kiến.")
+    [opinion] = by_kind["reserved"]
+    assert (opinion.person, opinion.detail) == ("p02", "Xin bảo lưu ý kiến.")
     [turn] = by_kind["floor"]
     assert (turn.person, turn.label, turn.detail) == ("p04", "Đảng viên 04", "Kết quả tháng 11")
-    [heard] = by_kind["speech"]
-    assert (heard.person, heard.label) == ("p01", "Đảng viên 01")
-    assert (heard.at_ms, heard.end_ms) == (10_000, 55_000)
+    [speech] = by_kind["speech"]
+    assert (speech.person, speech.label) == ("p01", "Đảng viên 01")
+    assert (speech.at_ms, speech.end_ms) == (10_000, 55_000)
     [away] = [m for m in by_kind["presence"] if m.person == "p05"]
     assert away.end_ms is not None
     assert 7000 <= away.end_ms - away.at_ms <= 9000
@@ -73,7 +73,7 @@ async def test_items_votes_turns_absences_and_stops_are_marked_where_they_happen
     assert [m.at_ms for m in marks] == sorted(m.at_ms for m in marks)
 
 
-def test_a_latecomer_and_an_item_put_off_are_shown_where_they_were():
+def test_timeline_marks_late_arrival_and_postponed_item():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().item("i1")
     m.wait(59).give("p01", "postpone-item", item="i1", reason="Chờ số liệu").item("i2")
     m.connect("p05").check_in("p05").wait(59)
@@ -81,16 +81,16 @@ def test_a_latecomer_and_an_item_put_off_are_shown_where_they_were():
     m.give("p01", "finish-item", item="i1")
     start = int(m.state.waiting_at.timestamp() * 1000)
     clock = RecordingClock(start, start + 3_600_000)
-    found = list(marks(m.state, clock))
-    first, again = [one for one in found if one.label.startswith("1.")]
-    between = next(one for one in found if one.label.startswith("2."))
+    timeline = list(marks(m.state, clock))
+    first, again = [mark for mark in timeline if mark.label.startswith("1.")]
+    between = next(mark for mark in timeline if mark.label.startswith("2."))
     assert first.end_ms <= between.at_ms < between.end_ms <= again.at_ms
-    [late] = [one for one in found if one.kind == "presence"]
+    [late] = [mark for mark in timeline if mark.kind == "presence"]
     assert (late.person, late.at_ms) == ("p05", 0)
     assert late.end_ms == clock.at(m.state.members["p05"].intervals[0].start)
 
 
-async def test_every_file_it_names_is_given_whole_and_in_ranges(
+async def test_every_listed_segment_is_served_whole_and_by_range(
     desk: Desk, recorded: Recorded
 ) -> None:
     recording = await shown(desk)
@@ -125,13 +125,15 @@ async def test_every_file_it_names_is_given_whole_and_in_ranges(
         "\x00",
     ],
 )
-async def test_no_other_file_can_be_named(desk: Desk, recorded: Recorded, file: str) -> None:
+async def test_unlisted_recording_filename_is_not_served(
+    desk: Desk, recorded: Recorded, file: str
+) -> None:
     with pytest.raises(NotFound):
         await open_recording_file(desk.services, SESSION, file)
 
 
 @pytest.mark.parametrize("session_id", ["..", "", "s1/..", "other", "S1", "s1\x00"])
-async def test_no_other_folder_can_be_named(
+async def test_recording_path_traversal_via_session_id_is_refused(
     desk: Desk, recorded: Recorded, session_id: str
 ) -> None:
     for act in (
@@ -142,7 +144,7 @@ async def test_no_other_folder_can_be_named(
             await act
 
 
-async def test_a_manifest_that_points_outside_is_not_followed(
+async def test_manifest_path_outside_recording_folder_is_refused(
     desk: Desk, recorded: Recorded
 ) -> None:
     outside = recorded.directory.parent / "secret.webm"
@@ -165,7 +167,7 @@ async def test_a_manifest_that_points_outside_is_not_followed(
         await open_recording_file(desk.services, SESSION, "TR_x-0.webm")
 
 
-async def test_the_thumbnail_is_a_picture_that_is_kept_nowhere(
+async def test_recording_thumbnail_is_generated_but_not_stored(
     desk: Desk, recorded: Recorded
 ) -> None:
     recording = await shown(desk)
@@ -177,9 +179,7 @@ async def test_the_thumbnail_is_a_picture_that_is_kept_nowhere(
     assert not list(desk.services.config.data_dir.rglob("*.jpg"))
 
 
-async def test_a_running_recording_plays_but_has_no_thumbnail_yet(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_unfinished_recording_plays_without_thumbnail(desk: Desk, recorded: Recorded) -> None:
     recorded.disk.record("resume")
     recorded.segment("TR_cam1", 2, "p01", "camera", 310)
     recording = await shown(desk)
@@ -188,14 +188,16 @@ async def test_a_running_recording_plays_but_has_no_thumbnail_yet(
         await open_recording_file(desk.services, SESSION, "thumbnail.jpg")
 
 
-async def test_files_may_be_given_out_under_another_address(desk: Desk, recorded: Recorded) -> None:
+async def test_recording_urls_use_given_base_path(desk: Desk, recorded: Recorded) -> None:
     base = f"/api/peer/sessions/{SESSION}/recording"
     recording = await build_recording(desk.services, SESSION, base)
     urls = [s.url for t in recording.tracks for s in t.segments]
     assert all(url.startswith(base + "/") for url in [*urls, recording.thumbnail or ""])
 
 
-async def test_a_session_without_a_recording_says_so(desk: Desk, held: Meeting) -> None:
+async def test_session_without_recording_returns_not_found_message(
+    desk: Desk, held: Meeting
+) -> None:
     object.__setattr__(desk.services, "session", StateOf(held.state))
     with pytest.raises(NotFound) as refusal:
         await shown(desk)
