@@ -6,10 +6,10 @@ from tests.support.forked_decoders import start_anew
 SOUND = b"\1\2" * RATE
 
 
-def test_a_bad_file_does_not_cost_its_neighbours() -> None:
+def test_undecodable_file_does_not_affect_rest_of_batch() -> None:
     assert samples_of_each([wav(SOUND), b"no sound", wav(SOUND)]) == [SOUND, None, SOUND]
 
 
-def test_the_libraries_load_inside_the_confinement(monkeypatch) -> None:
+def test_decoder_libraries_load_inside_sandbox(monkeypatch) -> None:
     monkeypatch.setattr(runner, "_start", start_anew)
     assert samples_of_each([wav(SOUND)]) == [SOUND]

@@ -24,14 +24,14 @@ CHECKPOINTS, FINISHED = "/api/recorder/checkpoints", "/api/recorder/finished"
 
 
 class Recorder:
-    """The recorder's side of the conversation, with its real signature."""
+    """A stand-in for the recorder that calls its routes with real signatures."""
 
     def __init__(self, desk: Desk) -> None:
         self.desk = desk
         self.signer = Signer.load(desk.services.config.recorder_spki_file.with_suffix(".pem"))
 
     async def post(self, path: str, facts: dict[str, Any], **headers: str) -> Any:
-        """`headers` replace what the recorder itself would send."""
+        """Posts a signed statement to `path`; `headers` override the recorder's own."""
         body = json.dumps(facts, ensure_ascii=False, separators=(",", ":")).encode()
         sent = {**self.signer.headers(body), **headers}
         route = next(r for r in ROUTES if (r.method, r.path) == ("POST", path))
@@ -40,12 +40,12 @@ class Recorder:
         async def receive() -> dict[str, Any]:
             return {"type": "http.request", "body": body, "more_body": False}
 
-        named = [(name.lower().encode(), value.encode()) for name, value in sent.items()]
-        request = Request({"type": "http", "method": "POST", "headers": named}, receive)
-        said = route.body.model_validate_json(body)
+        raw_headers = [(name.lower().encode(), value.encode()) for name, value in sent.items()]
+        request = Request({"type": "http", "method": "POST", "headers": raw_headers}, receive)
+        parsed = route.body.model_validate_json(body)
         desk = self.desk
         return await route.handler(
-            Call(desk.services, route, desk.principal, {}, said, desk.now, request)
+            Call(desk.services, route, desk.principal, {}, parsed, desk.now, request)
         )
 
     async def checkpoint(self, *, session: str = SESSION, nonce: str = "", **more: Any) -> Any:
@@ -64,7 +64,7 @@ def status(desk: Desk, session: str = SESSION) -> RecorderStatus:
 
 @pytest.fixture
 async def running(desk: Desk) -> Meeting:
-    """A session at its first item, its log in the desk's database."""
+    """A session at its first agenda item, with its log stored in the database."""
     running = Meeting(convened())
     running.gather().open().roll_call().to_items()
     desk.now = running.now
@@ -92,7 +92,7 @@ async def kinds(desk: Desk) -> list[str]:
     return [line.type for line in lines]
 
 
-async def test_each_session_that_goes_on_is_a_job_with_a_hidden_token(
+async def test_running_session_is_listed_with_hidden_participant_token(
     desk: Desk, running: Meeting
 ) -> None:
     [job] = (await desk("GET", "/api/recorder/jobs")).jobs
@@ -106,7 +106,9 @@ async def test_each_session_that_goes_on_is_a_job_with_a_hidden_token(
     assert claims["exp"] - claims["nbf"] <= 60
 
 
-async def test_the_nonce_changes_when_a_vote_opens_and_closes(desk: Desk, running: Meeting) -> None:
+async def test_checkpoint_nonce_changes_when_vote_opens_and_closes(
+    desk: Desk, running: Meeting
+) -> None:
     async def nonce() -> str:
         known = len(await kinds(desk))
         news, stage = running.entries[known:], running.state.stage.value
@@ -126,7 +128,7 @@ async def test_the_nonce_changes_when_a_vote_opens_and_closes(desk: Desk, runnin
     assert len(set(nonces[1:])) == 3
 
 
-async def test_a_session_that_ended_is_no_job(desk: Desk, running: Meeting) -> None:
+async def test_ended_session_is_not_listed_as_recorder_job(desk: Desk, running: Meeting) -> None:
     known = len(running.entries)
     running.give("p01", "abandon", reason="Không còn ai")
     await desk.services.database.write(
@@ -135,23 +137,23 @@ async def test_a_session_that_ended_is_no_job(desk: Desk, running: Meeting) -> N
     assert (await desk("GET", "/api/recorder/jobs")).jobs == []
 
 
-async def test_a_signed_statement_is_kept_as_posted_and_enters_the_log(
+async def test_signed_checkpoint_is_stored_verbatim_and_logged(
     desk: Desk, recorder: Recorder
 ) -> None:
     before = await kinds(desk)
     await recorder.checkpoint()
     news = (await kinds(desk))[len(before) :]
     assert (news[0], news[-1]) == ("recording-gap", "checkpointed")
-    [kept] = await desk.services.database.read(sessions.checkpoints, SESSION)
-    assert json.loads(kept.body)["gaps"][0] == asdict(status(desk).gaps[0])
-    assert kept.key_id == recorder.signer.key_id
+    [stored] = await desk.services.database.read(sessions.checkpoints, SESSION)
+    assert json.loads(stored.body)["gaps"][0] == asdict(status(desk).gaps[0])
+    assert stored.key_id == recorder.signer.key_id
     begun = await desk.services.database.read(status_store.by_session, SESSION)
     assert begun is not None
     assert (begun.started_at, begun.finished_at) == (desk.now, None)
 
 
 @pytest.mark.parametrize("path", [CHECKPOINTS, FINISHED])
-async def test_only_the_enrolled_key_over_exactly_the_bytes_counts(
+async def test_statement_with_wrong_key_or_signature_is_refused(
     desk: Desk, recorder: Recorder, path: str
 ) -> None:
     facts = status(desk).payload("") if path == CHECKPOINTS else end()
@@ -172,7 +174,7 @@ async def test_only_the_enrolled_key_over_exactly_the_bytes_counts(
     assert await desk.services.database.read(sessions.checkpoints, SESSION) == []
 
 
-async def test_nothing_is_believed_before_a_recorder_is_enrolled(
+async def test_checkpoint_is_refused_without_registered_recorder_key(
     desk: Desk, recorder: Recorder
 ) -> None:
     desk.services.config.recorder_spki_file.unlink()
@@ -183,10 +185,10 @@ async def test_nothing_is_believed_before_a_recorder_is_enrolled(
         await recorder.checkpoint()
 
 
-async def test_a_replayed_statement_does_not_vouch_for_now(desk: Desk, recorder: Recorder) -> None:
+async def test_replayed_old_checkpoint_is_refused(desk: Desk, recorder: Recorder) -> None:
     old = status(desk).payload("")
     await recorder.post(CHECKPOINTS, old)
-    await recorder.post(CHECKPOINTS, old)  # its answer was lost on the way: no harm, no news
+    await recorder.post(CHECKPOINTS, old)  # a retry after a lost response is harmless
     desk.now += timedelta(seconds=5)
     await recorder.checkpoint()
     with pytest.raises(Conflict) as refusal:
@@ -196,7 +198,7 @@ async def test_a_replayed_statement_does_not_vouch_for_now(desk: Desk, recorder:
 
 
 @pytest.mark.parametrize("seconds", [-90, 90])
-async def test_a_recorder_with_a_wrong_clock_is_told_so(
+async def test_checkpoint_with_skewed_clock_is_refused(
     desk: Desk, recorder: Recorder, seconds: int
 ) -> None:
     time_ms = round((desk.now + timedelta(seconds=seconds)).timestamp() * 1000)
@@ -206,7 +208,7 @@ async def test_a_recorder_with_a_wrong_clock_is_told_so(
 
 
 @pytest.mark.parametrize("session", ["draft", "nothing"])
-async def test_statements_on_what_has_no_log_are_refused(
+async def test_recorder_statement_for_session_without_log_is_refused(
     desk: Desk, recorder: Recorder, session: str
 ) -> None:
     with pytest.raises(Conflict):
@@ -216,7 +218,7 @@ async def test_statements_on_what_has_no_log_are_refused(
     assert await desk.services.database.read(sessions.checkpoints, session) == []
 
 
-async def test_the_end_is_logged_once_however_often_it_is_told(
+async def test_repeated_finish_report_is_logged_once(
     desk: Desk, running: Meeting, recorder: Recorder
 ) -> None:
     await recorder.checkpoint()
@@ -224,10 +226,10 @@ async def test_the_end_is_logged_once_however_often_it_is_told(
         desk.now += timedelta(seconds=5)
         await recorder.post(FINISHED, end())
     assert (await kinds(desk)).count("recording-finished") == 1
-    kept = await desk.services.database.read(status_store.by_session, SESSION)
-    assert kept is not None
-    assert (kept.head, kept.segments, kept.bytes) == ("cd" * 32, 9, 1234)
-    assert kept.finished_at == desk.now - timedelta(seconds=5)
+    stored = await desk.services.database.read(status_store.by_session, SESSION)
+    assert stored is not None
+    assert (stored.head, stored.segments, stored.bytes) == ("cd" * 32, 9, 1234)
+    assert stored.finished_at == desk.now - timedelta(seconds=5)
     state = await desk.services.session.state(SESSION)
     assert state.recording_finished
     assert e.RecordingFinished.TYPE == "recording-finished"

@@ -21,26 +21,26 @@ async def verdict(desk: Desk) -> Any:
 
 
 async def broken(desk: Desk) -> list[str]:
-    found = await verdict(desk)
-    assert not found.intact
-    return [c["sentence"] for c in found.checks if c["level"] == "broken"]
+    outcome = await verdict(desk)
+    assert not outcome.intact
+    return [c["sentence"] for c in outcome.checks if c["level"] == "broken"]
 
 
 def change(desk: Desk, sql: str, *values: Any) -> None:
-    """What somebody with the database file could do."""
+    """Tampers with one row by writing directly to the database file."""
     file = desk.services.database.url.database
     with sqlite3.connect(str(file)) as conn:
         assert conn.execute(sql, values).rowcount == 1
     conn.close()
 
 
-async def test_an_untouched_session_is_intact_in_every_respect(
+async def test_unmodified_session_passes_all_integrity_checks(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
-    found = await verdict(desk)
-    assert found.intact
+    outcome = await verdict(desk)
+    assert outcome.intact
     by_level: dict[str, list[str]] = {"ok": [], "note": []}
-    for check in found.checks:
+    for check in outcome.checks:
         by_level[check["level"]].append(check["sentence"])
     assert by_level["ok"][0].startswith(f"Nhật ký liền mạch: {len(held.entries)} dòng")
     assert "3 phiếu có chữ ký đúng; 1 kết quả kiểm lại khớp." in by_level["ok"]
@@ -48,12 +48,10 @@ async def test_an_untouched_session_is_intact_in_every_respect(
     assert "5 tệp bản ghi nguyên vẹn." in by_level["ok"]
     assert "Việc ghi gián đoạn 1 lần, tổng cộng 30 giây." in by_level["note"]
     assert "Nhật ký chưa được cấp trên ký xác nhận." in by_level["note"]
-    assert found.notes == len(by_level["note"])
+    assert outcome.notes == len(by_level["note"])
 
 
-async def test_a_changed_word_in_the_log_is_found_where_it_is(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_altered_log_payload_is_detected(desk: Desk, recorded: Recorded) -> None:
     change(
         desk,
         "update event_payload set body = replace(body, 'Nhất trí', 'Bác bỏ') "
@@ -62,7 +60,7 @@ async def test_a_changed_word_in_the_log_is_found_where_it_is(
     assert "nội dung không khớp với mã của nó" in (await broken(desk))[0]
 
 
-async def test_a_changed_header_or_a_missing_event_is_found(
+async def test_altered_header_or_missing_event_is_detected(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     change(desk, "update event set time = '2026-12-03T00:00:00.000Z' where seq = 9")
@@ -73,24 +71,24 @@ async def test_a_changed_header_or_a_missing_event_is_found(
     assert "tại dòng 9" in (await broken(desk))[0]
 
 
-async def test_a_log_cut_at_its_end_is_found_by_the_head(
+async def test_truncated_log_is_detected_by_stored_head(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     change(desk, "delete from event where seq = ?", len(held.entries))
     assert "Điểm cuối nhật ký khác với điểm đã lưu." in await broken(desk)
 
 
-async def test_a_destroyed_note_is_told_and_no_breach(
+async def test_erased_note_is_reported_but_log_stays_intact(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     note = next(entry.seq for entry in held.entries if entry.type == "note-added")
     change(desk, "delete from event_payload where seq = ?", note)
-    found = await verdict(desk)
-    assert found.intact
-    assert any("1 dòng đã hủy nội dung" in c["sentence"] for c in found.checks)
+    outcome = await verdict(desk)
+    assert outcome.intact
+    assert any("1 dòng đã hủy nội dung" in c["sentence"] for c in outcome.checks)
 
 
-async def test_one_changed_byte_of_a_recording_names_the_file(
+async def test_verdict_names_altered_or_missing_recording_file(
     desk: Desk, recorded: Recorded
 ) -> None:
     path = recorded.directory / "segments" / "TR_mic4-00000.webm"
@@ -104,9 +102,7 @@ async def test_one_changed_byte_of_a_recording_names_the_file(
     ]
 
 
-async def test_a_recording_that_lost_its_end_is_found_by_the_log(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_truncated_or_missing_manifest_is_detected(desk: Desk, recorded: Recorded) -> None:
     manifest = recorded.directory / "manifest.jsonl"
     lines = manifest.read_bytes().splitlines(keepends=True)
     manifest.write_bytes(b"".join(lines[:-2]))
@@ -116,44 +112,46 @@ async def test_a_recording_that_lost_its_end_is_found_by_the_log(
     assert await broken(desk) == ["Không có bản ghi trên máy chủ."]
 
 
-async def test_a_changed_statement_of_the_recorder_is_found(desk: Desk, recorded: Recorded) -> None:
+async def test_altered_recorder_checkpoint_is_detected(desk: Desk, recorded: Recorded) -> None:
     change(desk, "update checkpoint set body = replace(body, 'recording', 'stopped')")
     assert await broken(desk) == ["Báo cáo thứ 1 của máy ghi có chữ ký không đúng."]
 
 
-async def test_statements_of_an_earlier_recorder_are_a_note(desk: Desk, recorded: Recorded) -> None:
+async def test_checkpoints_signed_by_replaced_key_yield_only_note(
+    desk: Desk, recorded: Recorded
+) -> None:
     spki = desk.services.config.recorder_spki_file
     spki.unlink()
     Signer.load(spki.with_name("new.pem"))
     spki.with_name("new.spki").rename(spki)
-    found = await verdict(desk)
-    assert found.intact
-    assert any("không có khóa" in c["sentence"] for c in found.checks if c["level"] == "note")
+    outcome = await verdict(desk)
+    assert outcome.intact
+    assert any("không có khóa" in c["sentence"] for c in outcome.checks if c["level"] == "note")
 
 
-async def test_the_upper_committees_signature_must_be_of_this_history(
+async def test_countersignature_of_different_log_head_is_detected(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     upper = PrivateKey.generate()
 
-    async def witness(seq: int, head: str) -> None:
+    async def countersign(seq: int, head: str) -> None:
         before, at = len(held.entries), "2026-12-03T14:00:00.000Z"
         signature = upper.sign(countersignature(SESSION, seq, head, from_text(at)))
         held.append([e.HeadWitnessed(seq, head, at, upper.key_id, signature)], e.UPPER)
         news = held.entries[before:]
         await desk.services.database.write(events.append, SESSION, news, "closed", NOW, NOW)
 
-    def enrol(conn: Any) -> None:
+    def add_committee(conn: Any) -> None:
         spki = to_base64url(upper.public.spki)
         common = {"id": "upper", "kind": "committee", "enrolled_at": NOW, "confirmed_at": NOW}
         conn.execute(peer.insert().values(key_id=upper.key_id, spki=spki, **common))
 
-    await desk.services.database.write(enrol)
-    await witness(20, held.entries[19].hash)
-    found = await verdict(desk)
-    assert found.intact
-    assert not any("cấp trên" in c["sentence"] for c in found.checks if c["level"] != "ok")
-    await witness(21, held.entries[18].hash)
+    await desk.services.database.write(add_committee)
+    await countersign(20, held.entries[19].hash)
+    outcome = await verdict(desk)
+    assert outcome.intact
+    assert not any("cấp trên" in c["sentence"] for c in outcome.checks if c["level"] != "ok")
+    await countersign(21, held.entries[18].hash)
     assert any("Cấp trên xác nhận một nhật ký khác" in sentence for sentence in await broken(desk))
 
 

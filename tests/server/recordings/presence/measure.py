@@ -1,4 +1,4 @@
-"""Counts how the sample judges real speech and loops made of it, and what it costs.
+"""Measures how the presence check classifies real and looped speech, and its CPU time.
 
     python -m tests.server.recordings.presence.measure WAV...
 
@@ -39,15 +39,15 @@ def judge(title: str, people: list[list[Samples]]) -> None:
 
 
 def main(files: list[str]) -> None:
-    speech = np.concatenate([samples_of(decoded(Path(one).read_bytes())) for one in files])
+    speech = np.concatenate([samples_of(decoded(Path(file).read_bytes())) for file in files])
     parts = list(speech[: len(speech) // LENGTH * LENGTH].reshape(-1, LENGTH))
-    judge("speech", [[one] for one in parts])
-    noisy = [one + hiss(one.std() / 3, 10, n) for n, one in enumerate(parts[:30])]
-    judge("speech 10 dB above noise", [[one] for one in noisy])
-    chance = np.random.default_rng(0)
+    judge("speech", [[part] for part in parts])
+    noisy = [part + hiss(part.std() / 3, 10, n) for n, part in enumerate(parts[:30])]
+    judge("speech 10 dB above noise", [[part] for part in noisy])
+    rng = np.random.default_rng(0)
     for seconds in (3, 8, 20):
         loops = np.array_split(speech[: 5 * seconds * RATE], 5)
-        starts = chance.integers(0, seconds * RATE, (5, 8))
+        starts = rng.integers(0, seconds * RATE, (5, 8))
         people = [
             [loop.take(range(at, at + LENGTH), mode="wrap") for at in own]
             for loop, own in zip(loops, starts, strict=True)

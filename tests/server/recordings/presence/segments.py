@@ -1,4 +1,4 @@
-"""Describes a recorded segment."""
+"""Builds the manifest record of a recorded segment."""
 
 
 def segment(person: str, source: str, second: float = 0, size: int = 1000) -> dict:

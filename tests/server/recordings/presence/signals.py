@@ -1,4 +1,4 @@
-"""Seeded sound and pictures, as segments of the recorder's own making."""
+"""Generates seeded audio and video, encoded as the recorder's segment files."""
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,18 +15,18 @@ Pictures = NDArray[np.uint8]
 
 
 def talk(seed: int, seconds: float = 5) -> Samples:
-    """Syllables with a gliding pitch and two gliding formants, none like another."""
-    chance, parts = np.random.default_rng(seed), list[Samples]()
+    """Synthesises speech: distinct syllables with a gliding pitch and two formants."""
+    rng, parts = np.random.default_rng(seed), list[Samples]()
     while sum(map(len, parts)) < seconds * RATE:
-        length = int(chance.uniform(0.15, 0.3) * RATE)
+        length = int(rng.uniform(0.15, 0.3) * RATE)
         pitch, low, high = (
-            np.linspace(*chance.uniform(*span, 2), length)
+            np.linspace(*rng.uniform(*span, 2), length)
             for span in ((110, 170), (300, 900), (1000, 2600))
         )
         harmonics = np.arange(1, 20)[:, None]
-        gain = sum(1 / (1 + ((harmonics * pitch - one) / 120) ** 2) for one in (low, high))
+        gain = sum(1 / (1 + ((harmonics * pitch - hz) / 120) ** 2) for hz in (low, high))
         wave = (gain * np.sin(harmonics * 2 * np.pi * pitch.cumsum() / RATE)).sum(0)
-        parts += [3000 * wave * np.hanning(length) ** 0.5, np.zeros(chance.integers(200, 1600))]
+        parts += [3000 * wave * np.hanning(length) ** 0.5, np.zeros(rng.integers(200, 1600))]
     return np.concatenate(parts)[: int(seconds * RATE)].astype(np.float32)
 
 
@@ -40,12 +40,12 @@ def hum(seconds: float = 5) -> Samples:
 
 
 def sitting(seed: int, seconds: int = 5, sway: float = 1.5, light: float = 1) -> Pictures:
-    """A head before a wall, which drifts by some pixels; with a sensor's noise."""
-    chance, steps = np.random.default_rng(seed), seconds * synthetic.FPS
+    """Synthesises video of a slightly swaying head before a wall, with sensor noise."""
+    rng, steps = np.random.default_rng(seed), seconds * synthetic.FPS
     y, x = np.mgrid[: synthetic.HEIGHT, : synthetic.WIDTH]
-    path = chance.normal(0, sway, (steps, 2)).cumsum(0)
+    path = rng.normal(0, sway, (steps, 2)).cumsum(0)
     heads = np.stack([np.hypot(x - 160 - dx, y - 90 - dy) < 45 for dx, dy in path])
-    noise = chance.integers(-2, 3, heads.shape, np.int8)
+    noise = rng.integers(-2, 3, heads.shape, np.int8)
     return np.clip((60 + x // 8 + 90 * heads) * light + noise, 0, 255).astype(np.uint8)
 
 
@@ -55,6 +55,6 @@ def sound_file(sound: Samples) -> bytes:
 
 
 def picture_file(pictures: Pictures) -> bytes:
-    made = synthetic._encode_video([Image.fromarray(one) for one in pictures], 90_000)
-    units = [Unit(one.time, 0, one.key, one.data) for one in made.frames]
-    return mux(SegmentHead("TR", 0, "video", "", "camera", made.width, made.height), units, 9000)
+    clip = synthetic._encode_video([Image.fromarray(picture) for picture in pictures], 90_000)
+    units = [Unit(frame.time, 0, frame.key, frame.data) for frame in clip.frames]
+    return mux(SegmentHead("TR", 0, "video", "", "camera", clip.width, clip.height), units, 9000)

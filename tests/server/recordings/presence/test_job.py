@@ -1,4 +1,4 @@
-"""The committee's job, from encrypted files that a cell handed over to the officer's verdict."""
+"""The committee's presence check, from a cell's encrypted recording to the verdict."""
 
 import numpy as np
 import pytest
@@ -14,16 +14,16 @@ from tests.support.retention import Taping, reported
 pytestmark = pytest.mark.needs("landlock")
 
 
-async def test_loops_and_hums_are_noticed_unplayed_and_are_no_alteration(pair: Pair):
+async def test_looped_and_humming_audio_raises_doubt_without_breaking_verdict(pair: Pair):
     taping = await Taping.begun(pair[0])
-    made, loop = taping.made, np.tile(talk(1, 1.7), 3)
-    made.duration_ms = 5000
+    recording, loop = taping.made, np.tile(talk(1, 1.7), 3)
+    recording.duration_ms = 5000
     for person, sound in {"p01": talk(2), "p02": loop, "p03": loop, "p04": hum()}.items():
-        made.media = {"audio": sound_file(sound)}
-        made.segment(f"TR_{person}", 0, person, "microphone", 0)
-    made.media = {"video": picture_file(sitting(0, 2, sway=0))}
-    made.segment("TR_photo", 0, "p01", "camera", 0)
-    made.duration_ms = 1000
+        recording.media = {"audio": sound_file(sound)}
+        recording.segment(f"TR_{person}", 0, person, "microphone", 0)
+    recording.media = {"video": picture_file(sitting(0, 2, sway=0))}
+    recording.segment("TR_photo", 0, "p01", "camera", 0)
+    recording.duration_ms = 1000
     await reported(pair, taping)
     services = pair[1].services
     assert await sample_next_recording(services)
@@ -31,7 +31,7 @@ async def test_loops_and_hums_are_noticed_unplayed_and_are_no_alteration(pair: P
 
     verdict = await get_verdict(pair[1])
     assert not sentences(verdict, "broken")
-    grounds = {one["code"]: one for one in verdict["answers"]["witnesses"]["grounds"]}
+    grounds = {ground["code"]: ground for ground in verdict["answers"]["witnesses"]["grounds"]}
     assert ", 1/" in grounds["presence"]["sentence"]  # of those present, one is heard
     assert grounds["sample_left"]["sentence"].startswith("1 người")
     heard = grounds["sample_microphone"]

@@ -1,4 +1,4 @@
-"""What a decoded sample says of each person's sound and picture."""
+"""Classifying each person's audio and video from a sample of the recording."""
 
 from pathlib import Path
 from types import SimpleNamespace
@@ -29,7 +29,7 @@ def examined(folder: Path, source: str, *files: tuple[str, float, bytes]) -> dic
     return sum_up(sample, Measured(**measure_folder(folder)))[source]
 
 
-def test_a_voice_is_told_from_silence_hum_noise_and_loops(tmp_path: Path):
+def test_voice_is_distinguished_from_silence_hum_noise_and_loops(tmp_path: Path):
     loop = np.tile(talk(1, 7), 2)
     sounds = [
         ("reader", 0, clip() * 10),
@@ -55,7 +55,7 @@ def test_a_voice_is_told_from_silence_hum_noise_and_loops(tmp_path: Path):
     }
 
 
-def test_one_sound_under_two_names_is_a_replay_only_at_two_times(tmp_path: Path):
+def test_identical_audio_counts_as_replay_only_at_different_times(tmp_path: Path):
     sounds = [
         ("left", 0, talk(1)),
         ("right", 1.2, talk(1)[16_000:] / 2 + hiss(20, 4)),
@@ -74,7 +74,7 @@ def test_one_sound_under_two_names_is_a_replay_only_at_two_times(tmp_path: Path)
     }
 
 
-def test_a_moving_picture_is_told_from_black_frozen_dark_and_replayed_ones(tmp_path: Path):
+def test_live_video_is_distinguished_from_blank_frozen_dark_and_replayed(tmp_path: Path):
     replayed = picture_file(sitting(3, 4))
     assert examined(
         tmp_path,
@@ -97,36 +97,38 @@ def test_a_moving_picture_is_told_from_black_frozen_dark_and_replayed_ones(tmp_p
     }
 
 
-def test_the_sample_is_bounded_and_takes_a_persons_turn_first():
-    held = [segment(f"p{n}", "microphone", 10 * at) for n in range(200) for at in range(30)]
+def test_sample_size_is_limited_and_prefers_speaking_turns():
+    records = [segment(f"p{n}", "microphone", 10 * at) for n in range(200) for at in range(30)]
     turn = SpeakerInterval("p7", 200_000, 210_000)
-    sample = choose_sample(held, [turn], lambda one: str(one["start_utc_ms"] % 251))
+    sample = choose_sample(records, [turn], lambda record: str(record["start_utc_ms"] % 251))
     assert len(sample) == 400
-    assert len({one["participant"] for one in sample}) == 200
+    assert len({record["participant"] for record in sample}) == 200
     assert segment("p7", "microphone", 200) in sample
 
 
-def test_honest_absence_of_picture_and_sound_accuses_nobody():
-    roster = [{"id": one, "name": one} for one in ("muted", "unfetched", "evening", "hall")]
+def test_missing_video_or_audio_raises_no_doubt():
+    roster = [
+        {"id": person, "name": person} for person in ("muted", "unfetched", "evening", "hall")
+    ]
     log = [
         SimpleNamespace(seq=1, type="convened", data={"roster": roster}),
         SimpleNamespace(seq=2, type="checked-in", data={"person": "hall", "place": "in_room"}),
     ]
-    sent = [segment(one, "camera") for one in ("unfetched", "evening")]
-    sent += [segment(one, "microphone") for one in ("evening", "room")]
-    found = {"camera": {"evening": "dark"}, "microphone": {"evening": "real", "room": "real"}}
-    assert presence_of(log, sent, found) == {
+    sent = [segment(person, "camera") for person in ("unfetched", "evening")]
+    sent += [segment(person, "microphone") for person in ("evening", "room")]
+    results = {"camera": {"evening": "dark"}, "microphone": {"evening": "real", "room": "real"}}
+    assert presence_of(log, sent, results) == {
         "muted": Presence(seen=False, heard=False),
         "unfetched": Presence(seen=None, heard=False),
         "evening": Presence(seen=None, heard=True),
         "hall": Presence(seen=False, heard=None),
         "room": Presence(seen=False, heard=True),
     }
-    assert {one.tone for one in sample_grounds(found)} == {"info"}
+    assert {ground.tone for ground in sample_grounds(results)} == {"info"}
 
 
-def test_many_microphones_without_one_voice_of_their_own_are_worth_playing():
+def test_all_microphones_carrying_same_audio_raises_doubt():
     one_programme = dict.fromkeys(("p01", "p02", "p03"), "shared")
-    assert [one.tone for one in sample_grounds({"microphone": one_programme})] == ["doubt"]
+    assert [ground.tone for ground in sample_grounds({"microphone": one_programme})] == ["doubt"]
     neighbours = one_programme | {"p04": "real"}
-    assert [one.tone for one in sample_grounds({"microphone": neighbours})] == ["info"]
+    assert [ground.tone for ground in sample_grounds({"microphone": neighbours})] == ["info"]

@@ -1,4 +1,4 @@
-"""A sealed recording with the recorder's true statements, reported to the upper committee."""
+"""Fixtures: a cell's installation paired with its committee's."""
 
 from tests.support.peers import cell_side, committee, pair
 

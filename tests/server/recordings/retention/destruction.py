@@ -29,7 +29,7 @@ async def ruled(side: Installation, value: str, *rules: str) -> None:
 
 
 async def do(who: httpx.AsyncClient, base: str, act: str) -> str:
-    """The state after it, or why not."""
+    """Performs a retention action and returns the new state or the error code."""
     answer = (await who.post(f"{base}/keeping", json={"act": act, "reason": "Theo 12-QĐ"})).json()
     return answer.get("state") or answer["code"]
 
@@ -42,7 +42,7 @@ async def seconded(side: Installation) -> None:
 
 
 async def worked(side: Installation, who: httpx.AsyncClient, base: str) -> str:
-    """What they read after the worker's next step."""
+    """Runs one step of the destruction job and returns the retention status text."""
     async with peer_client(side) as client:
         await RecordingDestroyer(side.services, client).step()
     return " ".join(ok(await who.get(f"{base}/keeping"))["sentences"])

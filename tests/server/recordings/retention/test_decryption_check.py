@@ -1,4 +1,4 @@
-"""Sealed files whose hashes all hold, and that are of no use to the committee."""
+"""Detecting encrypted files that match their hashes but decrypt wrongly or not at all."""
 
 from datetime import timedelta
 
@@ -14,7 +14,7 @@ from tests.support.reported import get_verdict, sentences
 from tests.support.retention import Taping, reported
 
 
-async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(
+async def test_wrong_or_missing_key_leaves_recording_unchecked(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     taping = await Taping.begun(pair[0])
@@ -26,13 +26,13 @@ async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(
     assert "chưa có khóa" in sentences(await get_verdict(pair[1]), "unchecked")
 
 
-async def test_a_seal_hides_neither_other_content_nor_the_same_again(pair: Pair):
+async def test_swapped_or_duplicated_content_is_detected_despite_encryption(pair: Pair):
     taping = await Taping.begun(pair[0])
-    made, seal = taping.made, taping.made.seal
-    made.media = {"audio": b"once more " * 500}
+    recording, seal = taping.made, taping.made.seal
+    recording.media = {"audio": b"once more " * 500}
     for index in (0, 1):
-        made.segment("TR_mic2", index, "p02", "microphone", 20 * index)
-    made.seal = lambda _: seal(b"something else")
+        recording.segment("TR_mic2", index, "p02", "microphone", 20 * index)
+    recording.seal = lambda _: seal(b"something else")
     await reported(pair, taping)
     broken = sentences(await get_verdict(pair[1]), "broken")
     assert "2 tệp của bản ghi giống hệt nhau" in broken

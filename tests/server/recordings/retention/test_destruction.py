@@ -1,4 +1,4 @@
-"""Two people, the committee's consent, a certificate; and a loss stays a loss."""
+"""Destroying a recording: two approvers, the committee's consent and a certificate."""
 
 import json
 import shutil
@@ -39,7 +39,7 @@ from tests.support.retention import (
 )
 
 
-async def test_from_the_term_to_the_certificates_on_both_sides(
+async def test_approved_destruction_deletes_and_certifies_on_both_installations(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair
@@ -89,40 +89,40 @@ async def test_from_the_term_to_the_certificates_on_both_sides(
                 await derived.put(side.services, SESSION, "late", SAID)
             verdict = ok(await who.get(f"{base}/verdict"))
             assert (verdict["erased"], verdict["unchecked"]) == (True, 0), sentences(verdict)
-            found = await checked_export(who, base, tmp_path)
-            assert said(found, "broken") == said(found, "unchecked") == ""
-            assert "đã hủy theo quy định" in said(found, "erased")
+            findings = await checked_export(who, base, tmp_path)
+            assert said(findings, "broken") == said(findings, "unchecked") == ""
+            assert "đã hủy theo quy định" in said(findings, "erased")
             assert holding(side, SEALED) == []
     no_forgery_counts(cell, tmp_path)
 
 
 def no_forgery_counts(cell: Installation, folder: Path) -> None:
-    """Of the cell's export, by whoever has the cell's seal."""
+    """Asserts that forged destruction certificates fail, even with the cell's seal."""
     with zipfile.ZipFile(folder / "export.zip") as file:
         file.extractall(folder / "forged")
-        [true] = json.loads(file.read(DESTRUCTION))
+        [genuine] = json.loads(file.read(DESTRUCTION))
 
     def resealed(**changed: Any) -> dict[str, Any]:
-        statement = true["statement"] | changed
-        return true | {
+        statement = genuine["statement"] | changed
+        return genuine | {
             "statement": statement,
             "seal": sign_with_key_history(cell.services.keys, statement),
         }
 
-    own = true["consent"] | sign_with_key_history(cell.services.keys, consent_statement(true))
+    own = genuine["consent"] | sign_with_key_history(cell.services.keys, consent_statement(genuine))
     forgeries = [
-        true | {"consent": other} for other in (None, own, true["consent"] | {"lost": [1]})
+        genuine | {"consent": other} for other in (None, own, genuine["consent"] | {"lost": [1]})
     ]
     forgeries += [resealed(files=9), resealed(side="committee"), resealed(time="soon"), {}]
     for forged in forgeries:
         (folder / "forged" / DESTRUCTION).write_text(json.dumps([forged]))
-        found = verify(folder / "forged")
-        assert not said(found, "erased"), forged
-        assert "Chứng nhận hủy" in said(found, "broken") + said(found, "unchecked")
+        findings = verify(folder / "forged")
+        assert not said(findings, "erased"), forged
+        assert "Chứng nhận hủy" in said(findings, "broken") + said(findings, "unchecked")
 
 
 @pytest.mark.parametrize("owned_to", [True, False])
-async def test_what_was_lost_before_is_certified_as_lost(
+async def test_files_lost_before_destruction_are_certified_as_lost(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, owned_to: bool
 ):
     cell, committee = pair
@@ -133,7 +133,7 @@ async def test_what_was_lost_before_is_certified_as_lost(
     shutil.rmtree(cell.config.recording_dir / SESSION / "segments")
 
     async def all_there(_services: Any, _session: str, records: Any) -> dict[str, str]:
-        return {one["file"]: one["sha256"] for one in records}
+        return {record["file"]: record["sha256"] for record in records}
 
     if not owned_to:
         monkeypatch.setattr(storage_segments, "hash_stored_segments", all_there)

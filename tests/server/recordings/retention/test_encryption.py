@@ -1,4 +1,4 @@
-"""A key for each session: who can read, what a rotation touches, what comes back after a loss."""
+"""Per-session recording keys: access, rotation and recovery after a key is lost."""
 
 import asyncio
 import random
@@ -44,19 +44,19 @@ async def heard(side: Installation) -> bool:
         return False
 
 
-def test_a_derived_key_is_written_as_age_writes_it():
-    chance = random.Random(14)
-    for secret in (bytes(32), b"\xff" * 32, *(chance.randbytes(32) for _ in range(50))):
+def test_derived_key_encoding_matches_age_format():
+    rng = random.Random(14)
+    for secret in (bytes(32), b"\xff" * 32, *(rng.randbytes(32) for _ in range(50))):
         written = age_key.encode_identity(secret)
         assert str(x25519.Identity.from_str(written)) == written
 
 
-async def test_processes_that_ask_at_once_get_one_key_and_other_sessions_another(desk: Desk):
-    asked = await asyncio.gather(
+async def test_each_session_gets_one_key_despite_concurrent_requests(desk: Desk):
+    recipients = await asyncio.gather(
         *(session_keys.recipient_for(desk.services, "s1") for _ in range(8))
     )
     others = await session_keys.recipient_for(desk.services, "s2"), age_key.recipient(desk.services)
-    assert len({*asked, *others}) == 3
+    assert len({*recipients, *others}) == 3
     assert (
         session_keys.unwrap_key(
             desk.services, "s2", await session_keys.read_key_file(desk.services, "s1")
@@ -69,7 +69,7 @@ async def test_processes_that_ask_at_once_get_one_key_and_other_sessions_another
     )  # recorded, and sealed
 
 
-async def test_what_is_derived_is_read_in_any_range(desk: Desk, monkeypatch: pytest.MonkeyPatch):
+async def test_derived_file_supports_byte_range_reads(desk: Desk, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(derived, "CHUNK_BYTES", 100)
     of, data = (desk.services, "s1", "film.mp4"), random.Random(1).randbytes(250)
     await derived.put(*of, bytes(900))
@@ -83,7 +83,7 @@ async def test_what_is_derived_is_read_in_any_range(desk: Desk, monkeypatch: pyt
         await derived.get(*of)
 
 
-async def test_no_disk_shows_it_and_the_committee_plays_and_proves_it_alone(
+async def test_recording_is_encrypted_at_rest_and_verifiable_without_cell(
     pair: Pair, tmp_path: Path
 ):
     await reported(pair)
@@ -96,10 +96,10 @@ async def test_no_disk_shows_it_and_the_committee_plays_and_proves_it_alone(
         shutil.rmtree(pair[0].config.data_dir)
         assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
         assert (await officer.get(VOICE)).content == SAID + b"TR_mic1-0"
-        found = await checked_export(officer, OFFICER, tmp_path)
-    assert found.intact, found.found
-    assert "2 báo cáo của máy ghi có chữ ký đúng" in said(found, "ok")
-    assert "4 tệp bản ghi nguyên vẹn" in said(found, "ok")
+        findings = await checked_export(officer, OFFICER, tmp_path)
+    assert findings.intact, findings.found
+    assert "2 báo cáo của máy ghi có chữ ký đúng" in said(findings, "ok")
+    assert "4 tệp bản ghi nguyên vẹn" in said(findings, "ok")
     with zipfile.ZipFile(tmp_path / "export.zip") as file:
         assert file.read("recording/segments/TR_mic1-00001.webm") == SAID + b"TR_mic1-1"
     verdict = await get_verdict(pair[1])
@@ -107,13 +107,15 @@ async def test_no_disk_shows_it_and_the_committee_plays_and_proves_it_alone(
     assert "khóa của bản ghi" not in sentences(verdict)
 
 
-async def test_upgraded_later_rotated_and_lost_each_side_gets_the_key_from_the_other(
+async def test_session_key_is_recovered_after_upgrade_rotation_and_loss(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair
     await committee.stop()
     with monkeypatch.context() as before:
-        before.setattr(app, "ROUTES", [one for one in ROUTES if "/peer/vault" not in one.path])
+        before.setattr(
+            app, "ROUTES", [route for route in ROUTES if "/peer/vault" not in route.path]
+        )
         await committee.start()
     await reported(pair)
     assert not await heard(committee)
@@ -143,7 +145,7 @@ async def test_upgraded_later_rotated_and_lost_each_side_gets_the_key_from_the_o
     assert segments(cell) == media
 
 
-async def test_a_backup_opens_with_its_keys_also_when_the_seal_is_lost(
+async def test_restored_recording_decrypts_after_seal_key_is_lost(
     cell_side: Installation, tmp_path: Path
 ):
     await (await Taping.begun(cell_side)).end()
@@ -160,12 +162,15 @@ async def test_a_backup_opens_with_its_keys_also_when_the_seal_is_lost(
         assert await heard(replace(cell_side, services=services))
 
 
-async def test_an_audit_key_that_the_committee_did_not_sign_is_not_used(
+async def test_audit_key_without_committee_signature_is_ignored(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    true, other = key_escrow.audit_key, {"recipient": str(x25519.Identity.generate().to_public())}
+    genuine, other = (
+        key_escrow.audit_key,
+        {"recipient": str(x25519.Identity.generate().to_public())},
+    )
     monkeypatch.setattr(
-        key_escrow, "audit_key", lambda *asked: true(*asked).model_copy(update=other)
+        key_escrow, "audit_key", lambda *args: genuine(*args).model_copy(update=other)
     )
     await escorted(pair[0])
     assert await pair[0].services.database.read(key_values.with_prefix, session_keys.AUDIT) == {}

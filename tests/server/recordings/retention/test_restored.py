@@ -1,4 +1,4 @@
-"""A backup holds a recording that was destroyed after it."""
+"""Restoring a backup that contains a recording destroyed since."""
 
 from datetime import timedelta
 
@@ -17,7 +17,7 @@ from tests.support.restoring import backed_up, restored, signed_in_again
 from tests.support.retention import LEADER, holding, leader, peer_client, reported
 
 
-async def test_a_destroyed_recording_that_a_restore_brings_back_is_destroyed_again(pair: Pair):
+async def test_destroyed_recording_is_destroyed_again_after_restore(pair: Pair):
     cell = pair[0]
     await reported(pair)
     await accepted(pair)

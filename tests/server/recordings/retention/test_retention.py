@@ -1,4 +1,4 @@
-"""The rules of retention and the reckoning of space, without a server."""
+"""Unit tests of the recording retention rules and the disk space estimate."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -24,7 +24,7 @@ DAY = date(2026, 2, 28)
 A = {"account": "a", "name": "A", "time": "", "reason": "Hết thời hạn"}
 
 
-def test_a_term_ends_on_the_same_day_in_vietnam_or_the_last_of_its_month():
+def test_retention_period_ends_by_calendar_month_in_vietnam_time():
     ends = [months_after(ENDED, months) for months in (0, 1, 11, 25, 10**6)]
     assert ends == [date(2026, 1, 31), DAY, date(2026, 12, 31), date(2028, 2, 29), date.max]
     assert allowed_actions(DUE, "keeper", "a", DAY - timedelta(days=1)) == ["hold"]
@@ -47,27 +47,29 @@ def test_a_term_ends_on_the_same_day_in_vietnam_or_the_last_of_its_month():
         ({"asked": A, "approved": A, "destroyed": True}, "keeper", "b", ""),
     ],
 )
-def test_who_may_do_what(changed: dict, role: str, account: str, acts: str):
+def test_allowed_retention_actions_depend_on_role_and_state(
+    changed: dict, role: str, account: str, acts: str
+):
     assert allowed_actions(replace(DUE, **changed), role, account, DAY) == acts.split()
 
 
-def test_a_hold_needs_a_reason_and_ends_what_was_approved():
+def test_retention_hold_requires_reason_and_cancels_approval():
     approved = replace(DUE, asked=A, approved=A)
     assert changes_for_action(approved, "hold", "keeper", A, DAY)["approved"] is None
     with pytest.raises(Refused, match="keeping_without_reason"):
         changes_for_action(approved, "hold", "keeper", A | {"reason": ""}, DAY)
 
 
-def test_the_administrator_is_told_before_the_week_fills_the_disk():
+def test_alarm_fires_when_planned_sessions_would_fill_disk():
     week = [
         PlannedSession(f"s{n}", ENDED + timedelta(days=n), people=25, minutes=120) for n in range(3)
     ]
-    seen = HealthStatus(
+    health = HealthStatus(
         disks={"recordings": 20 * 1024**3}, disk_needed=disk_space.estimate_bytes(week, False)
     )
-    [alarm] = evaluate_alarms(seen, ENDED)
+    [alarm] = evaluate_alarms(health, ENDED)
     assert describe_alarm(alarm).title.endswith("có thể cần 31,7 GB")
     assert (
-        evaluate_alarms(replace(seen, disk_needed=disk_space.estimate_bytes(week, True)), ENDED)
+        evaluate_alarms(replace(health, disk_needed=disk_space.estimate_bytes(week, True)), ENDED)
         == []
     )

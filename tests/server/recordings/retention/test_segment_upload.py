@@ -11,7 +11,7 @@ from tests.support.installations import SESSION, Pair
 from tests.support.retention import Taping
 
 
-async def test_a_segment_stays_on_disk_until_the_store_returns_it_intact(
+async def test_segment_stays_on_disk_until_upload_is_verified(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell, put = pair[0], LocalBlobs.put

@@ -1,4 +1,4 @@
-"""What leaders, administrator and worker are told of recordings, on both databases."""
+"""Database queries for recording retention and disk space, on both databases."""
 
 from datetime import timedelta
 
@@ -34,20 +34,20 @@ def seed(conn: Connection) -> None:
     status_store.begin(conn, "running", NOW)
 
 
-async def test_what_is_to_be_moved_held_and_made_room_for(database: Database):
+async def test_queries_report_needed_space_and_unmoved_and_held_recordings(database: Database):
     await database.write(seed)
-    read, one = database.read, 10 * disk_space.MIN_MINUTES * disk_space.PER_PERSON_MINUTE
+    read, per_session = database.read, 10 * disk_space.MIN_MINUTES * disk_space.PER_PERSON_MINUTE
     needs = [
         await read(disk_space.bytes_needed, False, NOW, of) for of in ("", "draft", "together")
     ]
-    assert [need // one for need in needs] == [1, 2, 0]
+    assert [need // per_session for need in needs] == [1, 2, 0]
     assert [row.session_id for row in await read(retention.unmoved)] == ["running", "old"]
     administrator = Actor("a", NOW, str)
     assert (
         await read(retention_status.list_pending_and_due, administrator)
     ).recordings == []  # not accepted
-    deed = {"account": "b", "name": "Lò Thị Thử", "time": to_text(NOW), "reason": "Có đơn {x}"}
-    await database.write(retention.change, "old", {"hold": deed})
+    hold = {"account": "b", "name": "Lò Thị Thử", "time": to_text(NOW), "reason": "Có đơn {x}"}
+    await database.write(retention.change, "old", {"hold": hold})
     [held] = (await read(retention_status.list_pending_and_due, administrator)).recordings
     assert (held.state, held.acts) == ("held", [])
     assert held.sentences[-1].endswith("Lý do: Có đơn {x}.")

@@ -1,4 +1,4 @@
-"""A supplement in the transcript, the store, the committee's copy and exports, and its end."""
+"""Late speech in the transcript, storage, committee's copy, exports and destruction."""
 
 import asyncio
 import json
@@ -43,7 +43,7 @@ OVERLAP, NEWER_KEY = "trùng lúc máy ghi đã thu", "đăng ký sau lúc nói"
 
 
 async def finished(turn: Turn) -> None:
-    """Twelve seconds of counting, of which the recorder lacks 3 to 9."""
+    """Records a 12-second turn with seconds 3 to 9 lost, then closes the session."""
     sitting, services = turn.sitting, turn.sitting.site.services
     turn.live(0, counting(0, 12), lost=(3, 9), end="muted")
     await turn.over(12)
@@ -70,12 +70,14 @@ def leader(turn: Turn) -> httpx.AsyncClient:
 
 
 async def heard(turn: Turn, client: httpx.AsyncClient, base: str) -> list[tuple[int, bool]]:
-    """Each second that a player sounds, and whether it is marked as late."""
-    recording, found = ok(await client.get(f"{base}/recording")), []
+    """Returns each audible second of the playback and whether it is marked as late."""
+    recording, seconds = ok(await client.get(f"{base}/recording")), []
     assert epoch_ms(datetime.fromisoformat(recording["started_at"])) == turn.start_ms
-    marks = [one for one in recording["marks"] if (one["kind"], one["detail"]) == ("late", UNHEARD)]
+    marks = [
+        mark for mark in recording["marks"] if (mark["kind"], mark["detail"]) == ("late", UNHEARD)
+    ]
     for track in recording["tracks"]:
-        assert track["segments"] == sorted(track["segments"], key=lambda one: one["start_ms"])
+        assert track["segments"] == sorted(track["segments"], key=lambda part: part["start_ms"])
         for segment in track["segments"]:
             file = (await client.get(segment["url"])).content
             rest = await client.get(segment["url"], headers={"range": "bytes=10-"})
@@ -85,18 +87,18 @@ async def heard(turn: Turn, client: httpx.AsyncClient, base: str) -> list[tuple[
                 part, second = sound[n * RATE : (n + 1) * RATE], segment["start_ms"] // 1000 + n
                 if np.median(abs(part)) > 1000:
                     assert abs(np.fft.rfft(part, RATE)).argmax() == pitch(second)
-                    late = any(one["at_ms"] <= 1000 * second < one["end_ms"] for one in marks)
-                    found.append((second, late))
-    return sorted(found)
+                    late = any(mark["at_ms"] <= 1000 * second < mark["end_ms"] for mark in marks)
+                    seconds.append((second, late))
+    return sorted(seconds)
 
 
 def rewritten(data: bytes, statement: Record, **fields: object) -> bytes:
-    """A list of one line, as a forger would change it."""
+    """Returns a one-line supplement manifest with forged fields and a valid hash chain."""
     line = json.loads(data) | fields
     return Chain().line(line | {"statement": line["statement"] | statement})[0]
 
 
-async def test_the_committee_has_every_second_once_until_the_recording_is_destroyed(
+async def test_late_speech_reaches_committee_and_is_destroyed_with_recording(
     turn: Turn, committee: Installation, tmp_path: Path
 ) -> None:
     cell = turn.sitting.site
@@ -119,17 +121,17 @@ async def test_the_committee_has_every_second_once_until_the_recording_is_destro
         for side, who, base in sides:
             assert await heard(turn, who, base) == [(n, 3 <= n < 9) for n in range(12)]
             assert holding(side, b"OggS") == []
-            found = await checked_export(who, base, tmp_path)
-            assert said(found, "broken") == ""
-            assert "4 tệp bản ghi nguyên vẹn" in said(found, "ok")
-            notes = said(found, "note")
+            findings = await checked_export(who, base, tmp_path)
+            assert said(findings, "broken") == ""
+            assert "4 tệp bản ghi nguyên vẹn" in said(findings, "ok")
+            notes = said(findings, "note")
             assert "gửi sau, không do máy ghi thu: đồng chí Đảng viên 04" in notes
             assert "bị bỏ đi hay không" in notes
-            assert not [one for one in (OVERLAP, NEWER_KEY) if one in notes]
+            assert not [note for note in (OVERLAP, NEWER_KEY) if note in notes]
             await (fixity := SessionFixityCheck(side.services, SESSION)).run()
             assert fixity.faults == []
             film = await load_footage(side.services, SESSION)
-            assert [one.file for one in film.script.part(0).voices] == [
+            assert [voice.file for voice in film.script.part(0).voices] == [
                 "TR_0-0.webm",
                 "TR_0-1.webm",
             ]
@@ -146,13 +148,13 @@ async def test_the_committee_has_every_second_once_until_the_recording_is_destro
     assert not list((tmp_path / "store").rglob("late-*"))
 
 
-async def test_the_committee_does_not_trust_the_cells_server(
+async def test_committee_detects_late_speech_forged_by_cell_server(
     turn: Turn, committee: Installation
 ) -> None:
     cell, folder = turn.sitting.site, turn.sitting.disk.directory
     await reported(turn, committee)
     ok(await turn.send(turn.piece(3, 6)))
-    true = (folder / "supplement.jsonl").read_bytes()
+    genuine = (folder / "supplement.jsonl").read_bytes()
 
     async def refusal(data: bytes) -> str:
         to = PeerAddress(committee.services.keys.installation_id, committee.url)
@@ -162,40 +164,44 @@ async def test_the_committee_does_not_trust_the_cells_server(
         return refused.value.code
 
     for change in ({"person": "p01"}, {"to_ms": turn.ms(7)}, {"from_ms": "early"}):
-        assert await refusal(rewritten(true, change)) == "supplement_unusable"
+        assert await refusal(rewritten(genuine, change)) == "supplement_unusable"
     other = encryptor(await recipient_for(cell.services, SESSION))(encoded(counting(20, 23)))
     (folder / "segments/late-00000.ogg.age").write_bytes(other)
-    forged = rewritten(true, {}, sha256=digest(other), bytes=len(other))
+    forged = rewritten(genuine, {}, sha256=digest(other), bytes=len(other))
     (folder / "supplement.jsonl").write_bytes(forged)
     await handed_over((cell, committee))
     assert "1 tệp lời gửi sau khác" in sentences(await get_verdict(committee), "broken")
     async with await committee.officer() as officer:
         played = await officer.get(f"{OFFICER}/recording/late-p04-0.webm")
     assert played.json()["code"] == "late_unplayable"
-    assert await refusal(true) == "supplement_changed"
+    assert await refusal(genuine) == "supplement_changed"
     await committee.services.blobs.delete(f"manifest/{SESSION}-supplement.jsonl")
-    assert await refusal(true) == "supplement_changed"
+    assert await refusal(genuine) == "supplement_changed"
 
 
-async def test_a_supplement_waits_for_an_older_committee(
+async def test_late_speech_is_resent_after_committee_upgrades(
     turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell = turn.sitting.site
     await reported(turn, committee)
     await committee.stop()
     with monkeypatch.context() as older:
-        older.setattr(app, "ROUTES", [one for one in ROUTES if "/supplements/" not in one.path])
+        older.setattr(
+            app, "ROUTES", [route for route in ROUTES if "/supplements/" not in route.path]
+        )
         await committee.start()
     ok(await turn.send(turn.piece(3, 6)))
     await worker_of(cell).send_due()
-    assert ["phiên bản chưa nhận lời" in one.error for one in await failures(cell)] == [True]
+    assert ["phiên bản chưa nhận lời" in row.error for row in await failures(cell)] == [True]
     await committee.stop()
     await committee.start()
     await worker_of(cell, later=2).send_due()
     assert "1 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
 
 
-async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: Path) -> None:
+async def test_export_with_altered_late_speech_fails_verification(
+    turn: Turn, tmp_path: Path
+) -> None:
     await finished(turn)
     ok(await turn.send(turn.piece(3, 6)))
     assert said(await checked_export(leader(turn), LEADER, tmp_path), "broken") == ""
@@ -206,9 +212,9 @@ async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: 
 
     def checked(changes: dict[str, bytes | None]) -> Findings:
         with zipfile.ZipFile(tmp_path / "forged.zip", "w") as forged:
-            for one, content in (files | changes).items():
+            for path, content in (files | changes).items():
                 if content is not None:
-                    forged.writestr(one, content)
+                    forged.writestr(path, content)
         return verify(tmp_path / "forged.zip")
 
     for name, data, fault in (
@@ -221,15 +227,15 @@ async def test_an_export_with_an_altered_supplement_fails(turn: Turn, tmp_path: 
         assert fault in said(checked({name: data}), "broken")
 
     log = [json.loads(line) for line in files["log.jsonl"].splitlines()]
-    next(one for one in log if one["type"] == "floor-given").update(body="", salt="")
-    erased = {"log.jsonl": b"".join(canonical_bytes(one) + b"\n" for one in log)}
+    next(entry for entry in log if entry["type"] == "floor-given").update(body="", salt="")
+    erased = {"log.jsonl": b"".join(canonical_bytes(entry) + b"\n" for entry in log)}
     assert "lời gửi sau" in said(checked(erased), "erased")
-    found = checked(erased | {lines: moved})
-    assert "không có chữ ký đúng" in said(found, "broken"), "an erasure excuses no forgery"
-    assert "2 tệp bản ghi nguyên vẹn" in said(found, "ok")
+    findings = checked(erased | {lines: moved})
+    assert "không có chữ ký đúng" in said(findings, "broken"), "an erasure excuses no forgery"
+    assert "2 tệp bản ghi nguyên vẹn" in said(findings, "ok")
 
 
-async def test_a_backup_has_every_piece_that_its_list_names(turn: Turn) -> None:
+async def test_backup_during_upload_contains_every_listed_late_piece(turn: Turn) -> None:
     await finished(turn)
     ok(await turn.send(turn.piece(3, 6)))
     copied = {}
@@ -241,9 +247,7 @@ async def test_a_backup_has_every_piece_that_its_list_names(turn: Turn) -> None:
     assert set() < listed <= {digest(data) for data in copied.values()}
 
 
-async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(
-    turn: Turn, tmp_path: Path
-) -> None:
+async def test_overlapping_live_and_late_audio_is_played_once(turn: Turn, tmp_path: Path) -> None:
     turn.live(0, counting(0, 1), end="stalled")
     await turn.over(4)
     ok(await turn.send(turn.piece(1, 4)))
@@ -252,7 +256,7 @@ async def test_live_sound_that_arrives_after_the_piece_is_not_played_twice(
     assert OVERLAP in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
 
 
-async def test_a_key_that_is_newer_than_the_speech_is_named(turn: Turn, tmp_path: Path) -> None:
+async def test_export_notes_device_key_certified_after_speech(turn: Turn, tmp_path: Path) -> None:
     turn.live(0, counting(0, 1), end="stalled")
     turn.sitting.meeting.wait(5).certify(SPEAKER)
     await turn.over(4)
@@ -260,9 +264,7 @@ async def test_a_key_that_is_newer_than_the_speech_is_named(turn: Turn, tmp_path
     assert NEWER_KEY in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
 
 
-async def test_the_transcript_waits_for_late_speech_and_marks_it(
-    turn: Turn, ears: ModelLoader
-) -> None:
+async def test_transcript_waits_for_late_speech_and_marks_it(turn: Turn, ears: ModelLoader) -> None:
     sitting = turn.sitting
     turn.live(0, silence(1), end="stalled")
     await turn.over(9)
@@ -285,5 +287,5 @@ async def test_the_transcript_waits_for_late_speech_and_marks_it(
     assert SAID in line["text"]
     assert (line["name"], line["late"]) == ("Đảng viên 04", f"Gửi sau. {UNHEARD}")
     assert turn.ms(1) <= line["from_ms"] < turn.ms(3) < line["to_ms"]
-    (found,) = ok(await sitting.ask("p01", "/api/search/speech", {"text": SAID}))["sessions"]
-    assert UNHEARD in found["hits"][0]["name"]
+    (session,) = ok(await sitting.ask("p01", "/api/search/speech", {"text": SAID}))["sessions"]
+    assert UNHEARD in session["hits"][0]["name"]

@@ -1,4 +1,4 @@
-"""What a device is told of its lost speech, and which pieces the cell takes."""
+"""Reporting lost speech to the speaker's device, and accepting the audio that it resends."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -16,7 +16,7 @@ from tests.server.recordings.transcription.speaking import silence
 from tests.support.installations import ok
 
 
-async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> None:
+async def test_device_is_told_exact_spans_missing_from_recording(turn: Turn) -> None:
     with_pause = np.concatenate([counting(0, 6), silence(8), counting(14, 15)])
     turn.live(0, with_pause, lost=(1, 2.6), end="ended")  # filled inside a segment
     turn.live(18, counting(18, 31), lost=(20, 28), end="muted")  # joined again, then stalled
@@ -40,11 +40,11 @@ async def test_the_device_learns_exactly_what_the_recorder_lacks(turn: Turn) -> 
     assert await turn.told("received") == [(20, 25)]
     assert (await turn.told("missing"))[2] == (25, 28)
     unheard = ok(await turn.sitting.ask("p01", "late-speech"))["unheard"]
-    assert [one["sent_ms"] for one in unheard] == [0, 0, 5000, 0]
+    assert [span["sent_ms"] for span in unheard] == [0, 0, 5000, 0]
     assert len(list(turn.sitting.disk.directory.glob("segments/late-*"))) == 2
 
 
-async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None:
+async def test_player_marks_unfilled_audio_dropouts(turn: Turn) -> None:
     turn.live(0, counting(0, 12), lost=(2, 10), end="muted")
     turn.live(15, counting(15, 16), end="ended")  # reloaded the page
     turn.live(20, counting(20, 22), end="stalled")
@@ -54,54 +54,58 @@ async def test_the_player_marks_the_drops_that_nothing_fills(turn: Turn) -> None
     await turn.over(20)
     ok(await turn.send(turn.piece(2, 5)))
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
-    lost = [one for one in marks if one["kind"] == "lost"]
-    times = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in lost]
+    lost = [mark for mark in marks if mark["kind"] == "lost"]
+    times = [(mark["at_ms"] / 1000, mark["end_ms"] / 1000) for mark in lost]
     assert times == [(5, 10), (16, 20), (22, 30)]
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
-async def test_a_mute_ends_a_drop_and_hides_no_later_one(turn: Turn) -> None:
+async def test_mute_ends_dropout_without_hiding_later_dropouts(turn: Turn) -> None:
     turn.live(0, counting(0, 2), end="stalled")
     turn.sitting.meeting.wait(9).give("p01", "mute", person=SPEAKER, source="microphone")
     turn.live(30, counting(30, 42), lost=(32, 40), end="muted")
     await turn.over(40)
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
-    lost = [(one["at_ms"] / 1000, one["end_ms"] / 1000) for one in marks if one["kind"] == "lost"]
+    lost = [
+        (mark["at_ms"] / 1000, mark["end_ms"] / 1000) for mark in marks if mark["kind"] == "lost"
+    ]
     assert lost == await turn.told("unheard", "p01") == [(2, 10), (32, 40)]
     assert await turn.told("missing") == [(2, 10)]
-    assert [one["at_ms"] for one in marks if "không gửi bù được" in one["detail"]] == [32_000]
+    assert [mark["at_ms"] for mark in marks if "không gửi bù được" in mark["detail"]] == [32_000]
 
     turn.sitting.meeting.give("p01", "abandon", reason="Chỉ thử đường truyền")
     await turn.sitting.site.hold(turn.sitting.meeting)
-    told = ok(await turn.sitting.ask("p01", "late-speech"))
-    assert [one["sendable"] for one in told["unheard"]] == [True, False]
+    coverage = ok(await turn.sitting.ask("p01", "late-speech"))
+    assert [span["sendable"] for span in coverage["unheard"]] == [True, False]
     until = ok(await turn.sitting.ask("p01", "recording"))["late_speech_until"]
-    assert datetime.fromisoformat(until).timestamp() * 1000 == told["deadline_ms"]
+    assert datetime.fromisoformat(until).timestamp() * 1000 == coverage["deadline_ms"]
     ok(await turn.send(turn.piece(2, 10)))
     assert ok(await turn.sitting.ask("p01", "recording"))["late_speech_until"] is None
 
 
 @pytest.mark.parametrize("end", ["", "stopped"])
-async def test_an_open_segment_or_a_stopped_recorder_marks_no_drop(turn: Turn, end: str) -> None:
+async def test_open_segment_or_stopped_recorder_is_not_marked_as_dropout(
+    turn: Turn, end: str
+) -> None:
     turn.live(0, counting(0, 12), end=end)
     await turn.over(18)
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
-    assert {one["kind"] for one in marks} & {"floor", "lost"} == {"floor"}
+    assert {mark["kind"] for mark in marks} & {"floor", "lost"} == {"floor"}
 
 
-async def test_a_stopped_recorder_is_not_reported_as_an_unheard_speaker(turn: Turn) -> None:
+async def test_stopped_recorder_is_not_reported_as_unheard_speaker(turn: Turn) -> None:
     turn.live(0, counting(0, 1))
     turn.sitting.meeting.recorder_stops().recorder_returns()
     await turn.over(1)
     assert (await turn.told("missing"), await turn.told("unheard")) == ([(1, 32)], [])
     ok(await turn.send(turn.piece(1, 3)))
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
-    assert [one["detail"] for one in marks if one["kind"] == "late"] == [
+    assert [mark["detail"] for mark in marks if mark["kind"] == "late"] == [
         "Lúc đó máy ghi gián đoạn."
     ]
 
 
-async def test_a_wrong_piece_is_refused_and_changes_nothing(
+async def test_invalid_late_audio_is_refused_without_side_effects(
     turn: Turn, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     turn.live(0, counting(0, 2))
@@ -129,7 +133,7 @@ async def test_a_wrong_piece_is_refused_and_changes_nothing(
         ],
     }
     for code, pieces in wrong.items():
-        assert {(await turn.send(one)).json().get("code") for one in pieces} == {code}
+        assert {(await turn.send(piece)).json().get("code") for piece in pieces} == {code}
     assert (await turn.send(good, "p05")).json()["code"] == "late_signature"
     listener = await turn.send(turn.piece(4, 6, person="p05"), "p05")
     assert listener.json()["code"] == "late_not_allowed"
@@ -140,7 +144,7 @@ async def test_a_wrong_piece_is_refused_and_changes_nothing(
     ok(await turn.send(good))
 
 
-async def test_a_piece_is_taken_once_the_recorder_has_written_and_until_the_deadline(
+async def test_late_audio_is_refused_too_early_or_after_deadline(
     turn: Turn,
 ) -> None:
     meeting, services = turn.sitting.meeting, turn.sitting.site.services
@@ -153,7 +157,7 @@ async def test_a_piece_is_taken_once_the_recorder_has_written_and_until_the_dead
     state = meeting.state
     last, after = (state.ended_at + timedelta(minutes=15, seconds=n) for n in (0, 1))
     await accept_piece(services, state, SPEAKER, first, last)
-    await accept_piece(services, state, SPEAKER, first, after)  # its answer was lost
+    await accept_piece(services, state, SPEAKER, first, after)  # a retry
     with pytest.raises(Conflict) as late:
         await accept_piece(services, state, SPEAKER, second, after)
     assert (early.value.code, late.value.code) == ("late_unsettled", "late_closed")
@@ -162,9 +166,7 @@ async def test_a_piece_is_taken_once_the_recorder_has_written_and_until_the_dead
 
 
 @pytest.mark.parametrize("logged", [True, False])
-async def test_a_drop_before_the_first_word_is_told_and_waited_for(
-    turn: Turn, logged: bool
-) -> None:
+async def test_dropout_before_first_word_is_reported_and_awaited(turn: Turn, logged: bool) -> None:
     meeting, services = turn.sitting.meeting, turn.sitting.site.services
     for event in (e.Disconnected(SPEAKER), e.Connected(SPEAKER)):
         meeting.wait(3).append([event] if logged else [], e.SYSTEM)

@@ -14,7 +14,7 @@ OPEN = float("inf")
 
 
 def log_of(types: str, **data: Any) -> list[VerifiedEntry]:
-    """One entry a second, all about p04, after p01 has opened."""
+    """Builds a log in which p01 opens and an entry about p04 follows each second."""
     data = {"person": "p04", "source": "microphone", "motion": "m1", "box": "b1"} | data
     return [
         VerifiedEntry(n, kind, datetime.fromtimestamp(n, UTC), "p01", "", "s1", data)
@@ -35,28 +35,30 @@ def log_of(types: str, **data: Any) -> list[VerifiedEntry]:
         ("chair-taken vote-opened slip-shown", [(1, 3)], [(0, 1)]),
     ],
 )
-def test_only_whoever_has_the_floor_may_send(types: str, member: list, chair: list) -> None:
-    found = speaking_times(log_of(types))
-    seconds = {who: [(a / 1000, b / 1000) for a, b in spans] for who, spans in found.items()}
+def test_late_speech_is_allowed_only_while_holding_floor(
+    types: str, member: list, chair: list
+) -> None:
+    times = speaking_times(log_of(types))
+    seconds = {who: [(a / 1000, b / 1000) for a, b in spans] for who, spans in times.items()}
     assert seconds == {"p04": member, "p01": chair}
-    assert speaking_times([one for one in log_of(types) if one.type in ENTRY_TYPES]) == found
+    assert speaking_times([entry for entry in log_of(types) if entry.type in ENTRY_TYPES]) == times
 
 
-def test_a_camera_that_is_switched_off_ends_no_turn() -> None:
+def test_muting_camera_does_not_end_speaking_turn() -> None:
     assert speaking_times(log_of("floor-given muted", source="camera"))["p04"] == [(1000, OPEN)]
 
 
-def test_a_revoked_key_signs_nothing_more() -> None:
+def test_late_speech_sent_after_key_revocation_is_refused() -> None:
     key, types = PrivateKey.generate(), "device-certified floor-given device-key-revoked"
     rule = PieceRule(log_of(types, key_id=key.key_id, spki=to_base64url(key.public.spki)))
-    said = {"purpose": "late-speech", "session": "s1", "person": "p04", "device": key.key_id}
-    said |= {"from_ms": 2000, "to_ms": 2500}
-    line = {"statement": said, "signature": key.sign(said)}
+    statement = {"purpose": "late-speech", "session": "s1", "person": "p04", "device": key.key_id}
+    statement |= {"from_ms": 2000, "to_ms": 2500}
+    line = {"statement": statement, "signature": key.sign(statement)}
     assert rule.fault(line | {"time_ms": 2900}, []) is None
     assert rule.fault(line | {"time_ms": 3100}, []) == "late_signature"
 
 
-def test_a_slipping_clock_makes_no_hole_but_a_loss_does() -> None:
+def test_recorded_spans_ignore_clock_drift_but_not_packet_loss() -> None:
     track = {"participant": "p04.a", "track": "TR"}
     cut = track | {
         "type": "segment",

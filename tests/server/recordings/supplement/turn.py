@@ -28,7 +28,7 @@ def pitch(second: int) -> int:
 
 
 def counting(begin: int, end: int) -> Samples:
-    """Each second of the turn has a pitch of its own."""
+    """Returns tones whose pitch identifies each second from `begin` to `end`."""
     time = np.arange(RATE) / RATE
     return np.concatenate([8000 * np.sin(2 * np.pi * pitch(n) * time) for n in range(begin, end)])
 
@@ -46,7 +46,7 @@ def encoded(sound: Samples, form: str = "ogg", codec: str = "") -> bytes:
 
 @dataclass
 class Turn:
-    """Times are seconds after the floor was given."""
+    """A member's speaking turn. Times are seconds after the floor was given."""
 
     sitting: Sitting
     start_ms: int
@@ -57,7 +57,7 @@ class Turn:
     def live(
         self, at: int, sound: Samples, lost: tuple[float, float] = (0, 0), end: str = ""
     ) -> None:
-        """A new track. Without `end`, its last segment stays open."""
+        """Records `sound` on a new track. Without `end`, its last segment stays open."""
         sid, identity, disk = f"TR_{at}", f"{SPEAKER}.0a1b2c3d", self.sitting.disk
         track = RemoteTrack(sid, "audio", "microphone", identity, SPEAKER, "audio/opus", 1, False)
         recorder = TrackRecorder(track, MinOffset(), 0, self.ms(at) * 10**6)
@@ -69,8 +69,8 @@ class Turn:
                 effects += recorder.packet(header + data, now)
             effects += recorder.tick(now)
         effects += recorder.end(end) if end else []
-        disk.apply(one for one in effects if not isinstance(one, Gap))
-        for gap in (one for one in effects if isinstance(one, Gap)):
+        disk.apply(effect for effect in effects if not isinstance(effect, Gap))
+        for gap in (effect for effect in effects if isinstance(effect, Gap)):
             disk.gap(gap, sid, identity)
 
     async def over(self, seconds: int) -> None:

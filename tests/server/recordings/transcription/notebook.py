@@ -1,4 +1,4 @@
-"""A scribe without the application: one unsealed recording, and lists of what is told of it."""
+"""A fake server for the transcriber: serves one recording and collects the results."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -31,8 +31,8 @@ class Notebook:
 
     @property
     def said(self) -> list[tuple[str, Recognised]]:
-        found = [(t.participant.partition(".")[0], u) for t in self.texts for u in t.utterances]
-        return sorted(found, key=lambda one: one[1].from_ms)
+        pairs = [(t.participant.partition(".")[0], u) for t in self.texts for u in t.utterances]
+        return sorted(pairs, key=lambda pair: pair[1].from_ms)
 
     def jobs(self, starved: bool = False, wait: bool = False, **troubles: str) -> list[ScribeJob]:
         self.troubles = troubles
@@ -43,7 +43,7 @@ class Notebook:
             finished=self.finished,
             captions=self.captions,
             phrases=["Lò Văn Chung", "Lường Thị Sen", "Vi Thị Duyên", "đồng chí Sen"],
-            places={one.track: one.until for one in self.texts},
+            places={text.track: text.until for text in self.texts},
         )
         return [] if self.done else [job]
 
@@ -56,7 +56,7 @@ class Notebook:
         self.texts.append(text)
 
     def publish_captions(self, _session_id: str, lines: Sequence[HeardLine]) -> None:
-        self.shown |= {one.id: one for one in lines}
+        self.shown |= {line.id: line for line in lines}
 
     def finish(self, _session_id: str) -> None:
         self.done = True

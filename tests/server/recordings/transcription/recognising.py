@@ -8,7 +8,7 @@ BEGIN = 1_800_000_000_000
 
 
 def catch_up(book: Notebook, ears: ModelLoader | None, busy: bool = False) -> None:
-    """By a scribe that has just been started."""
+    """Starts a new transcriber and runs it until nothing is left to transcribe."""
     scribe = TranscriptionService(book.directory.parent, book, ears, lambda: busy)
     scribe.poll_jobs()
     while scribe.transcribe() == 0:

@@ -32,15 +32,15 @@ ON = TranscriptionSettings(recognises=True, captions=True)
 
 @pytest.fixture(scope="session")
 def ears() -> ModelLoader:
-    """The model is loaded once for all tests."""
-    kept = ModelLoader(ON)
-    kept.unload = lambda: None
-    return kept
+    """A speech model loader that keeps the model loaded for all tests."""
+    loader = ModelLoader(ON)
+    loader.unload = lambda: None
+    return loader
 
 
 @dataclass
 class Sitting:
-    """p01 leads the cell and presides, p03 writes the minutes."""
+    """A recorded session in progress; p01 leads the cell and presides, p03 takes minutes."""
 
     site: Installation
     meeting: Meeting
@@ -69,10 +69,10 @@ class Sitting:
         return ok(await self.ask("p01", "words"))["lines"]
 
     async def says(self, person: str, text: str) -> TrackText:
-        """As the scribe tells it; it takes five seconds."""
+        """Submits `text` as the transcriber would and advances the clock five seconds."""
         self.meeting.wait(5)
         at = self.now_ms
-        told = TrackText(
+        track_text = TrackText(
             track=f"TR_{person}_{at - 5000}",
             participant=f"{person}.0a1b2c3d",
             recogniser="viet-asr",
@@ -80,8 +80,8 @@ class Sitting:
             until=(1, 0),
             utterances=[Recognised(from_ms=at - 4000, to_ms=at, text=text, sure=[])],
         )
-        await asyncio.to_thread(self.scribe.submit_text, SESSION, told)
-        return told
+        await asyncio.to_thread(self.scribe.submit_text, SESSION, track_text)
+        return track_text
 
     async def close(self) -> None:
         self.meeting.give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
@@ -101,7 +101,7 @@ async def sitting(tmp_path: Path) -> AsyncIterator[Sitting]:
     site.config = replace(site.config, words=ON)
     await site.start()
     services, now = site.services, datetime.now(UTC)
-    await services.session.stop()  # the meeting below writes the log, and nobody beside it
+    await services.session.stop()  # only the meeting below may write the log
     meeting = Meeting(convened(seal=services.keys.seal, starts_at=now))
     meeting.gather().open().roll_call().to_items().item("i1")
 

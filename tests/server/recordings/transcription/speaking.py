@@ -1,4 +1,4 @@
-"""Real speech, through the recorder's own code onto its disk.
+"""Records a clip of real speech to disk with the recorder's own code.
 
 The clip is number 23397238 of Mozilla Common Voice's Vietnamese, read by one of its volunteers and
 given to the public domain (CC0 1.0). It is very quiet.
@@ -31,7 +31,7 @@ def clip() -> Samples:
 
 
 def voice(path: Path) -> Path:
-    """What a synthetic member says over and over, as loud as a browser would make it."""
+    """Writes the clip, at a browser's volume, as the voice of a synthetic member."""
     synthetic.voice(path, wav(normalise_gain(clip(), rms_level(clip())).astype(np.int16).tobytes()))
     return path
 
@@ -41,7 +41,7 @@ def silence(seconds: float) -> Samples:
 
 
 def packets(sound: Samples, bit_rate: int = 24_000) -> Iterator[tuple[int, bytes]]:
-    """Opus, with the ms at which each begins. Of silence one in twenty, as browsers send it."""
+    """Yields (start in ms, Opus packet); in silence only one in twenty, like a browser."""
     codec = av.CodecContext.create("libopus", "w")
     codec.sample_rate, codec.layout, codec.format, codec.bit_rate = RATE, "mono", "s16", bit_rate
     codec.options = {"application": "voip", "compression_level": "5"}
@@ -55,7 +55,7 @@ def packets(sound: Samples, bit_rate: int = 24_000) -> Iterator[tuple[int, bytes
 
 
 def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> Iterator[int]:
-    """A track of its own, written five times a second; each time it tells how late it is."""
+    """Records `sound` on a new track, yielding the time after each 200 ms is written."""
     sid, identity = f"TR_{person}_{start_ms}", f"{person}.0a1b2c3d"
     track = RemoteTrack(sid, "audio", "microphone", identity, person, "audio/opus", 1, False)
     recorder, effects = TrackRecorder(track, MinOffset(), 0, start_ms * 10**6), []
@@ -63,7 +63,7 @@ def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> I
         header = struct.pack("!BBHII", 0x80, 111, number, 48 * ms, 1)
         effects += recorder.packet(header + data, (start_ms + ms) * 10**6)
         if ms % 200 == 0:
-            disk.apply(one for one in effects if isinstance(one, Begin | Append | Close))
+            disk.apply(effect for effect in effects if isinstance(effect, Begin | Append | Close))
             effects = []
             yield start_ms + ms
     disk.apply([*effects, *recorder.end("muted")])
