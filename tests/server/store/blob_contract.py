@@ -1,4 +1,4 @@
-"""What every blob store must do, the local disk and a bucket alike."""
+"""Contract tests shared by the local disk and S3 blob stores."""
 
 import asyncio
 import os
@@ -60,7 +60,7 @@ async def gives_the_part_that_is_asked_for(blobs: Blobs) -> None:
 
 
 async def streams_what_is_large(blobs: Blobs) -> None:
-    """In pieces far smaller than the file, so that many readers do not fill the memory."""
+    """Checks that a large blob is read in small chunks, which bounds memory use."""
     data = os.urandom(20 * 1024 * 1024)
     await blobs.put(NAME, data)
     piece = await blobs.read(NAME)
@@ -75,8 +75,8 @@ async def streams_what_is_large(blobs: Blobs) -> None:
 async def survives_many_at_once(blobs: Blobs) -> None:
     names = [f"document/many/{n}.webp" for n in range(40)]
     await asyncio.gather(*(blobs.put(name, name.encode()) for name in names))
-    found = await asyncio.gather(*(blobs.get(name) for name in names))
-    assert found == [name.encode() for name in names]
+    contents = await asyncio.gather(*(blobs.get(name) for name in names))
+    assert contents == [name.encode() for name in names]
 
 
 async def lets_the_first_count_and_clears_one_folder(blobs: Blobs) -> None:

@@ -20,37 +20,37 @@ def add(conn: Connection, name: str) -> str:
 
 
 def exist(conn: Connection, names: list[str]) -> list[bool]:
-    found = set(conn.scalars(select(cell.c.id)))
-    return [name in found for name in names]
+    ids = set(conn.scalars(select(cell.c.id)))
+    return [name in ids for name in names]
 
 
-async def test_a_burst_of_writes_is_one_commit_on_sqlite(database: Database) -> None:
+async def test_concurrent_writes_share_one_commit_on_sqlite(database: Database) -> None:
     names, commits = [f"c{n}" for n in range(30)], list[Connection]()
     event.listen(database.engine, "commit", commits.append)
-    assert await asyncio.gather(*(database.write_batched(add, one) for one in names)) == names
+    assert await asyncio.gather(*(database.write_batched(add, name) for name in names)) == names
     assert len(commits) == (1 if database.sqlite else 30)
     assert all(await database.read(exist, names))
 
 
-async def test_a_failing_write_is_undone_and_the_others_are_kept(database: Database) -> None:
+async def test_failed_write_is_rolled_back_without_affecting_batch(database: Database) -> None:
     names = ["a", "b", "bad", "c"]
-    writes = (database.write_batched(add, one) for one in names)
+    writes = (database.write_batched(add, name) for name in names)
     outcomes = await asyncio.gather(*writes, return_exceptions=True)
-    assert [type(one) for one in outcomes] == [str, str, ValueError, str]
-    found = await asyncio.gather(*(database.read_batched(exist, one) for one in names))
-    assert found == [True, True, False, True]
+    assert [type(outcome) for outcome in outcomes] == [str, str, ValueError, str]
+    stored = await asyncio.gather(*(database.read_batched(exist, name) for name in names))
+    assert stored == [True, True, False, True]
 
 
-async def test_a_read_sees_what_was_committed_while_an_earlier_batch_ran(
+async def test_batched_read_sees_commit_made_during_earlier_batch(
     database: Database,
 ) -> None:
     has_read, go_on = threading.Event(), threading.Event()
 
     def slowly(conn: Connection, names: list[str]) -> list[bool]:
-        found = exist(conn, names)
+        stored = exist(conn, names)
         has_read.set()
         go_on.wait(10)
-        return found
+        return stored
 
     early = asyncio.create_task(database.read_batched(slowly, "a"))
     await asyncio.to_thread(has_read.wait, 10)
@@ -60,14 +60,14 @@ async def test_a_read_sees_what_was_committed_while_an_earlier_batch_ran(
     assert not await early
 
 
-async def test_a_caller_who_gives_up_does_not_affect_the_others(database: Database) -> None:
-    first, second = (asyncio.create_task(database.write_batched(add, one)) for one in "ab")
+async def test_cancelled_caller_does_not_affect_rest_of_batch(database: Database) -> None:
+    first, second = (asyncio.create_task(database.write_batched(add, name)) for name in "ab")
     await asyncio.sleep(0)
     first.cancel()
     assert await second == "b"
 
 
-async def test_a_batch_is_not_attributed_to_its_first_caller() -> None:
+async def test_batch_does_not_inherit_first_callers_context() -> None:
     async def writers(items: list[int]) -> list[str]:
         return [current_writer.get() for _ in items]
 

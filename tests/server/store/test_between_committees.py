@@ -10,7 +10,7 @@ NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
 EARLIER = NOW - timedelta(hours=3)
 
 
-def test_only_a_peer_that_polls_and_reports_here_can_be_silent(database: Database):
+def test_silent_peer_query_lists_only_previously_active_cells(database: Database):
     def check(conn: Connection) -> None:
         for name in ("quiet", "calling", "polled", "never", "above"):
             kind = "committee" if name == "above" else "cell"
@@ -27,17 +27,19 @@ def test_only_a_peer_that_polls_and_reports_here_can_be_silent(database: Databas
     database.write_blocking(check)
 
 
-def test_a_code_ends_only_the_earlier_code_of_its_body(database: Database):
+def test_new_pairing_code_replaces_only_same_bodys_code(database: Database):
     def check(conn: Connection) -> None:
         for code, body in (("first", "east"), ("other", "west"), ("second", "east")):
             peers.put_code(conn, code, NOW, body)
-        usable = [one for one in ("first", "other", "second") if peers.use_code(conn, one, EARLIER)]
-        assert [peers.body_of_code(conn, one) for one in usable] == ["west", "east"]
+        usable = [
+            code for code in ("first", "other", "second") if peers.use_code(conn, code, EARLIER)
+        ]
+        assert [peers.body_of_code(conn, code) for code in usable] == ["west", "east"]
 
     database.write_blocking(check)
 
 
-def test_a_petition_is_referred_once_and_a_dispatch_passed_on_once(database: Database):
+def test_petition_referral_and_dispatch_forwarding_are_idempotent(database: Database):
     def check(conn: Connection) -> None:
         row = ReferralRow("r", "p", "c", "s", "k1", "Chi bộ", "Sửa cầu", [{"by": "An"}], "b", NOW)
         assert [referrals.create(conn, row) for _ in range(2)] == [True, False]
@@ -47,10 +49,10 @@ def test_a_petition_is_referred_once_and_a_dispatch_passed_on_once(database: Dat
         assert not referrals.open_or_answered_since(conn, NOW)
         assert referrals.count_open(conn, "p") == 0
 
-        one, other = ("p", "c"), ("lower", "")
-        assert committee_dispatches.claim_forwarding(conn, "d", [one]) == [one]
-        assert committee_dispatches.claim_forwarding(conn, "d", [one, other]) == [other]
-        assert committee_dispatches.forwarded_to(conn, ["d"]) == {"d": {one, other}}
+        first, second = ("p", "c"), ("lower", "")
+        assert committee_dispatches.claim_forwarding(conn, "d", [first]) == [first]
+        assert committee_dispatches.claim_forwarding(conn, "d", [first, second]) == [second]
+        assert committee_dispatches.forwarded_to(conn, ["d"]) == {"d": {first, second}}
         assert committee_dispatches.received(conn, NOW) == []
         assert committee_dispatches.count_undelivered(conn, {"lower": ""}.keys()) == {}
 

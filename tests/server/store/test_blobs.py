@@ -1,4 +1,4 @@
-"""Files on the local disk; the same contract holds for a bucket (tests/interop)."""
+"""The local disk blob store and HTTP range responses. tests/interop covers S3."""
 
 import errno
 import os
@@ -17,11 +17,13 @@ from tests.server.store.blob_contract import CONTRACT, NAME
 
 
 @pytest.mark.parametrize("holds", CONTRACT, ids=lambda f: f.__name__)
-async def test_on_local_disk(tmp_path: Path, holds: Callable[[Blobs], Awaitable[None]]) -> None:
+async def test_local_blob_store_meets_contract(
+    tmp_path: Path, holds: Callable[[Blobs], Awaitable[None]]
+) -> None:
     await holds(LocalBlobs(tmp_path / "blobs"))
 
 
-async def test_a_full_disk_is_said_and_leaves_the_old_file(
+async def test_full_disk_raises_error_and_keeps_old_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     blobs = LocalBlobs(tmp_path)
@@ -38,7 +40,7 @@ async def test_a_full_disk_is_said_and_leaves_the_old_file(
     monkeypatch.undo()
     assert await blobs.get(NAME) == b"old"
     assert list(blobs.names()) == [NAME]
-    assert files_of(tmp_path) == ["file.pdf"]  # and no half of another
+    assert files_of(tmp_path) == ["file.pdf"]  # no partial file remains
 
 
 def files_of(folder: Path) -> list[str]:
@@ -58,7 +60,7 @@ def files_of(folder: Path) -> list[str]:
         ("pages=1-2", None),
     ],
 )
-def test_one_range_is_understood_and_anything_else_is_the_whole(header: str, asked: Any) -> None:
+def test_range_parser_accepts_single_range_and_ignores_others(header: str, asked: Any) -> None:
     assert parse_range(header) == asked
 
 
@@ -74,7 +76,7 @@ def test_one_range_is_understood_and_anything_else_is_the_whole(header: str, ask
         ("bytes=-0", 416, b"", "bytes */10"),
     ],
 )
-async def test_a_player_gets_the_range_it_asks_for(
+async def test_blob_response_honours_range_header(
     tmp_path: Path, header: str, status: int, content: bytes, range_: str | None
 ) -> None:
     blobs = LocalBlobs(tmp_path)
@@ -88,9 +90,9 @@ async def test_a_player_gets_the_range_it_asks_for(
 
     transport = httpx.ASGITransport(app=app)
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as client:
-        got = await client.get("/", headers={"Range": header} if header else {})
-    assert (got.status_code, got.content) == (status, content)
-    assert got.headers.get("content-range") == range_
+        response = await client.get("/", headers={"Range": header} if header else {})
+    assert (response.status_code, response.content) == (status, content)
+    assert response.headers.get("content-range") == range_
     if status != 416:
-        assert int(got.headers["content-length"]) == len(content)
-        assert (got.headers["accept-ranges"], got.headers["x-own"]) == ("bytes", "1")
+        assert int(response.headers["content-length"]) == len(content)
+        assert (response.headers["accept-ranges"], response.headers["x-own"]) == ("bytes", "1")

@@ -10,18 +10,18 @@ from server.store.database import Connection, Database
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 
 
-async def test_the_first_secret_of_a_name_stays_until_its_box_is_erased(
+async def test_ballot_box_secret_is_write_once_until_erased(
     database: Database, tmp_path: Path
 ) -> None:
     keys = Keyring.open(tmp_path / "keys")
-    for box, text, kept in (("a", "1", "1"), ("a", "2", "1"), ("b", "3", "3")):
-        assert await database.write(secrets.put, keys, "s1", box, "part", text, NOW) == kept
+    for box, text, stored in (("a", "1", "1"), ("a", "2", "1"), ("b", "3", "3")):
+        assert await database.write(secrets.put, keys, "s1", box, "part", text, NOW) == stored
     await secrets.erase(database, "a")
     assert await database.read(secrets.of_box, keys, "a") == {}
     assert await database.read(secrets.of_box, keys, "b") == {"part": "3"}
 
 
-async def test_only_counted_ballots_belong_to_a_session(database: Database) -> None:
+async def test_session_query_returns_only_counted_ballots(database: Database) -> None:
     def work(conn: Connection) -> None:
         for box, digest in (("a", "1"), ("a", "1"), ("a", "2"), ("b", "3"), ("c", "4")):
             ballots.add(conn, "s1", box, digest, f"ballot {digest}", NOW)

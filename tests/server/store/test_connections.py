@@ -1,4 +1,4 @@
-"""PostgreSQL as others run it: behind a pooler, and with a standby that takes over."""
+"""PostgreSQL behind a connection pooler and during failover to a standby."""
 
 import pytest
 from sqlalchemy import text
@@ -11,8 +11,8 @@ from server.store.schema import require_current
 pytestmark = pytest.mark.postgres
 
 
-def test_no_transaction_counts_on_what_an_earlier_one_prepared(postgres_url: str) -> None:
-    """A pooler in transaction mode gives the next one to another server process."""
+def test_connections_keep_no_prepared_statements(postgres_url: str) -> None:
+    """A transaction-mode pooler may run each transaction in a different server process."""
 
     def prepared(conn: Connection) -> object:
         return conn.execute(text("SELECT count(*) FROM pg_prepared_statements")).scalar()
@@ -24,7 +24,7 @@ def test_no_transaction_counts_on_what_an_earlier_one_prepared(postgres_url: str
     database.close()
 
 
-async def test_a_database_that_only_reads_is_away_until_it_writes_again(postgres_url: str) -> None:
+async def test_read_only_database_is_unavailable_until_writable(postgres_url: str) -> None:
     def run(conn: Connection, line: str) -> None:
         conn.execute(text(line))
 

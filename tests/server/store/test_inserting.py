@@ -8,7 +8,7 @@ from server.store.inserting import insert_if_absent
 from server.store.tables.archive import stored_file
 
 
-async def test_the_first_row_of_a_key_stays_and_a_repeat_wakes_no_job(database: Database) -> None:
+async def test_duplicate_insert_keeps_first_row_and_signals_no_change(database: Database) -> None:
     def add(conn: Connection, *rows: tuple[str, str]) -> tuple[bool, bool]:
         new = insert_if_absent(conn, stored_file, *({"name": n, "sha256": s} for n, s in rows))
         return new, stored_file.name in changes.collect(conn).topics

@@ -10,18 +10,18 @@ from server.store.ops.reapplying import REAPPLY
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 
 
-def test_a_peer_shares_our_revocations_and_its_own_but_not_anothers(database: Database) -> None:
+def test_revocations_shared_with_peer_exclude_those_of_other_peers(database: Database) -> None:
     def check(conn: Connection) -> None:
         times = {"enrolled_at": NOW, "confirmed_at": NOW}
         peers.put_peer(conn, {"id": "a", "kind": "cell", "key_id": "k", **times})
-        ours = [revocations.record(conn, kind, "not in the backup", NOW) for kind in REAPPLY]
+        local = [revocations.record(conn, kind, "not in the backup", NOW) for kind in REAPPLY]
         revocations.hold(conn, "a", "2027-02", "of-a", "00")
         revocations.hold(conn, "b", "2027-03", "of-b", "00")
         assert list(comparisons.changed(conn, "a", 9)) == ["2027-03"]
         assert subjects.page_after(conn, [revocations.months("a")], "", 9) == ["2027-02", "2027-03"]
-        assert revocations.shared_ids(conn, "a", "2027-03") == {row.id for row in ours}
+        assert revocations.shared_ids(conn, "a", "2027-03") == {row.id for row in local}
         assert revocations.held(conn, "a", "2027-03", ["of-b"]) == {}
-        assert not revocations.add(conn, ours[0])
-        assert not any(REAPPLY[row.kind](conn, row, NOW) for row in ours)
+        assert not revocations.add(conn, local[0])
+        assert not any(REAPPLY[row.kind](conn, row, NOW) for row in local)
 
     database.write_blocking(check)

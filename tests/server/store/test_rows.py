@@ -1,4 +1,4 @@
-"""Row classes say of their columns what the tables say."""
+"""Row classes match their tables' columns, and queries fill them by column name."""
 
 import dataclasses
 import importlib
@@ -21,12 +21,12 @@ MODULES = [
     for path in sorted(Path(server.store.__file__).parent.glob("*/rows.py"))
 ]
 ROW_CLASSES = [
-    found
+    value
     for module in MODULES
-    for found in vars(module).values()
-    if dataclasses.is_dataclass(found) and found.__module__ == module.__name__
+    for value in vars(module).values()
+    if dataclasses.is_dataclass(value) and value.__module__ == module.__name__
 ]
-WHOLE_TABLES = [one for one in ROW_CLASSES if one.__name__.endswith("Row")]
+WHOLE_TABLES = [cls for cls in ROW_CLASSES if cls.__name__.endswith("Row")]
 
 
 def stored_type(column: Column[Any]) -> object:
@@ -35,14 +35,14 @@ def stored_type(column: Column[Any]) -> object:
 
 
 def declared_type(hint: Any) -> tuple[object, bool]:
-    """The type of column that holds such a value, and whether None is allowed."""
+    """Returns the column type for a type hint, and whether the hint allows None."""
     options = get_args(hint) if get_origin(hint) in (Union, UnionType) else (hint,)
-    (kind,) = (get_origin(one) or one for one in options if one is not NoneType)
+    (kind,) = (get_origin(option) or option for option in options if option is not NoneType)
     return {Literal: str, Any: JSON, dict: JSON, list: JSON}.get(kind, kind), NoneType in options
 
 
-@pytest.mark.parametrize("row_class", WHOLE_TABLES, ids=lambda one: one.__name__)
-def test_a_table_row_has_the_columns_types_and_nullability_of_its_table(row_class: type) -> None:
+@pytest.mark.parametrize("row_class", WHOLE_TABLES, ids=lambda cls: cls.__name__)
+def test_row_class_matches_table_columns_types_and_nullability(row_class: type) -> None:
     name = re.sub(r"(?<=.)(?=[A-Z])", "_", row_class.__name__.removesuffix("Row")).lower()
     stored = {c.name: (stored_type(c), c.nullable) for c in metadata.tables[name].columns}
     declared = {field: declared_type(hint) for field, hint in get_type_hints(row_class).items()}
@@ -52,9 +52,9 @@ def test_a_table_row_has_the_columns_types_and_nullability_of_its_table(row_clas
 def test_rows_are_frozen_and_have_slots() -> None:
     assert WHOLE_TABLES
     loose = [
-        one.__name__
-        for one in ROW_CLASSES
-        if not one.__dataclass_params__.frozen or "__slots__" not in vars(one)
+        cls.__name__
+        for cls in ROW_CLASSES
+        if not cls.__dataclass_params__.frozen or "__slots__" not in vars(cls)
     ]
     assert loose == []
 
@@ -63,7 +63,7 @@ def constants(**columns: object) -> Any:
     return select(*(literal(value).label(name) for name, value in columns.items()))
 
 
-async def test_columns_reach_their_fields_by_name(database: Database) -> None:
+async def test_columns_are_mapped_to_fields_by_name(database: Database) -> None:
     query = constants(last_page=3, member_id="m", document_id="d")
     mark = ReadMark(document_id="d", member_id="m", last_page=3)
     assert await database.read(fetch_all, ReadMark, query) == [mark]
@@ -72,7 +72,7 @@ async def test_columns_reach_their_fields_by_name(database: Database) -> None:
 
 
 @pytest.mark.parametrize("fetch", [fetch_all, fetch_first])
-async def test_a_query_with_other_columns_fails_even_without_rows(
+async def test_query_with_mismatched_columns_fails_even_without_rows(
     database: Database, fetch: Any
 ) -> None:
     query = constants(page=3, member_id="m", document_id="d").limit(0)

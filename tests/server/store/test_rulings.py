@@ -1,4 +1,4 @@
-"""Rulings on both databases: values come back as they went in, and nothing is ever changed."""
+"""Storing, applying and withdrawing rulings, on both databases."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -23,8 +23,8 @@ async def officer(database: Database) -> str:
 def enter(conn: Connection, n: int, key: str, value: RuleValue, since: date = DAY) -> None:
     document = {"issuer": "Đảng ủy xã Mường Tha", "number": f"{n}-QĐ/ĐU", "date": DAY}
     values = {"id": str(n), "key": key, "value": value, "effective_from": since, **document}
-    made = {"account_id": "quyet", "created_at": NOW + timedelta(seconds=n)}
-    rulings.create_ruling(conn, RulingRow(**values, **made, body_id=own_body(conn)))
+    authorship = {"account_id": "quyet", "created_at": NOW + timedelta(seconds=n)}
+    rulings.create_ruling(conn, RulingRow(**values, **authorship, body_id=own_body(conn)))
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def enter(conn: Connection, n: int, key: str, value: RuleValue, since: date = DA
         ("online.barred_contents", ()),
     ],
 )
-async def test_a_value_of_any_kind_is_the_rule_from_its_day_on(
+async def test_ruling_of_any_value_type_applies_from_effective_date(
     database: Database, officer: str, key: str, value: RuleValue
 ) -> None:
     await database.write(enter, 1, key, value)
@@ -48,7 +48,7 @@ async def test_a_value_of_any_kind_is_the_rule_from_its_day_on(
     assert before.rule(key).source != rule.source
 
 
-async def test_withdrawing_the_last_word_brings_back_the_one_before(
+async def test_withdrawing_latest_ruling_restores_previous_value(
     database: Database, officer: str
 ) -> None:
     for n, seconds in enumerate((600, 200), 1):

@@ -17,7 +17,7 @@ from server.store.tables.main import metadata
 from server.store.tables.oversight import FULL_TEXT
 
 
-async def test_the_migrations_make_exactly_the_tables_that_the_code_uses(
+async def test_migrated_schema_matches_table_definitions(
     database: Database,
 ) -> None:
     def differences(conn: Connection) -> object:
@@ -31,7 +31,7 @@ async def test_the_migrations_make_exactly_the_tables_that_the_code_uses(
     assert await database.read(differences) == []
 
 
-async def test_a_database_without_the_newest_schema_is_refused(bare_database: Database) -> None:
+async def test_database_with_outdated_schema_is_refused(bare_database: Database) -> None:
     database = bare_database
     with pytest.raises(SchemaBehind, match="chibo migrate"):
         await database.read(require_current)
@@ -41,10 +41,10 @@ async def test_a_database_without_the_newest_schema_is_refused(bare_database: Da
     assert not upgrade(database)
 
 
-async def test_what_a_column_cannot_hold_is_written_on_neither_database(
+async def test_overlong_string_is_refused_on_both_databases(
     database: Database,
 ) -> None:
-    """SQLite alone would take it, and nobody would notice before PostgreSQL refuses it."""
+    """SQLite ignores length limits, so the error would otherwise show only on PostgreSQL."""
 
     def put(conn: Connection, code: str) -> None:
         conn.execute(CODES.insert().values(code_hash=code, expires_at=datetime.now(UTC)))
@@ -56,7 +56,7 @@ async def test_what_a_column_cannot_hold_is_written_on_neither_database(
     assert await database.read(lambda conn: conn.execute(sought).all()) == []
 
 
-async def test_what_postgresql_cannot_hold_is_the_senders_fault(postgres_url: str) -> None:
+async def test_nul_character_raises_bad_input_on_postgresql(postgres_url: str) -> None:
     database = Database(postgres_url)
     sought = CODES.select().where(CODES.c.code_hash == "x\0")
     with pytest.raises(BadInput, match="not_storable"):
@@ -64,14 +64,14 @@ async def test_what_postgresql_cannot_hold_is_the_senders_fault(postgres_url: st
     database.close()
 
 
-async def test_a_number_that_no_database_holds_is_the_senders_fault(database: Database) -> None:
+async def test_integer_overflow_raises_bad_input(database: Database) -> None:
     audit = metadata.tables["audit"]
     line = audit.insert().values(n=-(2**86), at=datetime.now(UTC), action="x")
     with pytest.raises(BadInput, match="not_storable"):
         await database.write(lambda conn: conn.execute(line))
 
 
-async def test_who_was_signed_in_stays_so_when_passkeys_come(bare_database: Database) -> None:
+async def test_sign_ins_survive_passkey_migration(bare_database: Database) -> None:
     database, now = bare_database, datetime.now(UTC)
     later = now + timedelta(hours=1)
     upgrade(database, "0010")
@@ -95,7 +95,7 @@ async def test_who_was_signed_in_stays_so_when_passkeys_come(bare_database: Data
 CODES = metadata.tables["enrolment_code"]
 
 
-async def test_a_write_is_whole_or_not_at_all(database: Database) -> None:
+async def test_failed_write_is_rolled_back(database: Database) -> None:
     def half(conn: Connection) -> None:
         conn.execute(CODES.insert().values(code_hash="x", expires_at=datetime.now(UTC)))
         raise RuntimeError("the power went")

@@ -16,7 +16,9 @@ from server.store.tables.main import account, installation, role
 NOW, TODAY = datetime(2027, 6, 1, 5, tzinfo=UTC), date(2027, 6, 1)
 BODIES = ["root", *(f"b{n}" for n in range(7))]
 PEERS = {"p0": "", "p1": "b1", "p2": "b2", "p3": "b6"}
-CELLS = [(one, name) for one in PEERS for name in ("o'%s:x\\", *(f"c{n}" for n in range(9)))]
+CELLS = [
+    (peer_id, name) for peer_id in PEERS for name in ("o'%s:x\\", *(f"c{n}" for n in range(9)))
+]
 
 
 def seed(conn: Connection, rng: random.Random) -> None:
@@ -31,8 +33,8 @@ def seed(conn: Connection, rng: random.Random) -> None:
         conn.execute(insert(peer).values(id=name, body_id=body_id, **paired))
     for name in BODIES:
         conn.execute(insert(account).values(id=name, phone=name, created_at=NOW))
-        held = {"role": "officer", "body_id": name, "granted_at": NOW}
-        conn.execute(insert(role).values(id=name, account_id=name, **held))
+        office = {"role": "officer", "body_id": name, "granted_at": NOW}
+        conn.execute(insert(role).values(id=name, account_id=name, **office))
     for n, cell in enumerate(CELLS):
         of = {"peer_id": cell[0], "cell_id": cell[1]}
         for days in sorted(rng.sample(range(-10, 90), rng.randrange(3)), reverse=True):
@@ -40,9 +42,9 @@ def seed(conn: Connection, rng: random.Random) -> None:
         if rng.random() < 0.4:
             when = NOW - timedelta(days=rng.choice((0, 60)))
             assignments.assign(conn, cell, rng.sample(BODIES, 2), when)
-        told = {**of, "stage": "closed", "status": {}, "heard_at": NOW}
+        common = {**of, "stage": "closed", "status": {}, "heard_at": NOW}
         times = {f"s{n}-{days}": NOW - timedelta(days=days) for days in (1, 30, 60, 100)}
-        rows = [{**told, "session_id": one, "starts_at": at} for one, at in times.items()]
+        rows = [{**common, "session_id": key, "starts_at": at} for key, at in times.items()]
         conn.execute(insert(followed), rows)
         granted = {"account_id": rng.choice(BODIES), "asked_at": NOW, "until": TODAY}
         session_id = rng.choice(["", *times])
@@ -71,12 +73,12 @@ def compare(conn: Connection) -> None:
             assert allowed or name != "root"
 
 
-async def test_conditions_and_predicates_agree(database: Database) -> None:
+async def test_sql_scope_filters_match_python_predicates(database: Database) -> None:
     await database.write(seed, random.Random(33))
     await database.read(compare)
 
 
-async def test_more_cells_than_a_statement_has_parameters(database: Database) -> None:
+async def test_query_handles_more_cells_than_sql_parameter_limit(database: Database) -> None:
     await database.write(seed, random.Random(33))
     many = [CELLS[0], *(("p0", f"other{n}") for n in range(33_000))]
     assert (await database.read(assignments.cell_names, many)).keys() == {CELLS[0]}

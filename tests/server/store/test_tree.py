@@ -1,4 +1,4 @@
-"""The tree of bodies on both databases: every day keeps the tree that it had."""
+"""The hierarchy of Party bodies as of a given date, on both databases."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -26,7 +26,7 @@ def merge_west_into_east(conn: Connection) -> None:
     store.place_cell(conn, CELL, "east", MERGER)
 
 
-async def test_a_merger_changes_the_tree_from_its_day_on(database: Database) -> None:
+async def test_merger_changes_hierarchy_from_effective_date(database: Database) -> None:
     await database.write(plant)
     await database.write(merge_west_into_east)
     for day, commune in ((BEFORE, "west"), (MERGER, "east")):
@@ -38,7 +38,7 @@ async def test_a_merger_changes_the_tree_from_its_day_on(database: Database) -> 
         assert (await database.read(store.placements_on, day)).body_of(CELL) == commune
 
 
-async def test_a_cell_that_nobody_placed_is_in_the_root(database: Database) -> None:
+async def test_unplaced_cell_belongs_to_root_body(database: Database) -> None:
     await database.write(plant)
     assert await database.read(store.body_of_cell, ("peer", "new"), MERGER) == "root"
     assert (await database.read(store.placements_on, MERGER)).body_of(("peer", "new")) == "root"

@@ -1,4 +1,4 @@
-"""An installation of schema 0030 keeps its rows, and they get the values of the new columns."""
+"""Migrating an older database keeps its rows and backfills the new columns."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -18,8 +18,8 @@ NOW, DAY = datetime(2025, 3, 3, tzinfo=UTC), date(2025, 3, 3)
 
 
 def put(conn: Connection, name: str, **values: Any) -> None:
-    """Names only the given columns, so that it works on an older schema."""
-    columns = [column(one, metadata.tables[name].c[one].type) for one in values]
+    """Inserts a row using only the given columns, so that it works on an older schema."""
+    columns = [column(key, metadata.tables[name].c[key].type) for key in values]
     conn.execute(table(name, *columns).insert().values(values))
 
 
@@ -35,8 +35,8 @@ def fill(conn: Connection) -> None:
     put(conn, "cell", id="c", created_at=NOW)
     who = {"cell_id": "c", "phone": "0900000101", "kind": "official"}
     put(conn, "member", id="m", created_at=NOW, **who)
-    held = {"cell_id": "c", "stage": "convened", "head_seq": 0, "mode": "online"}
-    put(conn, "session", id="s", starts_at=NOW, created_at=NOW, **held)
+    session = {"cell_id": "c", "stage": "convened", "head_seq": 0, "mode": "online"}
+    put(conn, "session", id="s", starts_at=NOW, created_at=NOW, **session)
     times = {"starts_at": NOW, "due_at": NOW, "next_try_at": NOW}
     what = {"kind": "summons", "way": "sms", "state": "waiting"}
     put(conn, "message", id="sms", session_id="s", member_id="m", **what, **times)
@@ -49,16 +49,16 @@ def fill(conn: Connection) -> None:
     put(conn, "inbox_former", sha256="old", received_at=NOW, **of)
 
 
-async def test_rows_survive_and_are_completed(bare_database: Database) -> None:
+async def test_migration_keeps_rows_and_backfills_new_columns(bare_database: Database) -> None:
     upgrade(bare_database, "0030")
     await bare_database.write(fill)
     upgrade(bare_database)
 
     async def rows(name: str, *columns: str) -> set[tuple[Any, ...]]:
         query = select(*metadata.tables[name].c[columns])
-        return await bare_database.read(lambda conn: {tuple(one) for one in conn.execute(query)})
+        return await bare_database.read(lambda conn: {tuple(row) for row in conn.execute(query)})
 
-    assert [one.id for one in await bare_database.read(standing_rulings)] == ["r"]
+    assert [ruling.id for ruling in await bare_database.read(standing_rulings)] == ["r"]
     assert await rows("dispatch", "id", "body_id") == {("above", "above"), ("below", "own")}
     assert await rows("message", "member_id", "state", "recipient") == {("m", "waiting", "")}
     decided = await rows("signed_decision", "session_id", "sha256")
@@ -99,7 +99,9 @@ def fill_histories(conn: Connection) -> None:
                 put(conn, "approval", kind="return", state="approved", **ids, **asked)
 
 
-async def test_memberships_stay_open_and_none_inherits_control(bare_database: Database) -> None:
+async def test_migration_keeps_memberships_and_assigns_managing_cell(
+    bare_database: Database,
+) -> None:
     upgrade(bare_database, "0058")
     await bare_database.write(fill_histories)
     upgrade(bare_database)
@@ -114,7 +116,7 @@ async def test_memberships_stay_open_and_none_inherits_control(bare_database: Da
             assert may(Giver("administrator", cells=frozenset("12")), "consent", account)
 
 
-async def test_notices_and_transcripts_survive_and_are_compared(bare_database: Database) -> None:
+async def test_migration_keeps_notices_and_transcripts(bare_database: Database) -> None:
     def released(conn: Connection) -> None:
         put(conn, "cell_notice", id="n", cell_id="c", peer_id="above", sent_at=NOW, reported=1)
         put(conn, "notice_recipient", notice_id="n", member_id="m", read_at=NOW)
@@ -126,5 +128,7 @@ async def test_notices_and_transcripts_survive_and_are_compared(bare_database: D
         await bare_database.write(rows)
     upgrade(bare_database)
     assert [row.read_at for row in await bare_database.read(notices.recipients, ["n"])] == [NOW]
-    held = await bare_database.read(lambda conn: dict(finished_transcripts(conn, "above", ["s"])))
-    assert held == {"s": "2025-03-03T00:00:00.000Z"}
+    finished = await bare_database.read(
+        lambda conn: dict(finished_transcripts(conn, "above", ["s"]))
+    )
+    assert finished == {"s": "2025-03-03T00:00:00.000Z"}

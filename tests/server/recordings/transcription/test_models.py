@@ -1,4 +1,4 @@
-"""Servers of the body's own: where they may be, and what is kept of their answers."""
+"""Self-hosted speech and language models: allowed addresses and checks of their output."""
 
 import json
 import threading
@@ -55,8 +55,8 @@ def own() -> Iterator[Any]:
         server.shutdown()
 
 
-def test_only_private_addresses_are_taken() -> None:
-    """Judged as text: nothing is looked up or connected to."""
+def test_model_url_must_be_private_address() -> None:
+    """Checks the URLs as text only, without a DNS lookup or a connection."""
     for host in ("127.0.0.1:8080", "10.1.2.3", "172.31.0.1", "192.168.1.9", "[fd12::1]", "ai.lan"):
         assert is_allowed_url(f"http://{host}/v1")
     public = ("203.0.113.7", "172.32.0.1", "169.254.0.9", "0.0.0.0", "[::ffff:203.0.113.7]")
@@ -68,20 +68,22 @@ def test_only_private_addresses_are_taken() -> None:
             private_http.pick_private_address(leads_to)
 
 
-def test_wrong_settings_stop_the_start_and_a_missing_wheel_does_not(
+def test_invalid_settings_abort_startup_but_missing_package_skips_transcriber(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for name, value, named in (
+    for name, value, message in (
         ("CHIBO_SCRIBE", "no", "on hoặc off"),
         ("CHIBO_LLM_URL", "https://203.0.113.7/v1", "mạng nội bộ"),
         ("CHIBO_SCRIBE_URL", "http://10.0.0.2", "CHIBO_SCRIBE_MODEL"),
         ("CHIBO_SCRIBE_DIR", str(tmp_path), "encoder"),
     ):
-        with pytest.raises(ConfigError, match=named):
+        with pytest.raises(ConfigError, match=message):
             Config.load({name: value}, at_work=False)
 
     def started(**env: str) -> bool:
-        return ("scribe",) in [one.command for one in programs(Plan(env, False, at_work=False))]
+        return ("scribe",) in [
+            program.command for program in programs(Plan(env, False, at_work=False))
+        ]
 
     assert started()
     assert not started(CHIBO_SCRIBE="off")
@@ -90,7 +92,7 @@ def test_wrong_settings_stop_the_start_and_a_missing_wheel_does_not(
     assert not started()
 
 
-def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
+def test_remote_recogniser_ignores_proxy_and_refuses_redirects(
     own: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{own.server_port}")
@@ -110,7 +112,7 @@ def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
     assert len(own.asked) == 2
 
 
-def test_scores_are_asked_for_unless_the_server_rejects_that(own: Any) -> None:
+def test_recogniser_retries_without_scores_if_server_rejects_them(own: Any) -> None:
     own.answer, own.unknown = {"text": "Nhất trí."}, [b"verbose_json"]
     assert len(RemoteRecogniser(own.named).recognise(clip(), [])) == 2
     assert [b"verbose_json" in body for *_, body in own.asked] == [True, False]
@@ -131,11 +133,11 @@ def test_scores_are_asked_for_unless_the_server_rejects_that(own: Any) -> None:
         ({"text": " ... "}, ""),
     ],
 )
-def test_what_whisper_invents_is_dropped(segment: dict[str, Any], kept: str) -> None:
+def test_whisper_hallucinations_are_dropped(segment: dict[str, Any], kept: str) -> None:
     assert spoken_words({"text": segment["text"], "segments": [segment]}, 2.0) == kept.split()
 
 
-def test_the_prompt_of_a_large_cell_ends_with_what_matters() -> None:
+def test_long_prompt_is_truncated_with_important_phrases_last() -> None:
     called = [f"đồng chí {name}" for name in ("Sen", "Duyên", "Quyết")]
     names = [f"Nguyễn Thị Phượng {n}" for n in range(80)]
     prompt = build_prompt(["Chi bộ bản Nà Lúa", "Làm đường " + "rất dài " * 90, *called, *names])
@@ -154,18 +156,18 @@ def test_the_prompt_of_a_large_cell_ends_with_what_matters() -> None:
         ({"content": '<think>{"id": 9}</think>{"id": 0, "topic": "land"}'}, "stop", None),
     ],
 )
-async def test_a_model_is_told_not_to_think_and_the_true_cause_is_given(
+async def test_model_reasoning_is_disabled_and_failure_cause_is_reported(
     own: Any, message: dict[str, Any], finish: str, cause: str | None
 ) -> None:
     own.answer = {"choices": [{"message": message, "finish_reason": finish}]}
     own.unknown = [b"chat_template_kwargs"]
     now = datetime.now(UTC)
-    asked = Advice(
+    pending = Advice(
         about="petitions", item=None, asked_at=now, state="waiting", suggestions=[], dropped=0
     )
     prompts = list(language_model.build_prompts([SAID[0]], petitions=True))
     with capture_logs() as logged:
-        advice = await language_model.query_language_model(own.named, asked, prompts)
+        advice = await language_model.query_language_model(own.named, pending, prompts)
     assert json.loads(own.asked[-1][2])["reasoning_effort"] == "none"
     assert (advice.state, advice.cause, advice.dropped) == ("failed" if cause else "done", cause, 0)
     assert len(logged) == bool(cause)
@@ -185,21 +187,23 @@ async def test_a_model_is_told_not_to_think_and_the_true_cause_is_given(
         (1, "việc làm đường giao đồng chí Duyên phụ trách"),
     ],
 )
-def test_a_false_quote_name_or_number_is_dropped(cited: Any, text: str) -> None:
+def test_excerpt_with_false_quote_name_or_number_is_dropped(cited: Any, text: str) -> None:
     assert model_output.validate_excerpt({"id": cited, "text": text}, SAID) is None
 
 
 @given(st.integers(0, 24), st.integers(0, 5), st.sampled_from(["", "năm", "Sen", "<b>", "9"]))
-def test_whatever_is_kept_was_said_so(at: int, cut: int, put: str) -> None:
+def test_accepted_excerpt_is_verbatim_and_keeps_negation_and_amount(
+    at: int, cut: int, put: str
+) -> None:
     parts = SPOKEN[0].split()
     parts[at : at + cut] = [put]
-    if kept := model_output.validate_excerpt({"id": 0, "text": " ".join(parts)}, SAID):
-        assert all(piece.strip() in SAID[0].text for piece in kept.text.split("…"))
-        assert "không đồng ý" in kept.text
-        assert "hai mươi lăm triệu đồng" in kept.text
+    if excerpt := model_output.validate_excerpt({"id": 0, "text": " ".join(parts)}, SAID):
+        assert all(piece.strip() in SAID[0].text for piece in excerpt.text.split("…"))
+        assert "không đồng ý" in excerpt.text
+        assert "hai mươi lăm triệu đồng" in excerpt.text
 
 
-async def test_the_secretary_asks_and_gets_what_is_true_of_the_answer(
+async def test_minute_taker_receives_only_validated_model_suggestions(
     sitting: Sitting, own: Any
 ) -> None:
     services, earlier = sitting.site.services, datetime.now(UTC) - timedelta(days=30)
@@ -225,7 +229,7 @@ async def test_the_secretary_asks_and_gets_what_is_true_of_the_answer(
             return last["state"] != "waiting" and last
 
         last = await until(done)
-        return last["state"], [one["text"] for one in last["suggestions"]], last["dropped"]
+        return last["state"], [hint["text"] for hint in last["suggestions"]], last["dropped"]
 
     summary = await advised("summary", {"id": 1, "text": SHORTER}, {"id": 2, "text": SHORTER})
     assert summary == ("done", [f"… {SHORTER.replace('hoá', 'hóa')} …"], 1)

@@ -1,4 +1,4 @@
-"""Names that stay right, and what an utterance probably is."""
+"""Learning names from transcript corrections, and classifying utterances."""
 
 import pytest
 
@@ -28,27 +28,27 @@ from tests.server.recordings.transcription.transcripts import mend, transcript
         ("ừ", "", "gặp lò văn hòa", "Gặp Lò Văn Hòa"),
     ],
 )
-def test_a_correction_teaches_names_and_nothing_else(
+def test_only_name_corrections_propagate_to_other_transcript_lines(
     heard: str, written: str, elsewhere: str, reads: str
 ) -> None:
     before = transcript(heard, elsewhere)
     after = mend(before, 0, written)
-    assert [one.text for one in display_lines(after, after.utterances)] == [written, reads]
+    assert [line.text for line in display_lines(after, after.utterances)] == [written, reads]
     assert transcript_digest(after) == transcript_digest(before)
 
 
-def test_a_wrong_lesson_is_undone_by_writing_back_what_was_heard() -> None:
+def test_restoring_original_text_undoes_learned_name_correction() -> None:
     taught = mend(transcript("bản là lúa", "đây là lúa", "kia là lúa"), 0, "bản Nà Lúa")
     undone = mend(taught, 1, "đây là lúa")
-    assert [one.said for one in undone.utterances] == ["bản Nà Lúa", "đây là lúa", "kia là lúa"]
+    assert [line.said for line in undone.utterances] == ["bản Nà Lúa", "đây là lúa", "kia là lúa"]
 
 
-def test_opinions_tasks_and_petitions_are_picked_by_their_words() -> None:
-    said = {
+def test_utterances_are_classified_by_keywords() -> None:
+    expected = {
         "tôi đề nghị Đảng uỷ cấp thêm giống": "petition",
         "giao đồng chí sen làm xong trước tết": "task",
         "tôi không nhất trí": "opinion",
         "mời các đồng chí cho ý kiến": None,
         "giao thông còn khó": None,
     }
-    assert {text: classify_utterance(text) for text in said} == said
+    assert {text: classify_utterance(text) for text in expected} == expected

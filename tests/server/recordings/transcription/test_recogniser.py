@@ -1,4 +1,4 @@
-"""The scribe with the real model, on what the recorder's own code wrote."""
+"""The transcriber with the real speech model, on files written by the recorder."""
 
 from itertools import pairwise, zip_longest
 from pathlib import Path
@@ -28,7 +28,7 @@ def disk(tmp_path: Path) -> SessionDisk:
     return made
 
 
-def test_a_sentence_across_two_segments_comes_once_however_often_the_scribe_dies(
+def test_sentence_spanning_segments_is_transcribed_once_despite_restarts(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
     book = Notebook(disk.directory)
@@ -37,16 +37,14 @@ def test_a_sentence_across_two_segments_comes_once_however_often_the_scribe_dies
             catch_up(book, ears)
     catch_up(book, ears)
     catch_up(book, ears)
-    ((who, said),) = book.said
+    ((who, utterance),) = book.said
     assert who == "p04"
-    assert SAID in said.text
-    assert BEGIN + 7000 < said.from_ms < BEGIN + 10_000 < said.to_ms
-    assert len(said.sure) == len(said.text.split())
+    assert SAID in utterance.text
+    assert BEGIN + 7000 < utterance.from_ms < BEGIN + 10_000 < utterance.to_ms
+    assert len(utterance.sure) == len(utterance.text.split())
 
 
-def test_a_silent_microphone_and_a_recess_are_not_even_fetched(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_silent_and_recess_segments_are_not_fetched(disk: SessionDisk, ears: ModelLoader) -> None:
     speak(disk, "p01", silence(25), BEGIN)
     speak(disk, "p02", clip(), BEGIN + 40_000)
     book = Notebook(disk.directory, finished=True, spans=[(BEGIN, BEGIN + 30_000)])
@@ -55,7 +53,7 @@ def test_a_silent_microphone_and_a_recess_are_not_even_fetched(
     assert book.fetched == []
 
 
-def test_on_a_busy_machine_it_waits_and_catches_up_after_the_session(
+def test_busy_machine_defers_transcription_until_session_ends(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
     speak(disk, "p01", clip(), BEGIN)
@@ -67,22 +65,22 @@ def test_on_a_busy_machine_it_waits_and_catches_up_after_the_session(
     assert SAID in book.said[0][1].text
 
 
-def test_captions_come_while_it_is_said_and_take_nothing_back(
+def test_live_captions_appear_promptly_and_only_append(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
-    captioning, seen = LiveCaptioner(disk.directory, ears.local_recogniser), {}
+    captioning, captions = LiveCaptioner(disk.directory, ears.local_recogniser), {}
     for now in speaking(disk, "p04", np.r_[silence(7), clip(), silence(2)], BEGIN):
         if captioning.process_new_audio(now * 10**6):
-            seen[now] = " ".join(one.text for one in captioning.lines.values())
+            captions[now] = " ".join(line.text for line in captioning.lines.values())
     captioning.close()
-    assert len(seen) > 3
-    assert all(later.startswith(f"{earlier} ") for earlier, later in pairwise(seen.values()))
-    assert SAID in seen[max(seen)]
+    assert len(captions) > 3
+    assert all(later.startswith(f"{earlier} ") for earlier, later in pairwise(captions.values()))
+    assert SAID in captions[max(captions)]
     ended = BEGIN + 7000 + 1000 * np.flatnonzero(abs(clip()) > clip().std())[-1] / RATE
-    assert max(seen) - ended < 1200
+    assert max(captions) - ended < 1200
 
 
-def test_captions_that_fell_behind_say_so_and_join_no_halves(
+def test_lagging_captions_mark_skipped_audio_with_ellipsis(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
@@ -91,12 +89,14 @@ def test_captions_that_fell_behind_say_so_and_join_no_halves(
         if not 3400 < now - BEGIN < 9400:  # meanwhile it got no processor
             captioning.process_new_audio(now * 10**6)
     captioning.close()
-    before, after = (one.text for one in captioning.lines.values())
+    before, after = (line.text for line in captioning.lines.values())
     assert before.endswith(" …")
     assert after.startswith("… ")
 
 
-def test_captions_that_begin_in_the_middle_say_so(disk: SessionDisk, ears: ModelLoader) -> None:
+def test_captions_starting_mid_sentence_begin_with_ellipsis(
+    disk: SessionDisk, ears: ModelLoader
+) -> None:
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     for now in speaking(disk, "p04", clip(), BEGIN):
         if now - BEGIN > 5000:
@@ -105,7 +105,7 @@ def test_captions_that_begin_in_the_middle_say_so(disk: SessionDisk, ears: Model
     assert next(iter(captioning.lines.values())).text.startswith("… ")
 
 
-def test_who_is_interrupted_goes_on_below_the_interruption(
+def test_interrupted_speaker_continues_on_new_caption_line(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
@@ -114,33 +114,33 @@ def test_who_is_interrupted_goes_on_below_the_interruption(
     for now, _ in zip_longest(*(speaking(disk, *turn, BEGIN) for turn in turns.items())):
         captioning.process_new_audio(now * 10**6)
     captioning.close()
-    assert [one.participant[:3] for one in captioning.lines.values()] == ["p01", "p02", "p01"]
+    assert [line.participant[:3] for line in captioning.lines.values()] == ["p01", "p02", "p01"]
 
 
-def test_a_trouble_is_told_when_it_lasts(
+def test_transcriber_reports_error_only_when_it_persists(
     tmp_path: Path, ears: ModelLoader, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.recordings.recogniser.service.RETRY", 0)
-    book, told = Notebook(tmp_path / "s1"), []
+    book, reported = Notebook(tmp_path / "s1"), []
     scribe = TranscriptionService(tmp_path, book, ears, lambda: False)
     for turn in range(5):
         if turn == 3:
             SessionDisk(tmp_path, "s1", "s1").open()
         scribe.poll_jobs()
         scribe.transcribe()
-        told.append("No such file" in book.troubles.get("text", ""))
-    assert told == [False, False, False, True, False]
+        reported.append("No such file" in book.troubles.get("text", ""))
+    assert reported == [False, False, False, True, False]
 
 
 def noises() -> Samples:
-    """A hiss, a knock and a beep, with pauses between them."""
+    """Returns a hiss, a knock and a beep, with pauses between them."""
     time, hiss = np.arange(RATE // 2) / RATE, np.random.default_rng(2).normal(0, 2000, RATE // 2)
     knock = (hiss + 6000 * np.sin(2 * np.pi * 180 * time)) * np.exp(-40 * time)
     beep = 3000 * np.sin(2 * np.pi * 440 * time)
-    return np.concatenate([np.r_[silence(1), one] for one in (hiss, knock, beep, [])], dtype="f")
+    return np.concatenate([np.r_[silence(1), part] for part in (hiss, knock, beep, [])], dtype="f")
 
 
-def test_noise_never_reaches_a_model_that_would_invent_text(disk: SessionDisk) -> None:
+def test_noise_is_not_sent_to_speech_model(disk: SessionDisk) -> None:
     model = SimpleNamespace(
         name="inventive",
         recognise=lambda *_: [Syllable("ừ", 99)],
@@ -157,15 +157,15 @@ def test_noise_never_reaches_a_model_that_would_invent_text(disk: SessionDisk) -
     book = Notebook(disk.directory, finished=True)
     catch_up(book, SimpleNamespace(configured_recogniser=lambda: model, unload=lambda: None))
     assert [who for who, _ in book.said] == ["p02"]
-    assert [one.participant[:3] for one in captioning.lines.values()] == ["p02"]
+    assert [line.participant[:3] for line in captioning.lines.values()] == ["p02"]
 
 
 @pytest.mark.parametrize(("cpu_per_second", "most_decodings"), [(0.01, 101), (0.1, 45)])
-def test_an_offline_model_captions_a_long_speech_once_and_at_bounded_cost(
+def test_non_streaming_model_captions_long_speech_at_bounded_cost(
     cpu_per_second: float, most_decodings: int
 ) -> None:
-    """Each sample is its own time. The model mishears what is cut off, and its times jitter."""
-    said = [TimedSyllable("rất" if n % 5 < 2 else f"w{n}", 0.3 + n / 4) for n in range(238)]
+    """Sample values are timestamps; the fake model jitters and garbles cut syllables."""
+    spoken = [TimedSyllable("rất" if n % 5 < 2 else f"w{n}", 0.3 + n / 4) for n in range(238)]
     lengths, random = [], np.random.default_rng(3)
 
     def decode(sound: Samples) -> list[TimedSyllable]:
@@ -176,7 +176,7 @@ def test_an_offline_model_captions_a_long_speech_once_and_at_bounded_cost(
                 text if first <= start < last - 0.2 else "?",
                 max(0, start - first + random.uniform(-0.04, 0.04)),
             )
-            for text, start in said
+            for text, start in spoken
             if first - 0.1 < start < last
         ]
 
@@ -184,17 +184,17 @@ def test_an_offline_model_captions_a_long_speech_once_and_at_bounded_cost(
     for part in np.split(np.arange(60 * RATE, dtype=np.float32) / RATE, 300):
         shown += stream.feed_audio(part)
         assert len(shown) >= 4 * (stream.seconds - 7)
-    assert shown + stream.flush() == [one.text for one in said]
+    assert shown + stream.flush() == [syllable.text for syllable in spoken]
     assert max(lengths) < 9
     assert len(lengths) <= most_decodings
 
 
-def test_steady_noise_is_not_listened_to_and_who_never_pauses_is_cut_without_loss() -> None:
+def test_speech_detection_skips_steady_noise_and_splits_long_speech() -> None:
     noise = np.random.default_rng(1).normal(0, 300, 50 * RATE).astype(np.float32)
     assert detect_speech(noise) == []
     cut = detect_speech(noise * (1.1 + np.sin(np.arange(len(noise)) * 12 / RATE)))
     assert (cut[0][0], cut[-1][1]) == (0, len(noise))
-    assert all(one[1] == other[0] for one, other in pairwise(cut))
+    assert all(span[1] == following[0] for span, following in pairwise(cut))
     assert max(last - first for first, last in cut) <= 18 * RATE
 
 
@@ -202,9 +202,9 @@ def test_steady_noise_is_not_listened_to_and_who_never_pauses_is_cut_without_los
     ("sen", "phrases", "heard"),
     [(0.3, [], "xen"), (0.3, ["Lường Thị Sen"], "sen"), (0.02, ["Lường Thị Sen"], "xen")],
 )
-def test_a_name_of_the_roster_wins_only_in_doubt(
+def test_roster_name_is_preferred_only_when_audio_is_ambiguous(
     sen: float, phrases: list[str], heard: str
 ) -> None:
     frames = np.array([[0, 1, 0, 0, 0], [0, 0, sen, 1 - sen, 0], [0, 0, 0, 0, 1]]) + 1e-9
-    found = beam_search(np.log(frames), ["", "▁thị", "▁s", "▁x", "en"], phrases)
-    assert found == [("thị", 100), (heard, round(100 * (sen if heard == "sen" else 1 - sen)))]
+    syllables = beam_search(np.log(frames), ["", "▁thị", "▁s", "▁x", "en"], phrases)
+    assert syllables == [("thị", 100), (heard, round(100 * (sen if heard == "sen" else 1 - sen)))]

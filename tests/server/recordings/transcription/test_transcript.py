@@ -1,4 +1,4 @@
-"""From sealed sound to who may read it, at the cell and at its committee."""
+"""Transcripts end to end: creation from encrypted audio, correction, delivery and access."""
 
 import asyncio
 import json
@@ -33,12 +33,12 @@ from tests.support.installations import SESSION, Installation, introduce, ok
 from tests.support.waiting import until
 from voting.rules import RuleSet, rules_of_log
 
-# Only one step behind: beside other tests, ten would starve it for minutes.
+# Use niceness 1: beside other tests, 10 would starve the process for minutes.
 CHIBO = "from server import cli; from server.base import priority; priority.NICE = 1; cli.main()"
 
 
 @pytest.mark.needs("strace")
-async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alone(
+async def test_transcriber_process_transcribes_and_connects_only_to_application(
     sitting: Sitting, tmp_path: Path
 ) -> None:
     for person in ("p05", "p04"):
@@ -71,24 +71,26 @@ async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alon
     assert (line["name"], line["item"], words["unread"]) == ("Đảng viên 04", "i1", 1)
     assert SAID in line["text"]
     opened = re.findall(r" (socket|connect|listen)\((.*)", calls.read_text())
-    ours = f'htons({site.port}), sin_addr=inet_addr("127.0.0.1")'
-    assert any(ours in told for _, told in opened)
+    address = f'htons({site.port}), sin_addr=inet_addr("127.0.0.1")'
+    assert any(address in arguments for _, arguments in opened)
     assert [
-        one for one in opened if not re.search(f"{re.escape(ours)}|AF_INET, SOCK_STREAM", one[1])
+        call
+        for call in opened
+        if not re.search(f"{re.escape(address)}|AF_INET, SOCK_STREAM", call[1])
     ] == []
 
 
-async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
+async def test_minute_taker_reads_plays_and_corrects_transcript_during_session(
     sitting: Sitting,
 ) -> None:
     speak(sitting.disk, "p04", clip(), sitting.now_ms)
-    told = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
-    await asyncio.to_thread(sitting.scribe.submit_text, SESSION, told)  # its answer was lost
+    track_text = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
+    await asyncio.to_thread(sitting.scribe.submit_text, SESSION, track_text)  # its answer was lost
     with pytest.raises(
         AppRequestFailed, match="words_changed"
     ):  # a second scribe, which cut elsewhere
         await asyncio.to_thread(
-            sitting.scribe.submit_text, SESSION, told.model_copy(update={"until": (2, 0)})
+            sitting.scribe.submit_text, SESSION, track_text.model_copy(update={"until": (2, 0)})
         )
     draft = ok(await sitting.ask("p03", "heard"))
     (line,) = draft["lines"]
@@ -97,13 +99,13 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
     sound = await sitting.ask("p03", "heard/lines/1/sound")
     assert len(decoded(sound.content)) == 2 * 4 * RATE
 
-    right = {"before": line["text"], "text": "Tôi kiến nghị sửa đường vào bản Huổi Lướt."}
-    ok(await sitting.ask("p03", "heard/lines/1", right, "PUT"))
-    late = await sitting.ask("p01", "words/lines/1", right | {"text": "Khác"}, "PUT")
+    correction = {"before": line["text"], "text": "Tôi kiến nghị sửa đường vào bản Huổi Lướt."}
+    ok(await sitting.ask("p03", "heard/lines/1", correction, "PUT"))
+    late = await sitting.ask("p01", "words/lines/1", correction | {"text": "Khác"}, "PUT")
     assert late.json()["code"] == "words_changed"
     await sitting.says("room", "hủi lướt còn thiếu nước")
     first, second = await sitting.lines()
-    assert (first["mended_by"], first["heard"]) == ("p03", told.utterances[0].text)
+    assert (first["mended_by"], first["heard"]) == ("p03", track_text.utterances[0].text)
     assert (second["text"], second["person"]) == ("Huổi Lướt còn thiếu nước", None)
     assert await sitting.site.events("note-added") == []
 
@@ -111,11 +113,11 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
         assert (await sitting.ask("p04", path)).status_code == 403
     await sitting.close()
     assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
-    looks = await sitting.site.services.database.read(audit_log.list_entries, SESSION)
-    assert {"read", "played"} <= {json.loads(one.body)["act"] for one in looks}
+    accesses = await sitting.site.services.database.read(audit_log.list_entries, SESSION)
+    assert {"read", "played"} <= {json.loads(entry.body)["act"] for entry in accesses}
 
 
-async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_clear(
+async def test_transcript_is_logged_sent_searchable_and_stored_encrypted(
     sitting: Sitting, committee: Installation, tmp_path: Path
 ) -> None:
     site = sitting.site
@@ -139,15 +141,15 @@ async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_cle
         await until(lambda: arrived("nặng."))
         (line,) = ok(await officer.get(f"/api/officer/sessions/{SESSION}/words"))["lines"]
         assert (line["text"], line["mended_by"]) == (right["text"], "p01")
-        asked = "/api/search/speech"
-        (found,) = ok(await officer.post(asked, json={"text": "duong vao"}))["sessions"]
-        assert found["hits"][0]["pieces"] == ["", "Đường vào", " bản bị sạt lở nặng."]
-        assert found["hits"][0]["link"] == f"/ho-so/{SESSION}?luc={line['from_ms']}"
+        search = "/api/search/speech"
+        (session,) = ok(await officer.post(search, json={"text": "duong vao"}))["sessions"]
+        assert session["hits"][0]["pieces"] == ["", "Đường vào", " bản bị sạt lở nặng."]
+        assert session["hits"][0]["link"] == f"/ho-so/{SESSION}?luc={line['from_ms']}"
         await (await committee.officer("administrator")).aclose()
         await committee.services.database.write(followed_by_another)
-        assert ok(await officer.post(asked, json={"text": "duong"}))["sessions"] == []
+        assert ok(await officer.post(search, json={"text": "duong"}))["sessions"] == []
     for person, typed, hits in (("p01", "ĐƯỜNG", 1), ("p01", "dương", 0), ("p04", "đường", 0)):
-        assert len(ok(await sitting.ask(person, asked, {"text": typed}))["sessions"]) == hits
+        assert len(ok(await sitting.ask(person, search, {"text": typed}))["sessions"]) == hits
     (logged,) = await site.events("transcript-made")
     assert logged.event.sha256 == transcript_digest(
         await transcription_storage.try_load_transcript(committee.services, SESSION)
@@ -162,17 +164,19 @@ async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_cle
 
 
 def followed_by_another(conn: Any) -> None:
-    others = [one.id for one in conn.execute(main_store.account.select()) if one.name != "officer"]
+    others = [row.id for row in conn.execute(main_store.account.select()) if row.name != "officer"]
     assignments.assign(conn, assignments.cell_of(conn, SESSION), others, datetime.now(UTC))
 
 
 def holding(folder: Path, text: str) -> list[Path]:
-    return [one for one in folder.rglob("*") if one.is_file() and text.encode() in one.read_bytes()]
+    return [
+        path for path in folder.rglob("*") if path.is_file() and text.encode() in path.read_bytes()
+    ]
 
 
-async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: Sitting) -> None:
+async def test_transcription_requires_prior_notice_and_stops_after_ruling(sitting: Sitting) -> None:
     state, now = sitting.meeting.state, datetime.now(UTC)
-    older = RuleSet.of("older", (one for one in state.rules.entries if one.key != consent.RULE))
+    older = RuleSet.of("older", (rule for rule in state.rules.entries if rule.key != consent.RULE))
     untold = replace(state, rules=rules_of_log(older.to_data()))
     assert not await consent.transcription_allowed(sitting.site.services, untold, now)
 
@@ -202,7 +206,7 @@ async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: 
         await sitting.says("p04", "câu này không được giữ")
 
 
-async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: Sitting) -> None:
+async def test_captions_and_missed_speech_are_limited_to_present_members(sitting: Sitting) -> None:
     await sitting.says("p01", "câu đã nghe")
     assert not (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
     async with sitting.captions("p05") as socket:
@@ -221,28 +225,30 @@ async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: 
     await sitting.says("p04", "câu bị lỡ")
     await sitting.site.hold(sitting.meeting.connect("p05").check_in("p06"))
     await sitting.says("p04", "câu sau đó")
-    assert [one["text"] for one in ok(await sitting.ask("p05", "missed"))["lines"]] == ["Câu bị lỡ"]
+    assert [line["text"] for line in ok(await sitting.ask("p05", "missed"))["lines"]] == [
+        "Câu bị lỡ"
+    ]
     for person in ("p02", "p06"):
         assert ok(await sitting.ask(person, "missed")) == {"dropped": False, "lines": []}
 
     async def missed(person: str, since: int) -> list[str]:
-        told = await sitting.ask(person, f"missed?down={since}-{sitting.now_ms}")
-        return [one["text"] for one in ok(told)["lines"]]
+        response = await sitting.ask(person, f"missed?down={since}-{sitting.now_ms}")
+        return [line["text"] for line in ok(response)["lines"]]
 
     assert await missed("p02", sitting.now_ms - 2000) == ["Câu sau đó"]  # too short for the log
     assert await missed("p06", 0) == ["Câu đã nghe", "Câu sau đó"]
     assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
 
 
-async def test_administrator_reader_and_secretary_learn_that_the_scribe_is_away_or_fails(
+async def test_absent_or_failing_transcriber_raises_alarm_and_informs_users(
     sitting: Sitting,
 ) -> None:
-    senses = ProbeState()
+    probes = ProbeState()
 
     async def alarms(minutes: int = 0) -> list[tuple[str, bool]]:
         now = sitting.site.services.clock() + timedelta(minutes=minutes)
-        found = evaluate_alarms(await check_health(sitting.site.services, senses, now), now)
-        return [(one.code, one.urgent) for one in found if "scribe" in one.code]
+        raised = evaluate_alarms(await check_health(sitting.site.services, probes, now), now)
+        return [(alarm.code, alarm.urgent) for alarm in raised if "scribe" in alarm.code]
 
     assert await alarms() == []  # it may be starting
     async with sitting.captions("p05") as socket:

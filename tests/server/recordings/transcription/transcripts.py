@@ -7,10 +7,10 @@ from server.recordings.transcription.transcript import display_lines
 ROSTER = ["Lường Thị Sen", "Vi Thị Duyên", "Lò Văn Hoà"]
 
 
-def transcript(*said: str) -> Transcript:
+def transcript(*texts: str) -> Transcript:
     same = {"track": "t", "person": "p01", "name": ROSTER[0], "item": None, "sure": [], "to_ms": 9}
-    made = [Utterance(id=n, from_ms=n, text=text, **same) for n, text in enumerate(said)]
-    return Transcript(roster=ROSTER, utterances=made)
+    lines = [Utterance(id=n, from_ms=n, text=text, **same) for n, text in enumerate(texts)]
+    return Transcript(roster=ROSTER, utterances=lines)
 
 
 def mend(text: Transcript, number: int, written: str) -> Transcript:
@@ -23,4 +23,4 @@ SPOKEN = (
     "việc làm đường giao đồng chí sen phụ trách còn việc thu quỹ giao đồng chí duyên phụ trách",
 )
 TEXT = transcript(*SPOKEN)
-SAID = {one.id: one for one in display_lines(TEXT, TEXT.utterances)}
+SAID = {line.id: line for line in display_lines(TEXT, TEXT.utterances)}
