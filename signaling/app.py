@@ -173,7 +173,11 @@ async def metrics(request: Request) -> Response:
     for name, text, value in (
         ("chibo_media_rooms", "Rooms that exist", len(engine.rooms)),
         ("chibo_media_participants", "Participants in all rooms", len(connections)),
-        ("chibo_media_tracks", "Tracks published now", sum(len(c.tracks) for c in connections)),
+        (
+            "chibo_media_tracks",
+            "Tracks published now",
+            sum(len(c.published.tracks) for c in connections),
+        ),
         (
             "chibo_media_sent_bytes",
             "Bytes of media sent to the present participants",

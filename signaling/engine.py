@@ -317,12 +317,12 @@ class Engine:
                 runtime.execute(runtime.state.add_track(participant.sid, request))
         if parameters.offer is not None:
             try:
-                connection.on_offer(parameters.offer)
+                connection.negotiator.on_offer(parameters.offer)
             except MalformedMessage:
                 runtime.remove(connection, DisconnectReason.JOIN_FAILURE, LeaveRequest.DISCONNECT)
                 return None
         if connection.subscriber_primary:
-            connection.offer_now()
+            connection.negotiator.offer_now()
         return connection
 
     def _join_response(self, runtime: RoomRuntime, connection: Connection) -> SignalResponse:
@@ -390,7 +390,7 @@ class Engine:
         self.refresh_token(connection)
         runtime.forget_announced(connection)
         if not connection.single:
-            connection.offer_now(restart=True)
+            connection.negotiator.offer_now(restart=True)
         return connection
 
     def refresh_token(self, connection: Connection) -> None:

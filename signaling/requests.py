@@ -29,12 +29,12 @@ def dispatch(connection: Connection, data: bytes, now_ms: int) -> bool:
     state, sid = room.state, connection.sid
     match request.WhichOneof("message"):
         case "offer":
-            connection.on_offer(request.offer)
+            connection.negotiator.on_offer(request.offer)
         case "answer":
-            connection.on_answer(request.answer)
+            connection.negotiator.on_answer(request.answer)
         case "add_track":
             room.execute(state.add_track(sid, request.add_track))
-            connection.claim_sections()
+            connection.published.claim_sections()
         case "mute":
             room.execute(state.mute(sid, request.mute.sid, request.mute.muted))
         case "trickle":

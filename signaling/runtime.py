@@ -108,10 +108,10 @@ class RoomRuntime:
                 case Unsubscribe():
                     connection.unsubscribe(effect.track_sid)
                 case StopTrack():
-                    connection.stop_track(effect.track_sid)
+                    connection.published.stop_track(effect.track_sid)
                     self._dynacast.forget(effect.track_sid)
                 case SetMuted():
-                    track = connection.tracks.get(effect.track_sid)
+                    track = connection.published.tracks.get(effect.track_sid)
                     if track is not None:
                         track.set_muted(effect.muted, self.clock())
                 case Deliver():
@@ -205,7 +205,9 @@ class RoomRuntime:
         infos = [SpeakerInfo(sid=s.sid, level=s.level, active=s.active) for s in speakers]
         message = SignalResponse(speakers_changed=SpeakersChanged(speakers=infos))
         talking = (self.connections.get(speaker.sid) for speaker in self.speakers.current())
-        tracks = frozenset(sid for connection in talking if connection for sid in connection.tracks)
+        tracks = frozenset(
+            sid for connection in talking if connection for sid in connection.published.tracks
+        )
         async for connection in self._in_turn(list(self.connections.values())):
             connection.send(message)
             connection.downlink.speaking(tracks)
@@ -217,7 +219,7 @@ class RoomRuntime:
     def _announce_wanted(self, now: float) -> None:
         """Tells publishers which layers somebody takes; fewer only after a while (dynacast)."""
         for publisher in self.connections.values():
-            for track_sid, track in publisher.tracks.items():
+            for track_sid, track in publisher.published.tracks.items():
                 if track.kind != "video":
                     continue
                 requested = (
@@ -232,7 +234,7 @@ class RoomRuntime:
 
     def forget_announced(self, connection: Connection) -> None:
         """Makes dynacast announce again: a resumed client may have missed the last message."""
-        for track_sid in connection.tracks:
+        for track_sid in connection.published.tracks:
             self._dynacast.forget(track_sid)
 
     def _announce_connections(self, now: float) -> None:
