@@ -495,7 +495,7 @@ class TrackRecorder:
         return (until - self._open.first.ticks) * 1_000_000_000 >= SEGMENT_NS * self._rate
 
     def _ahead_ns(self, unit: Unit) -> int | None:
-        """How far `unit` is ahead of the open segment's last unit."""
+        """Returns the nanoseconds of media time between the open segment's end and `unit`."""
         if self._open is None:
             return None
         return (unit.ticks - self._open.last.ticks) * 1_000_000_000 // self._rate

@@ -41,7 +41,7 @@ def resend_delays(flight: bytes) -> tuple[float, ...]:
 
 
 def finishes(flight: bytes) -> bool:
-    """Whether it is the sender's last flight, which begins with its certificate or new cipher."""
+    """Returns whether a DTLS flight is its sender's last, judged by its first record."""
     if flight[0] == CHANGE_CIPHER:
         return True
     kind = flight[RECORD_HEADER : RECORD_HEADER + 1]

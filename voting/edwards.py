@@ -19,7 +19,7 @@ def check(point: str) -> bool:
 
 
 def product(terms: Sequence[tuple[str, int]]) -> str:
-    """The product of points of the subgroup, each to a power that is below the group's order."""
+    """Returns the product of subgroup points, each raised to an exponent below the order."""
     powers = [_power(_raw(point), exponent) for point, exponent in terms] or [_IDENTITY]
     return reduce(bindings.crypto_core_ed25519_add, powers)[::-1].hex()
 

@@ -26,7 +26,7 @@ def die_with_parent(parent: int) -> Callable[[], None]:
 
 
 def background_child() -> Callable[[], None]:
-    """The `preexec_fn` of a job's child: low priority, its own process group, dies with us."""
+    """Returns a `preexec_fn` that gives a child low priority and ends it with its parent."""
     follow_parent = die_with_parent(os.getpid())
 
     def set_up() -> None:

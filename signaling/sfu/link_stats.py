@@ -132,7 +132,7 @@ class LinkStats:
         return self._least
 
     def queue(self) -> float:
-        """The queueing delay in seconds.
+        """Returns the link's queueing delay in seconds.
 
         It uses the smallest delay of the recent window, so that jitter does not count as a queue.
         """
@@ -165,7 +165,7 @@ class LinkStats:
         return octets * 8 / span if span > 0.05 else None
 
     def _recent(self) -> list[_Batch]:
-        """The batches of the last QUEUE_WINDOW seconds, the newest first."""
+        """Returns the feedback batches of the last QUEUE_WINDOW seconds, newest first."""
         recent: list[_Batch] = []
         for batch in reversed(self._batches):
             if recent and batch.at < recent[0].at - QUEUE_WINDOW:
@@ -174,7 +174,7 @@ class LinkStats:
         return recent
 
     def loss(self) -> float | None:
-        """The fraction lost lately; None if too few packets were sent to tell."""
+        """Returns the fraction of packets lost recently; None if too few were sent to tell."""
         if self._packets < MIN_PACKETS:
             return None
         return max(0.0, self._lost / self._packets)

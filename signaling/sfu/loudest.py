@@ -64,7 +64,7 @@ class Voice:
         return self.speaks(now) and now - self.began < TRIAL + PAUSE
 
     def needed_from(self, now: float) -> float:
-        """The time of the oldest packet to send if this voice is selected now."""
+        """Returns the time of the oldest packet to send if this voice is selected now."""
         if self.background and self.speaks(now):
             return max(self.began, now - PAUSE) - LEAD_IN  # since the last speaker stopped
         return (self.began if self.begins(now) else now) - LEAD_IN

@@ -39,7 +39,7 @@ class PollScheduler:
         self._least = LONGEST if many_rooms else lagging
 
     def next_delay(self, took: float, now: float) -> float:
-        """Seconds until the next poll, after one that ended `took` seconds after it was due."""
+        """Returns the seconds until the next poll; the last one ended `took` seconds late."""
         self._slowest = max(took, self._slowest * 0.5 ** ((now - self._at) / HALF_LIFE))
         self._at = now
         return max(self._least, MAX_LATENCY - self._slowest)

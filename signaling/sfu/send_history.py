@@ -68,7 +68,7 @@ class SendHistory:
             self.sizes[index] |= REPEATED
 
     def octets_since(self, number: int) -> int:
-        """Bytes sent from extended `number` on, as far as remembered."""
+        """Returns the bytes sent since packet `number`, as far back as the history goes."""
         following = self.counter[0]
         sizes = self.sizes
         return sum(

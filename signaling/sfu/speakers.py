@@ -53,7 +53,7 @@ class Speakers:
         return [Speaker(sid, m.level, True) for sid, m in self._meters.items() if m.active]
 
     def changes(self, now: float) -> list[Speaker]:
-        """Speakers whose state or level changed since the last window."""
+        """Returns the speakers whose state or level has changed since the last window."""
         if now < self._next:
             return []
         self._next = now + WINDOW

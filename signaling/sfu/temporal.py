@@ -50,7 +50,7 @@ class Temporal:
         self._now = self.wanted
 
     def passes(self, descriptor: Vp8Descriptor, octets: int, now: float) -> bool:
-        """Whether this packet is to be sent."""
+        """Returns whether this VP8 packet belongs to a temporal layer that is forwarded."""
         tid_byte = descriptor.tid_byte
         if tid_byte is None:
             return True

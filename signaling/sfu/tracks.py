@@ -104,7 +104,7 @@ class Layer:
         return (state.highest, state.timestamp) if state.started else None
 
     def steady_rate(self, now: float) -> float:
-        """The smoothed bitrate; the result does not depend on how often it is called."""
+        """Returns the smoothed bitrate, which does not depend on how often this is called."""
         since = now - self._rate_at
         if since >= RATE_INTERVAL:
             self._rate_at = now
@@ -301,7 +301,7 @@ class Layer:
         self._update_intercept()
 
     def standby(self, sink: Sink) -> None:
-        """Like `attach`, but requests no keyframe: the sink enters only if one arrives."""
+        """Adds a subscriber at the next keyframe, without requesting one."""
         self._standby_sinks.append(sink)
         self._update_intercept()
 

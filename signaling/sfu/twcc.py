@@ -61,7 +61,7 @@ def decode(body: bytes) -> Feedback | None:
 
 
 def _symbols(chunk: int, left: int) -> list[int]:
-    """The packet statuses of one chunk, at most `left` of them."""
+    """Decodes one feedback chunk into at most `left` packet statuses."""
     if not chunk & 0x8000:
         return [chunk >> 13] * min(chunk & 0x1FFF, left)
     if chunk & 0x4000:

@@ -14,7 +14,7 @@ Random = Callable[[int], bytes]  # that many random bytes, as `os.urandom` gives
 
 
 def product(*terms: tuple[str, int]) -> str:
-    """The product of points, each to its power."""
+    """Returns the product of group elements, each raised to its exponent."""
     return edwards.product([(point, exponent % Q) for point, exponent in terms])
 
 
