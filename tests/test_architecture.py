@@ -49,13 +49,13 @@ def nodes(path: Path) -> list[ast.AST]:
 
 @cache
 def imports(path: Path) -> set[str]:
-    found = set()
+    imported = set()
     for node in nodes(path):
         if isinstance(node, ast.Import):
-            found |= {alias.name for alias in node.names}
+            imported |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom) and node.module and node.level == 0:
-            found.add(node.module)
-    return found
+            imported.add(node.module)
+    return imported
 
 
 def inside(name: str, *packages: str) -> bool:
@@ -81,7 +81,7 @@ def test_packages_import_only_downwards(package: str) -> None:
 
 
 @pytest.mark.parametrize("library", CONFINED)
-def test_third_parties_stay_where_they_are_confined(library: str) -> None:
+def test_third_party_libraries_are_imported_only_where_allowed(library: str) -> None:
     wrong = [
         f"{name} imports {imported}"
         for name, path in modules()
@@ -112,8 +112,8 @@ def test_untyped_rows_do_not_leave_the_store() -> None:
     assert not wrong, "\n".join(wrong)
 
 
-def test_private_names_of_the_media_libraries_stay_in_one_module() -> None:
-    """`signaling.dtls`, which has a contract test. `_recv` and `_send` it offers, not uses."""
+def test_only_dtls_module_uses_private_media_library_names() -> None:
+    """`signaling.dtls` has a contract test. It provides `_recv` and `_send` itself."""
     private = {name for names in CONTRACT.values() for name in names if name.startswith("_")}
     private -= {"_recv", "_send"}
     wrong = []
@@ -136,8 +136,8 @@ def test_private_names_of_the_media_libraries_stay_in_one_module() -> None:
     assert not wrong, "\n".join(wrong)
 
 
-def test_the_worker_starts_without_the_application() -> None:
-    """What a killed process imports is time during which nobody does its work."""
+def test_worker_does_not_import_web_application() -> None:
+    """Every import delays the restart of a killed worker."""
     listing = "import sys, server.worker; print(*sys.modules)"
     loaded = subprocess.run(
         [sys.executable, "-c", listing], cwd=ROOT, check=True, capture_output=True, text=True

@@ -72,20 +72,22 @@ def test_processes_are_started_only_where_listed() -> None:
     assert matching(STARTS_A_PROCESS) == START_PROCESSES
 
 
-def test_only_children_unpickle() -> None:
+def test_only_signature_subprocesses_unpickle() -> None:
     children = names("server.documents.signatures", "subprocess_main token_subprocess")
     assert matching(r"pickle\.(load|Unpickler)|from pickle") == children
 
 
 def test_the_server_calls_no_function_of_a_confined_decoder() -> None:
-    taken = set()
+    used_names = set()
     for name in sources().keys() - IN_THE_RUNNER:
         text = sources()[name]
         for module, listed in re.findall(r"^ *from (\S+) import (\([^)]*|[^#\n]*)", text, re.M):
             for imported, alias in re.findall(r"(\w+)(?: as (\w+))?", listed):
                 if module in IN_THE_RUNNER:
-                    taken.add((name, imported))
+                    used_names.add((name, imported))
                 elif f"{module}.{imported}" in IN_THE_RUNNER:
                     used = re.findall(rf"\b{alias or imported}\.(\w+)", text)
-                    taken |= {(name, attribute) for attribute in used}
-    assert not {(name, what) for name, what in taken if not what.isupper() and what not in SHARED}
+                    used_names |= {(name, attribute) for attribute in used}
+    assert not {
+        (name, what) for name, what in used_names if not what.isupper() and what not in SHARED
+    }

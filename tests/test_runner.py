@@ -32,30 +32,30 @@ def run_tests(folder: Path, *arguments: str, **env: str) -> subprocess.Completed
 
 
 @pytest.mark.parametrize(("folders", "code"), [(["e2e"], 0), (["e2e", "voting"], 1)])
-def test_only_what_depends_on_real_time_is_forgiven_and_all_is_named(
+def test_only_real_time_tests_are_retried_and_failures_listed(
     tmp_path: Path, folders: list[str], code: int
 ) -> None:
     for folder in folders:
         (tmp_path / folder).mkdir()
         (tmp_path / folder / f"test_{folder}.py").write_text(ONCE)
-    done = run_tests(tmp_path)
-    assert done.returncode == code, done.stdout
+    process = run_tests(tmp_path)
+    assert process.returncode == code, process.stdout
     assert (tmp_path / "build/failed").read_text().splitlines() == [
         "FLAKY (passed alone)  e2e/test_e2e.py::test_it: AssertionError: the cause",
         "FAILED  voting/test_voting.py::test_it: AssertionError: the cause",
     ][: len(folders)]
 
 
-def test_each_path_names_tests_that_are_there() -> None:
+def test_each_real_time_pattern_matches_existing_tests() -> None:
     assert [pattern for pattern in REAL_TIME_PATHS if not any(TESTS.glob(pattern))] == []
 
 
 @pytest.mark.parametrize(("ci", "code"), [("", 0), ("true", 1)])
-def test_a_skipped_test_fails_only_in_ci(tmp_path: Path, ci: str, code: int) -> None:
+def test_skipped_test_fails_only_in_ci(tmp_path: Path, ci: str, code: int) -> None:
     (tmp_path / "test_it.py").write_text("import pytest\ndef test_it(): pytest.skip('no disk')")
-    done = run_tests(tmp_path, "-rs", CI=ci)
-    assert done.returncode == code, done.stdout
-    assert "no disk" in done.stdout
+    process = run_tests(tmp_path, "-rs", CI=ci)
+    assert process.returncode == code, process.stdout
+    assert "no disk" in process.stdout
 
 
 PROGRAMS = """
@@ -75,12 +75,12 @@ def test_marked(): subprocess.run(["program"], check=True)
         ("programs", ("1 passed, 2 deselected",)),
     ],
 )
-def test_only_a_marked_test_can_use_an_outside_program(
+def test_only_marked_test_can_run_external_program(
     tmp_path: Path, part: str, expected: tuple[str, ...]
 ) -> None:
     (tmp_path / "test_it.py").write_text(PROGRAMS)
     (tmp_path / "program").write_text("#!/bin/sh\n")
     (tmp_path / "program").chmod(0o755)
     path = f"{tmp_path}:{os.environ['PATH']}"
-    done = run_tests(tmp_path, "-p", "tests.parts", "--part", part, PATH=path)
-    assert all(text in done.stdout for text in expected), done.stdout
+    process = run_tests(tmp_path, "-p", "tests.parts", "--part", part, PATH=path)
+    assert all(text in process.stdout for text in expected), process.stdout

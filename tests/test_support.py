@@ -10,7 +10,10 @@ IMPORT = re.compile(r"^ *((?:from [\w.]+ )?import (?:\([^)]*\)|[\w., ]+))(?:#.*)
 
 
 def imported_names(source: str) -> list[str]:
-    """Dotted names. Only the import statements are parsed: whole files would take seconds."""
+    """Returns the dotted names imported by statements that mention "test".
+
+    Only those statements are parsed: whole files would take seconds.
+    """
     return [
         f"{node.module}.{alias.name}" if isinstance(node, ast.ImportFrom) else alias.name
         for statement in IMPORT.findall(source)

@@ -20,7 +20,7 @@ WHOLE_PARTS = re.compile(
 )
 
 
-def test_each_row_is_unique_and_names_something_that_exists() -> None:
+def test_tier_rows_are_unique_and_name_existing_tests() -> None:
     assert sum(len(section["tests"]) for section in TABLE.values()) == len(SECTION_OF_ROW)
     for row in SECTION_OF_ROW:
         path, _, test = row.partition("[")[0].partition("::")
@@ -42,7 +42,7 @@ def test_slices_are_numbered_from_one() -> None:
         ("ab/b.py::test", ""),
     ],
 )
-def test_the_most_specific_row_applies(
+def test_most_specific_tier_row_applies(
     monkeypatch: pytest.MonkeyPatch, name: str, row: str
 ) -> None:
     rows = ("a", "a/b.py", "a/b.py::test", "a/b.py::test[2]")
@@ -65,7 +65,7 @@ def test_plain_pytest_collects_every_file_and_uses_every_part_and_row(tmp_path: 
 
 
 @pytest.mark.needs("make")
-def test_each_part_is_run_whole_by_exactly_one_target(tmp_path: Path) -> None:
+def test_each_suite_part_has_exactly_one_make_target(tmp_path: Path) -> None:
     for path in ROOT.iterdir():
         if path.name != "build":  # even a dry run deletes build/failed
             (tmp_path / path.name).symlink_to(path)

@@ -31,7 +31,7 @@ def stack(tmp_path: Path) -> Iterator[Stack]:
 
 
 def decodable_tracks(export: Path) -> dict[str, set[str]]:
-    """By kind of media, the tracks of the recording from which a frame can be decoded."""
+    """Returns the ids of the exported tracks that have a decodable frame, by media kind."""
     tracks: dict[str, set[str]] = {"audio": set(), "video": set()}
     with zipfile.ZipFile(export) as archive:
         for name in archive.namelist():
@@ -43,7 +43,7 @@ def decodable_tracks(export: Path) -> dict[str, set[str]]:
 
 
 @pytest.mark.timeout(600)
-async def test_a_session_is_held_recorded_reported_and_acknowledged(
+async def test_session_is_held_recorded_reported_and_acknowledged(
     stack: Stack, tmp_path: Path
 ) -> None:
     async with gathered(stack, tmp_path, Random(1)) as meeting:

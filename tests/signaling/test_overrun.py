@@ -125,7 +125,7 @@ def test_layer_switch_keeps_frame_order_when_read_late(client) -> None:
 
 
 @pytest.mark.usefixtures("media_path")
-def test_a_port_that_runs_over_asks_for_no_repeat_and_seldom_for_a_keyframe() -> None:
+def test_overrun_suppresses_nacks_and_slows_keyframe_requests() -> None:
     sent = []
     track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, sent.append)
     uplink.configure([Source("0", track, 96, None, [7])], {})

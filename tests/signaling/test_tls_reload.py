@@ -21,23 +21,23 @@ KEYS = {
 def pair(serial: int, kind: str) -> tuple[bytes, bytes]:
     key, now = KEYS[kind](), datetime.now(UTC)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
-    made = x509.CertificateBuilder(name, name, key.public_key(), serial)
-    made = made.not_valid_before(now).not_valid_after(now + timedelta(days=1))
+    builder = x509.CertificateBuilder(name, name, key.public_key(), serial)
+    builder = builder.not_valid_before(now).not_valid_after(now + timedelta(days=1))
     pem = serialization.Encoding.PEM
     private = key.private_bytes(
         pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
-    return made.sign(key, hashes.SHA256()).public_bytes(pem), private
+    return builder.sign(key, hashes.SHA256()).public_bytes(pem), private
 
 
 @pytest.mark.parametrize(("old", "new"), [("ec", "ec"), ("ec", "rsa"), ("rsa", "ec")])
-async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
+async def test_renewed_certificate_is_served_once_its_key_matches(
     tmp_path: Path, old: str, new: str
 ) -> None:
     cert, key = tmp_path / "cert.pem", tmp_path / "key.pem"
 
     def write(file: Path, data: bytes) -> None:
-        """Later than before, however coarse the clock of the file system."""
+        """Writes the file and advances its mtime, however coarse the file system's clock."""
         before = file.stat().st_mtime_ns if file.exists() else 0
         file.write_bytes(data)
         later = max(file.stat().st_mtime_ns, before + 1_000_000_000)
@@ -51,7 +51,7 @@ async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
     server = await asyncio.start_server(lambda _r, w: w.close(), "127.0.0.1", 0, ssl=served)
     port = server.sockets[0].getsockname()[1]
 
-    async def seen() -> int:
+    async def served_serial() -> int:
         trusting = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         trusting.check_hostname, trusting.verify_mode = False, ssl.CERT_NONE
         _, writer = await asyncio.open_connection("127.0.0.1", port, ssl=trusting)
@@ -62,8 +62,8 @@ async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
     new_cert, new_key = pair(2, new)
     write(cert, new_cert)
     certificate.refresh()
-    assert await seen() == 1
+    assert await served_serial() == 1
     write(key, new_key)
     certificate.refresh()
-    assert await seen() == 2
+    assert await served_serial() == 2
     server.close()

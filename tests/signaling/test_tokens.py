@@ -24,7 +24,7 @@ def make(secret: str = SECRET, algorithm: str = "HS256", **changes: Any) -> str:
     return jwt.encode(claims, secret if algorithm != "none" else None, algorithm=algorithm)
 
 
-def test_a_good_token_gives_identity_room_and_permissions() -> None:
+def test_valid_token_gives_identity_room_and_permissions() -> None:
     grants = tokens.verify(make(), KEYS, NOW)
     assert (grants.identity, grants.room) == ("lan", "r")
     assert grants.allows("roomJoin", "r")
@@ -56,7 +56,7 @@ def test_a_good_token_gives_identity_room_and_permissions() -> None:
         make(attributes=[1]),
     ],
 )
-def test_anything_wrong_with_a_token_gets_nothing(token: str) -> None:
+def test_invalid_token_is_denied_with_401(token: str) -> None:
     with pytest.raises(Denied) as caught:
         tokens.verify(token, KEYS, NOW)
     assert caught.value.status == 401
@@ -79,12 +79,12 @@ def test_limited_grants_become_limited_permissions() -> None:
     assert not permission.can_publish_data
 
 
-def test_without_the_right_to_publish_there_is_none_to_send_data() -> None:
+def test_token_without_publish_right_cannot_send_data() -> None:
     video = {"roomJoin": True, "room": "r", "canPublish": False}
     assert not tokens.verify(make(video=video), KEYS, NOW).permission.can_publish_data
 
 
-def test_a_refreshed_token_carries_the_changed_rights() -> None:
+def test_refreshed_token_carries_changed_permissions() -> None:
     grants = tokens.verify(make(), KEYS, NOW)
     less = grants.with_permission(ParticipantPermission(can_subscribe=True))
     later = NOW + 300

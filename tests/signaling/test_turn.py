@@ -12,7 +12,7 @@ SECRET = "a-secret-for-tests-of-32-bytes-or-more"
 URLS = ("turn:relay.example:3478?transport=udp", "turns:relay.example:443?transport=tcp")
 
 
-def test_the_name_says_until_when_and_for_whom_and_the_password_proves_it() -> None:
+def test_turn_credential_is_hmac_of_expiry_and_identity() -> None:
     (server,) = turn.servers(URLS, "shared", "lan", 1000.7)
     assert list(server.urls) == list(URLS)
     assert server.username == f"{1000 + turn.LIFETIME}:lan"
@@ -20,11 +20,11 @@ def test_the_name_says_until_when_and_for_whom_and_the_password_proves_it() -> N
     assert base64.b64decode(server.credential) == digest
 
 
-def test_without_turn_servers_clients_are_told_of_none() -> None:
+def test_server_list_is_empty_without_turn_urls() -> None:
     assert turn.servers((), "", "lan", 0) == []
 
 
-def test_urls_and_secret_go_together_and_urls_are_turn_urls() -> None:
+def test_turn_config_requires_secret_and_turn_scheme() -> None:
     env = {"LIVEKIT_API_KEY": "k", "LIVEKIT_API_SECRET": SECRET}
     config = MediaConfig.from_env(
         env | {"CHIBO_MEDIA_TURN_URLS": ", ".join(URLS), "CHIBO_MEDIA_TURN_SECRET": "shared-secret"}

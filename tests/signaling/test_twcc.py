@@ -14,7 +14,7 @@ from signaling.wire import rtp
 
 
 def read(body: bytes) -> dict[int, float | None]:
-    """Sequence number to arrival time, None if not received."""
+    """Decodes feedback into arrival times by sequence number; None marks a lost packet."""
     feedback = decode(body)
     assert feedback is not None
     assert len(body) % 4 == 0
@@ -42,7 +42,7 @@ def test_every_arrival_and_every_loss_is_reported(start: int, seed: int) -> None
             assert at is None
 
 
-def test_a_burst_is_split_into_packets_that_fit() -> None:
+def test_feedback_for_burst_is_split_into_small_packets() -> None:
     arrivals = Arrivals()
     for seq in range(1000):
         arrivals.add(seq, 1.0 + seq / 1000)
@@ -53,7 +53,9 @@ def test_a_burst_is_split_into_packets_that_fit() -> None:
 
 
 @given(st.lists(st.tuples(st.integers(0, 65535), st.floats(0, 1000)), max_size=80))
-def test_any_numbers_are_survived(items: list[tuple[int, float]]) -> None:
+def test_arbitrary_sequence_numbers_give_feedback_of_bounded_size(
+    items: list[tuple[int, float]],
+) -> None:
     arrivals = Arrivals()
     for seq, now in items:
         arrivals.add(seq, now)
@@ -61,7 +63,7 @@ def test_any_numbers_are_survived(items: list[tuple[int, float]]) -> None:
         assert len(body) < 1300
 
 
-def test_every_kind_of_chunk_is_read() -> None:
+def test_every_feedback_chunk_type_is_decoded() -> None:
     """Written by hand from the draft: a run of 2, one-bit statuses, two-bit statuses."""
     head = struct.pack("!HHI", 65534, 2 + 14 + 3, 100 << 8 | 7)
     one_bit = 0x8000 | 0b10_0000_0000_0001
@@ -77,19 +79,19 @@ def test_every_kind_of_chunk_is_read() -> None:
 
 
 @given(st.binary(max_size=200))
-def test_any_bytes_are_survived(body: bytes) -> None:
+def test_decoding_arbitrary_bytes_never_raises(body: bytes) -> None:
     feedback = decode(body)
     assert feedback is None or 0 < len(feedback.arrivals) <= MAX_STATUSES
 
 
-def test_a_few_bytes_cannot_claim_many_packets() -> None:
+def test_short_feedback_claiming_many_packets_is_refused() -> None:
     runs = struct.pack("!HHHH", *[0x1FFF] * 4)
     assert decode(struct.pack("!HHI", 0, 65535, 0) + runs) is None
     assert decode(struct.pack("!HHI", 0, 4000, 0) + struct.pack("!H", 1 << 13 | 0x1FFF)) is None
 
 
 @given(st.integers(0, 1000), st.integers(8, 400))
-def test_a_feedback_cut_short_is_refused(seed: int, cut: int) -> None:
+def test_truncated_feedback_is_refused(seed: int, cut: int) -> None:
     chance, arrivals = random.Random(seed), Arrivals()
     for seq in range(300):
         if chance.random() > 0.1:
@@ -98,12 +100,10 @@ def test_a_feedback_cut_short_is_refused(seed: int, cut: int) -> None:
     assert cut >= len(body) or decode(body[:cut]) is None
 
 
-def test_arrivals_in_native_code_are_reported_as_those_in_python(
-    native_library, setting_kept
-) -> None:
-    chance, singly, said = random.Random(3), Arrivals(), []
+def test_native_and_python_arrival_feedback_agree(native_library, setting_kept) -> None:
+    chance, python_arrivals, sent = random.Random(3), Arrivals(), []
     client = NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
-    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, said.append, client)
+    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, sent.append, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {rtp.TRANSPORT_CC: 3})
     seq, number, now = 0, 60_000, 50.0
@@ -113,9 +113,11 @@ def test_arrivals_in_native_code_are_reported_as_those_in_python(
             now += chance.choices((0.004, 0.1, -0.002), (100, 1, 1))[0]
             extensions = {3: (number & 0xFFFF).to_bytes(2)}
             client.ingest(rtp.build(rtp.Packet(96, 0, seq, seq, 7, extensions, b"x")), now)
-            singly.add(number & 0xFFFF, now)
-        said.clear()
+            python_arrivals.add(number & 0xFFFF, now)
+        sent.clear()
         uplink.tick(now := now + 0.2, 0.05)
-        told = [data[12:] for data in said if data[1] == 205]
-        assert [decode(body) for body in told] == [decode(body) for body in singly.feedback()]
+        native_feedback = [data[12:] for data in sent if data[1] == 205]
+        assert [decode(body) for body in native_feedback] == [
+            decode(body) for body in python_arrivals.feedback()
+        ]
     assert number > 0xFFFF

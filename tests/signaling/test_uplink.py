@@ -1,4 +1,4 @@
-"""Which layer a packet belongs to, what is asked of the sender, and what is ignored."""
+"""The uplink: assigning packets to layers, feedback to the sender, and ignored packets."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ class Rig:
         self.uplink.on_rtp(rtp.build(packet), now)
 
     def items(self) -> list[rtcp.Item]:
-        found = [item for data in self.sent for item in rtcp.parse(data)]
+        parsed = [item for data in self.sent for item in rtcp.parse(data)]
         self.sent.clear()
-        return found
+        return parsed
 
 
 def test_simulcast_layers_are_learned_from_mid_and_rid() -> None:
@@ -44,7 +44,7 @@ def test_simulcast_layers_are_learned_from_mid_and_rid() -> None:
     assert rig.track.layers[1].missing.highest == 2 + 65536
 
 
-def test_a_repair_stream_fills_a_gap_of_its_layer() -> None:
+def test_repair_stream_fills_gap_in_its_layer() -> None:
     rig = Rig(["q", "h"])
     rig.send(10, 4, mid=b"3", rid=b"h")
     rig.send(10, 6)
@@ -55,7 +55,7 @@ def test_a_repair_stream_fills_a_gap_of_its_layer() -> None:
     assert not [item for item in rig.items() if isinstance(item, rtcp.Nack)]
 
 
-def test_a_repair_stream_without_rrid_is_not_taken_for_a_layer() -> None:
+def test_repair_stream_without_rrid_does_not_become_layer() -> None:
     rig = Rig([""])
     rig.send(10, 4, mid=b"3")
     rig.send(20, 900, pt=97, mid=b"3")
@@ -74,13 +74,13 @@ def test_packets_of_unknown_sections_payload_types_or_ids_are_ignored() -> None:
     assert len(rig.uplink._by_ssrc) <= MAX_SSRCS
 
 
-def test_streams_announced_in_the_description_need_no_header_extension() -> None:
+def test_streams_announced_in_sdp_need_no_header_extension() -> None:
     rig = Rig([""], ssrcs=[10, 20])
     rig.send(10, 1)
     assert rig.track.layers[0].last_packet == 1.0
 
 
-def test_a_closed_track_takes_nothing_however_long_its_sender_goes_on() -> None:
+def test_closed_track_ignores_further_packets() -> None:
     rig = Rig([""], ssrcs=[10])
     rig.send(10, 1)
     rig.track.close()
@@ -88,7 +88,7 @@ def test_a_closed_track_takes_nothing_however_long_its_sender_goes_on() -> None:
     assert rig.track.layers[0].last_packet == 1.0
 
 
-def test_the_sender_hears_of_arrivals_and_loss() -> None:
+def test_sender_receives_arrival_feedback_and_loss_report() -> None:
     rig = Rig([""], ssrcs=[10])
     for seq in (1, 2, 3, 5):
         rig.send(10, seq, now=1 + seq / 100, cc=seq.to_bytes(2, "big"))
@@ -105,7 +105,7 @@ def test_the_sender_hears_of_arrivals_and_loss() -> None:
     assert abs(block.delay - 0.5) < 0.001
 
 
-def test_the_level_of_each_packet_is_heard_unless_muted() -> None:
+def test_audio_level_is_reported_unless_muted() -> None:
     rig = Rig([""], ssrcs=[10])
     levels: list[int] = []
     rig.track.on_level = lambda level, now: levels.append(level)
@@ -117,18 +117,22 @@ def test_the_level_of_each_packet_is_heard_unless_muted() -> None:
 
 
 @pytest.mark.parametrize(("crowded", "reports"), [(False, 40), (True, 20)])
-def test_a_publisher_among_many_gets_fewer_reports_on_the_same_packets(
+def test_crowded_room_halves_feedback_rate_but_covers_all_packets(
     crowded: bool, reports: int
 ) -> None:
-    said = []
-    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, said.append)
+    sent = []
+    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, sent.append)
     uplink.configure([Source("0", track, 111, None, [7])], {rtp.TRANSPORT_CC: 3})
     uplink.crowded = crowded
     for n in range(81):
         now = n / 20 + 0.001
         uplink.on_rtp(rtp.build(rtp.Packet(111, 0, n, n, 7, {3: n.to_bytes(2)}, b"sound")), now)
         uplink.tick(now, 0.05)
-    items = [one for data in said for one in rtcp.parse(data)]
-    told = [twcc.decode(one.body[8:]) for one in items if isinstance(one, rtcp.TransportFeedback)]
-    assert len(told) == 1 + reports
-    assert sum(at is not None for one in told for at in one.arrivals) == 81
+    items = [packet for data in sent for packet in rtcp.parse(data)]
+    feedback = [
+        twcc.decode(packet.body[8:])
+        for packet in items
+        if isinstance(packet, rtcp.TransportFeedback)
+    ]
+    assert len(feedback) == 1 + reports
+    assert sum(at is not None for report in feedback for at in report.arrivals) == 81

@@ -7,7 +7,7 @@ import asyncio
 from signaling.work_queue import WorkQueue
 
 
-async def test_others_get_their_turn_between_two_pieces_of_work() -> None:
+async def test_event_loop_runs_between_queued_jobs() -> None:
     work_queue, loop = WorkQueue(), asyncio.get_running_loop()
     done: list[str] = []
 
@@ -25,12 +25,12 @@ async def test_others_get_their_turn_between_two_pieces_of_work() -> None:
     assert done.count("work") == 5
 
 
-async def test_one_piece_that_fails_or_is_given_up_holds_nobody_up() -> None:
+async def test_failed_or_cancelled_job_does_not_block_queue() -> None:
     work_queue, failed = WorkQueue(), []
-    asyncio.get_running_loop().set_exception_handler(lambda _, told: failed.append(told))
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: failed.append(context))
     work_queue.add(lambda: 1 // 0)
-    gone = asyncio.create_task(work_queue.wait_turn())
+    waiter = asyncio.create_task(work_queue.wait_turn())
     await asyncio.sleep(0)
-    gone.cancel()
+    waiter.cancel()
     await work_queue.wait_turn()
     assert len(failed) == 1

@@ -14,7 +14,7 @@ from tests.support.waiting import until
 
 
 class Wire:
-    """What one peer sends, delivered to the other; `lose` drops datagrams, `seen` keeps them."""
+    """A one-way link to a peer; `lose` selects datagrams to drop and `seen` records all."""
 
     preference = HOST_UDP
 
@@ -37,10 +37,10 @@ class Wire:
             self.receiver.ice.on_record(data)
 
 
-def reach(peer: Peer, way: Wire) -> None:
-    """In place of an ICE check."""
+def reach(peer: Peer, wire: Wire) -> None:
+    """Gives the peer a path over the wire, as a successful ICE check would."""
     check = stun.Request(b"", peer.ice.ufrag, "", True, b"", 0)
-    peer.ice.checked(way, way, check, time.monotonic())
+    peer.ice.checked(wire, wire, check, time.monotonic())
 
 
 async def connect(

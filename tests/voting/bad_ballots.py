@@ -1,4 +1,4 @@
-"""Ballots that a false phone could send. But for their one fault they are well made and signed."""
+"""Ballots that a dishonest phone could send, each valid except for one fault."""
 
 import json
 from collections.abc import Callable
@@ -21,29 +21,29 @@ def honest() -> str:
 
 
 def signed_again(change: Callable[[Any], object]) -> str:
-    """The honest ballot with its one answer changed."""
+    """Returns the honest ballot, signed again after `change` has altered its answer."""
     answers = json.loads(honest())["answers"]
     change(answers[0])
     return sign_ballot(keyed(SURPLUS).box, answers, SECRET, chance("again"))
 
 
 def overfull() -> str:
-    """Three names for two seats, with a proof of the right length for another range."""
+    """Returns a ballot with three names for two seats, proved for a different range."""
     box = keyed(SURPLUS).box
     wider = replace(box, questions=(replace(box.questions[0], least=2, most=3),))
     return belenios.make_ballot(wider, [0, 0, 0, None], str(SECRET), chance("overfull"))
 
 
-def _times(answer: Any, choice: int, half: str, point: str) -> None:
+def _multiply_ciphertext(answer: Any, choice: int, half: str, point: str) -> None:
     answer["choices"][choice][half] = multiply([answer["choices"][choice][half], point])
 
 
 def double_vote() -> str:
-    return signed_again(lambda answer: _times(answer, 1, "beta", G))
+    return signed_again(lambda answer: _multiply_ciphertext(answer, 1, "beta", G))
 
 
 def outside_the_group() -> str:
-    return signed_again(lambda answer: _times(answer, 1, "alpha", ORDER_TWO))
+    return signed_again(lambda answer: _multiply_ciphertext(answer, 1, "alpha", ORDER_TWO))
 
 
 def false_signature() -> str:
@@ -54,7 +54,7 @@ def false_signature() -> str:
 
 
 def copied() -> str:
-    """Somebody else's answers under one's own credential."""
+    """Returns a ballot with another voter's answers under this voter's credential."""
     answers = json.loads(keyed(SURPLUS).ballot(MARKS, "victim"))["answers"]
     return sign_ballot(keyed(SURPLUS).box, answers, SECRET, chance("copy"))
 

@@ -6,7 +6,7 @@ from voting.paper import Sheet, Slip
 
 
 def filled_in(chance: random.Random, slip: Slip, base: int) -> Sheet:
-    """The sums of single papers, each marked as a voter could."""
+    """Returns a tally sheet that sums randomly marked ballot papers."""
     returned = chance.randint(base * 3 // 4, base)
     valid = max(0, returned - chance.choice((0, 0, 1, 2)))
     marks = [[0] * len(slip.columns) for _ in range(slip.rows)]

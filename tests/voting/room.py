@@ -38,7 +38,7 @@ class Room:
             self.ledger = self.ledger.with_head(seq, f"{seq:02x}" * 32)
 
     def ballot(self, member: str, choice: str = "approve", **changes: Any) -> Ballot:
-        """The ballot an honest device of that member would sign now, with changes."""
+        """Returns the ballot that the member's device would sign now, with `changes` applied."""
         last = self.ledger.last_of(member)
         honest = Ballot(
             installation=self.motion.installation,
@@ -60,12 +60,12 @@ class Room:
         key = self.private[signer or ballot.member]
         return SignedBallot(ballot, key.sign(ballot.to_statement()))
 
-    def send(self, ballot: Ballot, **given: Any) -> Accepted | Rejected:
-        """Sign and submit; an accepted ballot enters the ledger as the server would have it."""
-        signed = given.pop("signed", None) or self.sign(ballot)
-        motion = given.pop("motion", self.motion)
-        key = given.pop("key", self.keys.get(ballot.member))
-        verdict = accept_ballot(signed, self.ledger, motion, key, given.pop("now", self.now))
+    def send(self, ballot: Ballot, **overrides: Any) -> Accepted | Rejected:
+        """Signs and submits a ballot, and adds it to the ledger if it is newly accepted."""
+        signed = overrides.pop("signed", None) or self.sign(ballot)
+        motion = overrides.pop("motion", self.motion)
+        key = overrides.pop("key", self.keys.get(ballot.member))
+        verdict = accept_ballot(signed, self.ledger, motion, key, overrides.pop("now", self.now))
         if isinstance(verdict, Accepted) and not verdict.repeated:
             self.ledger = self.ledger.with_ballot(ballot)
         return verdict

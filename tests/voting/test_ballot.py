@@ -30,7 +30,7 @@ def counted_choice(room: Room, member: str) -> str | None:
     return None if ballot is None else ballot.choice
 
 
-def test_a_ballot_has_exactly_the_fields_of_the_protocol(room: Room) -> None:
+def test_ballot_has_exactly_the_protocol_fields(room: Room) -> None:
     assert set(room.ballot("m1").to_statement()) == {
         "purpose",
         "installation",
@@ -48,18 +48,18 @@ def test_a_ballot_has_exactly_the_fields_of_the_protocol(room: Room) -> None:
     }
 
 
-def test_an_honest_ballot_counts(room: Room) -> None:
+def test_valid_ballot_is_accepted(room: Room) -> None:
     ballot = room.ballot("m1", "abstain")
     assert room.send(ballot) == Accepted(ballot.ballot_hash, Choice.ABSTAIN, repeated=False)
 
 
-def test_a_member_may_change_the_choice_until_the_close(room: Room) -> None:
+def test_member_may_change_choice_while_voting_is_open(room: Room) -> None:
     room.send(room.ballot("m1", "approve"))
     assert isinstance(room.send(room.ballot("m1", "disapprove")), Accepted)
     assert counted_choice(room, "m1") == "disapprove"
 
 
-def test_a_repeat_is_acknowledged_again_even_after_the_close(room: Room) -> None:
+def test_resent_ballot_is_acknowledged_after_voting_closes(room: Room) -> None:
     ballot = room.ballot("m1")
     room.send(ballot)
     closed = replace(room.motion, is_open=False)
@@ -68,7 +68,7 @@ def test_a_repeat_is_acknowledged_again_even_after_the_close(room: Room) -> None
     assert len(room.ledger.ballots) == 1
 
 
-def test_a_repeat_is_acknowledged_after_the_member_voted_on_the_next_motion(room: Room) -> None:
+def test_resent_ballot_is_acknowledged_after_vote_on_next_motion(room: Room) -> None:
     first = room.ballot("m1")
     room.send(first)
     second_motion = replace(room.motion, motion="motion-2")
@@ -102,7 +102,7 @@ def test_replaying_an_older_choice_changes_nothing(room: Room) -> None:
         ({"seen_seq": 4, "seen_head": "04" * 32}, Refusal.MOTION_NOT_SEEN),
     ],
 )
-def test_a_ballot_for_anything_else_is_refused_by_name(
+def test_ballot_with_wrong_field_gets_specific_refusal(
     changes: dict[str, Any], code: Refusal, room: Room
 ) -> None:
     assert room.send(room.ballot("m1", **changes)) == Rejected(code)
@@ -118,7 +118,7 @@ def test_a_ballot_for_anything_else_is_refused_by_name(
         ({"motion_hash": "99" * 32}, Refusal.WRONG_MOTION_TEXT),
     ],
 )
-def test_a_ballot_accepted_here_cannot_be_replayed_elsewhere(
+def test_accepted_ballot_cannot_be_replayed_elsewhere(
     where: dict[str, Any], code: Refusal, room: Room
 ) -> None:
     ballot = room.ballot("m1")
@@ -126,7 +126,7 @@ def test_a_ballot_accepted_here_cannot_be_replayed_elsewhere(
     assert room.send(ballot, motion=replace(room.motion, **where)) == Rejected(code)
 
 
-def test_an_equal_or_lower_counter_is_refused(room: Room) -> None:
+def test_equal_or_lower_ballot_counter_is_refused(room: Room) -> None:
     room.send(room.ballot("m1", counter=7))
     for counter in (1, 6, 7):
         late = room.ballot("m1", "disapprove", counter=counter)
@@ -134,13 +134,13 @@ def test_an_equal_or_lower_counter_is_refused(room: Room) -> None:
     assert counted_choice(room, "m1") == "approve"
 
 
-def test_a_device_that_missed_the_members_other_ballot_is_told(room: Room) -> None:
+def test_ballot_not_linked_to_latest_is_refused_as_stale(room: Room) -> None:
     room.send(room.ballot("m1", "approve"))
     unaware = room.ballot("m1", "disapprove", previous=None)
     assert room.send(unaware) == Rejected(Refusal.PREVIOUS_STALE)
 
 
-def test_a_ballot_after_the_close_is_refused_in_plain_words(room: Room) -> None:
+def test_late_ballot_is_refused_with_plain_message(room: Room) -> None:
     verdict = room.send(room.ballot("m1"), motion=replace(room.motion, is_open=False))
     assert verdict == Rejected(Refusal.MOTION_CLOSED)
     assert Refusal.MOTION_CLOSED.text_vi == (
@@ -148,7 +148,7 @@ def test_a_ballot_after_the_close_is_refused_in_plain_words(room: Room) -> None:
     )
 
 
-def test_every_refusal_has_words_for_the_member() -> None:
+def test_every_refusal_has_distinct_vietnamese_message() -> None:
     assert len({code.text_vi for code in Refusal}) == len(Refusal), "two refusals read the same"
     for code in Refusal:
         text = code.text_vi
@@ -161,11 +161,11 @@ def test_every_refusal_has_words_for_the_member() -> None:
         assert not set(words) & set(code.value.split("_")), f"{code} shows its English name"
 
 
-def test_a_member_outside_the_base_is_refused(room: Room) -> None:
+def test_ballot_from_ineligible_member_is_refused(room: Room) -> None:
     assert room.send(room.ballot("stranger")) == Rejected(Refusal.NOT_IN_BASE)
 
 
-def test_a_key_that_is_missing_or_anothers_or_revoked_does_not_vote(room: Room) -> None:
+def test_ballot_with_missing_foreign_or_revoked_key_is_refused(room: Room) -> None:
     ballot = room.ballot("m1")
     assert room.send(ballot, key=None) == Rejected(Refusal.KEY_UNKNOWN)
     assert room.send(ballot, key=room.keys["m2"]) == Rejected(Refusal.KEY_UNKNOWN)
@@ -177,20 +177,20 @@ def test_a_key_that_is_missing_or_anothers_or_revoked_does_not_vote(room: Room) 
     assert isinstance(room.send(ballot, key=later), Accepted)
 
 
-def test_nobody_can_sign_for_somebody_else(room: Room) -> None:
+def test_ballot_signed_by_another_member_is_refused(room: Room) -> None:
     ballot = room.ballot("m1")
     forged = room.sign(ballot, signer="m2")
     assert room.send(ballot, signed=forged) == Rejected(Refusal.SIGNATURE_INVALID)
 
 
-def test_a_member_cannot_vote_as_another_with_their_own_key(room: Room) -> None:
+def test_member_cannot_vote_for_another_with_own_key(room: Room) -> None:
     ballot = room.ballot("m1", device=room.private["m2"].key_id)
     signed = room.sign(ballot, signer="m2")
     verdict = room.send(ballot, signed=signed, key=room.keys["m2"])
     assert verdict == Rejected(Refusal.KEY_UNKNOWN)
 
 
-def test_a_known_ballot_with_a_bad_signature_is_not_acknowledged(room: Room) -> None:
+def test_resent_ballot_with_bad_signature_is_refused(room: Room) -> None:
     ballot = room.ballot("m1")
     room.send(ballot)
     forged = SignedBallot(ballot, "A" * 86)
@@ -217,7 +217,7 @@ def test_no_field_of_a_signed_ballot_can_be_altered(
     assert isinstance(room.send(altered, signed=signed, key=room.keys["m1"]), Rejected)
 
 
-def test_a_dropped_ballot_shows_at_the_next_one(room: Room) -> None:
+def test_dropped_ballot_is_detected_by_next_ballot(room: Room) -> None:
     room.send(room.ballot("m1", "disapprove"))
     honest_ledger = room.ledger
     next_ballot = room.ballot("m1", "abstain")
@@ -225,7 +225,7 @@ def test_a_dropped_ballot_shows_at_the_next_one(room: Room) -> None:
     assert room.send(next_ballot) == Rejected(Refusal.PREVIOUS_UNKNOWN)
 
 
-def test_a_dropped_ballot_shows_in_an_export_at_the_link_after_it(room: Room) -> None:
+def test_dropped_ballot_breaks_exported_chain(room: Room) -> None:
     for choice in ("approve", "disapprove", "abstain"):
         room.send(room.ballot("m1", choice))
         room.send(room.ballot("m2", choice))
@@ -233,11 +233,15 @@ def test_a_dropped_ballot_shows_in_an_export_at_the_link_after_it(room: Room) ->
     assert chain_breaks(ballots) == ()
     dropped = ballots[2]
     remaining = [ballot for ballot in ballots if ballot != dropped]
-    (found,) = chain_breaks(remaining)
-    assert (found.member, found.at, found.kind) == ("m1", ballots[4].ballot_hash, Break.MISSING)
+    (chain_break,) = chain_breaks(remaining)
+    assert (chain_break.member, chain_break.at, chain_break.kind) == (
+        "m1",
+        ballots[4].ballot_hash,
+        Break.MISSING,
+    )
 
 
-def test_two_ballots_after_one_and_a_falling_counter_show_in_an_export(room: Room) -> None:
+def test_fork_and_decreasing_counter_break_ballot_chain(room: Room) -> None:
     first = room.ballot("m1", counter=5)
     room.send(first)
     left = room.ballot("m1", "approve", counter=6)
@@ -262,12 +266,14 @@ def test_two_ballots_after_one_and_a_falling_counter_show_in_an_export(room: Roo
         {"extra": 1},
     ],
 )
-def test_a_statement_of_another_shape_is_malformed(change: dict[str, Any], room: Room) -> None:
+def test_statement_with_invalid_or_extra_field_is_malformed(
+    change: dict[str, Any], room: Room
+) -> None:
     with pytest.raises(MalformedStatement):
         Ballot.from_statement({**room.ballot("m1").to_statement(), **change})
 
 
-def test_a_statement_without_a_field_is_malformed_and_a_whole_one_reads_back(room: Room) -> None:
+def test_ballot_statement_round_trips_and_requires_every_field(room: Room) -> None:
     statement = room.ballot("m1").to_statement()
     assert Ballot.from_statement(statement) == room.ballot("m1")
     del statement["previous"]
@@ -275,7 +281,7 @@ def test_a_statement_without_a_field_is_malformed_and_a_whole_one_reads_back(roo
         Ballot.from_statement(statement)
 
 
-def test_a_rejection_is_matched_by_its_first_name_too(room: Room) -> None:
+def test_refused_is_alias_of_rejected(room: Room) -> None:
     verdict = room.send(room.ballot("stranger"))
     assert isinstance(verdict, Refused)
     assert verdict == Refused(Refusal.NOT_IN_BASE)

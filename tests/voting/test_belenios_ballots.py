@@ -20,7 +20,7 @@ def check(ballot: str) -> str:
 
 
 def places(value: Any) -> Iterator[tuple[Any, Any]]:
-    """Every container in a JSON value, with each of its keys."""
+    """Yields (container, key) for every entry of a JSON value, recursively."""
     for key in list(value) if isinstance(value, dict) else range(len(value)):
         yield value, key
         if isinstance(value[key], dict | list):
@@ -28,19 +28,21 @@ def places(value: Any) -> Iterator[tuple[Any, Any]]:
 
 
 @pytest.mark.parametrize("slip", VOTES, ids=slip_name)
-def test_every_choice_gives_a_valid_ballot_of_the_same_form(slip):
-    held, forms = keyed(slip), set()
-    for ballot in held.ballots(VOTES[slip][0]):
-        assert belenios.check_ballot(held.box, ballot) == belenios.credential_of(ballot)
+def test_every_choice_gives_valid_ballot_of_same_shape(slip):
+    election, forms = keyed(slip), set()
+    for ballot in election.ballots(VOTES[slip][0]):
+        assert belenios.check_ballot(election.box, ballot) == belenios.credential_of(ballot)
         assert ballot.count('"alpha"') == belenios.cells(slip)
         forms.add(tuple(key for _, key in places(json.loads(ballot))))
     assert len(forms) == 1
 
 
-def test_the_same_choice_twice_shares_no_ciphertext():
+def test_same_choice_encrypted_twice_shares_no_ciphertext():
     again = belenios.make_ballot(keyed(SURPLUS).box, MARKS, str(SECRET), chance("other"))
-    choices = [one for b in (honest(), again) for one in json.loads(b)["answers"][0]["choices"]]
-    assert len({point for one in choices for point in one.values()}) == 2 * len(choices)
+    choices = [
+        choice for b in (honest(), again) for choice in json.loads(b)["answers"][0]["choices"]
+    ]
+    assert len({point for choice in choices for point in choice.values()}) == 2 * len(choices)
     assert check(again) == check(honest()) == belenios.public_key(str(SECRET))
 
 
@@ -56,13 +58,13 @@ def test_the_same_choice_twice_shares_no_ciphertext():
         (CLASSES, [0]),
     ],
 )
-def test_no_ballot_is_made_of_marks_that_the_slip_does_not_allow(slip, marks):
+def test_disallowed_marks_cannot_be_encrypted(slip, marks):
     with refused("malformed"):
         keyed(slip).ballot(marks)
 
 
 @pytest.mark.parametrize(("make", "reason"), BAD_BALLOTS.items())
-def test_a_false_ballot_is_refused(make, reason):
+def test_dishonest_ballot_is_refused(make, reason):
     ballot = make()
     with refused(reason):
         check(ballot)
@@ -73,24 +75,24 @@ def test_a_false_ballot_is_refused(make, reason):
     [(SURPLUS, [[1, 1, 0, 0, 0]]), (QUESTION, [[2, -1, 0]])],
     ids=["blank and a name", "two votes and minus one"],
 )
-def test_a_phone_that_encrypts_other_numbers_cannot_prove_them(slip, bits, monkeypatch):
+def test_ballot_encrypting_disallowed_values_fails_its_proof(slip, bits, monkeypatch):
     prove = ballots.prove_one_of
-    with monkeypatch.context() as false:
-        false.setattr(ballots, "_bits", lambda *_: bits)
-        false.setattr(ballots, "prove_one_of", lambda *a: prove(*a[:3], a[3] % len(a[2]), *a[4:]))
+    with monkeypatch.context() as patch:
+        patch.setattr(ballots, "_bits", lambda *_: bits)
+        patch.setattr(ballots, "prove_one_of", lambda *a: prove(*a[:3], a[3] % len(a[2]), *a[4:]))
         ballot = keyed(slip).ballot([])
     with refused("proof"):
         belenios.check_ballot(keyed(slip).box, ballot)
 
 
-def test_a_ballot_counts_only_in_its_own_box():
+def test_ballot_for_another_ballot_box_is_refused():
     with refused("election"):
         check(keyed(SURPLUS, seed=2).ballot(MARKS))
     with refused("election"):  # the same id and key, but another slip
         check(keyed(QUESTION).ballot([0]))
 
 
-def test_the_signature_covers_the_answers():
+def test_ballot_signature_covers_answers():
     other = json.loads(signed_again(lambda answer: answer["overall_proof"].reverse()))
     with refused("signature"):
         check(write({**json.loads(honest()), "signature": other["signature"]}))
@@ -108,7 +110,7 @@ def test_every_proof_is_checked(kind):
             check(signed_again(spoil))
 
 
-def test_a_ballot_has_one_spelling():
+def test_non_canonical_ballot_encoding_is_refused():
     ballot = honest()
     value = json.loads(ballot)
     response = value["signature"]["proof"]["response"]
@@ -130,9 +132,9 @@ def test_a_ballot_has_one_spelling():
             check(text)
 
 
-def test_no_field_can_be_missing_or_of_another_type():
-    held = keyed(QUESTION)
-    ballot = held.ballot([0])
+def test_ballot_with_missing_or_mistyped_field_is_refused():
+    election = keyed(QUESTION)
+    ballot = election.ballot([0])
     for number, _ in enumerate(places(json.loads(ballot))):
         for other in (..., None, 1, "\ud800", [], {}):
             value = json.loads(ballot)
@@ -142,10 +144,10 @@ def test_no_field_can_be_missing_or_of_another_type():
             else:
                 container[key] = other
             with pytest.raises(BoxInvalid):
-                belenios.check_ballot(held.box, write(value))
+                belenios.check_ballot(election.box, write(value))
 
 
-def test_a_refusal_keeps_nothing_of_the_text():
+def test_refusal_does_not_leak_ballot_text():
     with pytest.raises(BoxInvalid) as caught:
         check(honest()[:-1])
     assert (caught.value.args, caught.value.__context__) == (("malformed",), None)
@@ -163,18 +165,18 @@ NO_POINTS = {
 
 
 @pytest.mark.parametrize("point", NO_POINTS.values(), ids=NO_POINTS)
-def test_a_point_outside_the_group_is_refused(point):
+def test_curve_point_outside_group_is_refused(point):
     assert not edwards.check(point)
     with refused("point"):
         check(signed_again(lambda answer: answer["choices"][2].update(beta=point)))
 
 
-def test_a_ciphertext_that_hides_nothing_is_refused():
+def test_ciphertext_without_randomness_is_refused():
     with refused("point"):
         check(signed_again(lambda answer: answer["choices"][2].update(alpha=IDENTITY)))
 
 
-def test_the_group_includes_its_identity():
+def test_curve_group_includes_identity():
     assert all(map(edwards.check, (IDENTITY, G)))
     assert power(G, 0) == power(G, Q) == power(IDENTITY, 7) == multiply([]) == IDENTITY
     assert multiply([power(G, 5), power(G, -5), G]) == G

@@ -1,4 +1,4 @@
-"""Sums, shares and the result."""
+"""Counting encrypted ballots: the tally, the decryption shares and the result."""
 
 import json
 from itertools import combinations
@@ -21,43 +21,43 @@ RESULT = '{"result":[[3,0,1]]}'
 
 
 @pytest.mark.parametrize("slip", VOTES, ids=slip_name)
-def test_the_sums_are_the_sheet_that_paper_would_give(slip):
+def test_decrypted_tally_matches_paper_count(slip):
     votes, sheet = VOTES[slip]
     assert keyed(slip).sheet(votes, issued=5) == sheet
     assert not list(mismatches(slip, sheet, 5))
 
 
 @pytest.mark.parametrize("board", [2, 3, 4])
-def test_it_takes_both_servers_and_any_majority_of_the_board(board):
-    held = keyed(QUESTION, board)
-    tally = belenios.add_up(held.box, held.ballots(VOTES[QUESTION][0]))
-    shares = held.shares(tally, list(held.secrets))
+def test_decryption_needs_both_servers_and_board_majority(board):
+    election = keyed(QUESTION, board)
+    tally = belenios.add_up(election.box, election.ballots(VOTES[QUESTION][0]))
+    shares = election.shares(tally, list(election.secrets))
     for size in range(len(shares) + 1):
         for owners in combinations(shares, size):
-            given = {owner: shares[owner] for owner in owners}
+            subset = {owner: shares[owner] for owner in owners}
             if owners[:2] == (1, 2) and size - 2 >= belenios.threshold(board):
-                assert belenios.result(held.box, tally, given, 4) == RESULT
+                assert belenios.result(election.box, tally, subset, 4) == RESULT
             else:
                 with refused("shares_missing"):
-                    belenios.result(held.box, tally, given, 4)
+                    belenios.result(election.box, tally, subset, 4)
 
 
-def test_the_sum_does_not_depend_on_the_order():
+def test_tally_is_independent_of_ballot_order():
     assert belenios.add_up(BOX, reversed(BALLOTS)) == TALLY
 
 
-def test_a_credential_counts_once():
+def test_second_ballot_with_same_credential_is_refused():
     for again in (BALLOTS[0], HELD.ballot([1], voter=0)):
         with refused("copied"):
             belenios.add_up(BOX, [*BALLOTS, again])
 
 
-def test_a_ballot_of_another_box_is_not_added():
+def test_tally_refuses_ballot_from_another_box():
     with refused("election"):
         belenios.add_up(BOX, [*BALLOTS, keyed(QUESTION, seed=2).ballot([0], voter=9)])
 
 
-def test_a_share_fits_one_trustee_and_one_sum():
+def test_decryption_share_is_bound_to_trustee_and_tally():
     belenios.check_share(BOX, TALLY, 3, SHARES[3])
     for owner in (4, 0, -2, 6):
         with refused("share"):
@@ -68,36 +68,36 @@ def test_a_share_fits_one_trustee_and_one_sum():
 
 @pytest.mark.parametrize("owner", SHARES)
 @pytest.mark.parametrize(("factor", "reason"), [(G, "share"), (ORDER_TWO, "point")], ids=["g", "2"])
-def test_no_trustee_can_move_a_vote(owner, factor, reason):
+def test_altered_decryption_share_is_refused(owner, factor, reason):
     share = json.loads(SHARES[owner])
     share["decryption_factors"][0][2] = multiply([share["decryption_factors"][0][2], factor])
     with refused(reason):
         belenios.result(BOX, TALLY, SHARES | {owner: write(share)}, 4)
 
 
-def test_a_share_covers_every_sum():
+def test_incomplete_decryption_share_is_refused():
     short = {name: [rows[0][:2]] for name, rows in json.loads(SHARES[1]).items()}
     with refused("malformed"):
         belenios.check_share(BOX, TALLY, 1, write(short))
 
 
-def test_no_sum_exceeds_the_number_of_ballots():
+def test_total_above_ballot_count_is_refused():
     with refused("sum"):
         belenios.result(BOX, TALLY, SHARES, 2)
 
 
 @pytest.mark.parametrize("rows", ["[[3,0,1]]", "[[0,1,1,1,-1]]", "[[0,1,1,1,true]]", "[]"])
-def test_a_result_has_the_shape_of_its_slip(rows):
+def test_result_not_matching_ballot_layout_is_refused(rows):
     with refused("malformed"):
         belenios.sheet(SURPLUS, f'{{"result":{rows}}}', 5, 4)
 
 
-def test_a_trustee_and_the_last_voter_cannot_choose_the_result():
+def test_colluding_trustee_and_last_voter_cannot_forge_result():
     """The voter picks its randomness to fit proofs that the trustee made beforehand."""
     secret, moves, earlier = int(HELD.secrets[1]), (4, -4, 0), HELD.ballots([[1]] * 4)
     randomness, proofs = [], []
-    for one, move in zip(json.loads(belenios.add_up(BOX, earlier))[0], moves, strict=True):
-        commitments = f"{G},{multiply([one['alpha'], G])}"
+    for ciphertext, move in zip(json.loads(belenios.add_up(BOX, earlier))[0], moves, strict=True):
+        commitments = f"{G},{multiply([ciphertext['alpha'], G])}"
         challenge = hash_to_scalar("decrypt", BOX.fingerprint, BOX.keys[0], commitments)
         randomness.append(((1 + move * challenge) % Q).to_bytes(64))
         proofs.append({"challenge": str(challenge), "response": str((1 - secret * challenge) % Q)})
@@ -108,15 +108,15 @@ def test_a_trustee_and_the_last_voter_cannot_choose_the_result():
     shares = HELD.shares(tally)
     assert belenios.result(BOX, tally, shares, 5) == '{"result":[[1,4,0]]}'
 
-    false = json.loads(shares[1]) | {"decryption_proofs": [proofs]}
-    true = zip(false["decryption_factors"][0], moves, strict=True)
-    false["decryption_factors"] = [[product((factor, 1), (G, -move)) for factor, move in true]]
-    shares[1] = write(false)
+    forged = json.loads(shares[1]) | {"decryption_proofs": [proofs]}
+    factors = zip(forged["decryption_factors"][0], moves, strict=True)
+    forged["decryption_factors"] = [[product((factor, 1), (G, -move)) for factor, move in factors]]
+    shares[1] = write(forged)
     specified = {owner: partial_decryption(share) for owner, share in shares.items()}
     assert decrypt(BOX, tally, specified, 5, bound=False) == '{"result":[[5,0,0]]}'
     for share, reason in (
         (shares[1], "share"),
-        (write(false | {"bound_proofs": [proofs]}), "share"),
+        (write(forged | {"bound_proofs": [proofs]}), "share"),
         (specified[1], "malformed"),
     ):
         with refused(reason):

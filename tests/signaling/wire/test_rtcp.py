@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 from signaling.wire import rtcp
 
 
-def test_what_we_build_another_implementation_reads() -> None:
+def test_reference_implementation_parses_our_rtcp() -> None:
     data = (
         rtcp.sender_report(1, 2**40 + 5, 6, 7, 8)
         + rtcp.receiver_report(1, [rtcp.report_block(9, 0.25, -3, 70000, 5, 4, 1.5)])
@@ -29,7 +29,7 @@ def test_what_we_build_another_implementation_reads() -> None:
     assert ssrcs == [4]
 
 
-def test_what_another_implementation_builds_we_read() -> None:
+def test_rtcp_from_reference_implementation_is_parsed() -> None:
     nack = reference.RtcpRtpfbPacket(fmt=1, ssrc=1, media_ssrc=2, lost=[7, 8, 20, 50])
     fir = bytes(rtcp._packet(rtcp.FIR, rtcp.PSFB, b"\0" * 8 + b"\0\0\0\x05\x01\0\0\0"))
     items = list(rtcp.parse(bytes(nack) + fir))
@@ -39,7 +39,7 @@ def test_what_another_implementation_builds_we_read() -> None:
 
 
 @given(st.lists(st.integers(0, 3000), unique=True, min_size=1, max_size=60), st.integers(0, 65535))
-def test_nacks_survive_the_wire(offsets: list[int], base: int) -> None:
+def test_nack_round_trips(offsets: list[int], base: int) -> None:
     seqs = [(base + offset) & 0xFFFF for offset in sorted(offsets)]
     (item,) = rtcp.parse(rtcp.nack(1, 2, seqs))
     assert isinstance(item, rtcp.Nack)
@@ -47,31 +47,31 @@ def test_nacks_survive_the_wire(offsets: list[int], base: int) -> None:
 
 
 @given(st.integers(1, 2**40))
-def test_estimates_survive_the_wire(bitrate: int) -> None:
+def test_bitrate_estimate_round_trips(bitrate: int) -> None:
     (item,) = rtcp.parse(rtcp.remb(1, bitrate, [2]))
     assert isinstance(item, rtcp.Estimate)
     assert abs(item.bitrate - bitrate) <= bitrate / 100_000
 
 
-def test_a_report_is_read_and_the_name_behind_it_skipped() -> None:
+def test_sender_report_is_parsed_and_source_description_skipped() -> None:
     ntp = rtcp.ntp_from_ns(1_700_000_000_500_000_000)
     packet = rtcp.sender_report(5, ntp, 90_000, 3, 400) + rtcp.source_description(5, "abc")
     assert rtcp.parse(packet) == [rtcp.SenderReport(5, ntp, 90_000)]
     assert len(packet) % 4 == 0
 
 
-def test_a_torn_packet_yields_what_was_whole() -> None:
+def test_truncated_compound_packet_yields_complete_parts() -> None:
     packet = rtcp.pli(1, 2) + rtcp.nack(1, 2, [3])[:-1]
     assert rtcp.parse(packet) == [rtcp.KeyframeRequest(2)]
 
 
-def test_ntp_time_comes_back_within_a_nanosecond() -> None:
+def test_ntp_time_round_trips_within_one_nanosecond() -> None:
     for ns in (0, 1_795_363_418_221_000_123, 999_999_999):
         assert abs(rtcp.ns_from_ntp(rtcp.ntp_from_ns(ns)) - ns) <= 1
 
 
 @given(st.binary(max_size=200))
-def test_noise_never_raises(data: bytes) -> None:
+def test_parsing_arbitrary_bytes_never_raises(data: bytes) -> None:
     list(rtcp.parse(data))
     for kind in (200, 201, 205, 206):
         list(rtcp.parse(bytes((0x81, kind)) + data))

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from signaling.wire import rtp
 
 
-def test_a_packet_of_another_implementation_is_understood() -> None:
+def test_rtp_from_reference_implementation_is_parsed() -> None:
     reference = Reference(payload_type=96, marker=1, sequence_number=7, timestamp=9, ssrc=11)
     reference.payload = b"picture"
     reference.csrc = [1, 2]
@@ -50,7 +50,7 @@ def test_padding_is_removed_and_impossible_padding_refused() -> None:
     assert rtp.parse(head) is None
 
 
-def test_a_retransmission_gives_back_the_original() -> None:
+def test_unwrapped_retransmission_equals_original_packet() -> None:
     original = rtp.Packet(97, 0x80, 500, 90, 6, {}, (1234).to_bytes(2, "big") + b"data")
     packet = rtp.unwrap_rtx(original, ssrc=5, payload_type=96)
     assert packet is not None
@@ -64,20 +64,20 @@ def test_sequence_numbers_unwrap_to_the_nearest(reference: int, step: int) -> No
     assert rtp.unwrap((reference + step) & 0xFFFF, reference) == reference + step
 
 
-def test_a_level_is_found_behind_other_extensions() -> None:
+def test_audio_level_is_found_after_other_extensions() -> None:
     extensions = bytes([0x32, 1, 2, 3, 0x00, 0x50, 0x80 | 40, 0x00])
     packet = rtp.parse(b"\x90\x6f" + bytes(10) + b"\xbe\xde\0\2" + extensions + b"x")
     assert packet is not None
     assert [rtp.audio_level(packet, number) for number in (5, 4, 0)] == [40, None, None]
 
 
-def test_a_counter_is_widened_forwards_and_backwards_over_its_wrap() -> None:
+def test_counter_unwraps_in_both_directions_across_wraparound() -> None:
     wide = rtp.Unwrapper(16)
     first = wide.widen(65534)
     assert [wide.widen(n) - first for n in (65535, 1, 0, 2, 65533)] == [1, 3, 2, 4, -1]
 
 
 @given(st.binary(max_size=300))
-def test_noise_never_raises(data: bytes) -> None:
+def test_parsing_arbitrary_bytes_never_raises(data: bytes) -> None:
     rtp.parse(data)
     rtp.parse(b"\x90" + data)

@@ -39,7 +39,7 @@ a=sctp-port:5000
 """
 
 
-def test_a_browser_offer_is_understood() -> None:
+def test_browser_offer_is_parsed() -> None:
     video, data = sdp.parse(OFFER.replace("\n", "\r\n")).sections
     assert (video.kind, video.mid, video.direction) == ("video", "0", "sendonly")
     assert (video.stream, video.track) == ("stream", "track")
@@ -53,7 +53,7 @@ def test_a_browser_offer_is_understood() -> None:
     assert data.setup == "actpass"
 
 
-def test_what_is_written_can_be_read_back() -> None:
+def test_written_sdp_round_trips() -> None:
     parsed = sdp.parse(OFFER)
     again = sdp.parse(sdp.write(parsed, 1, 2, ["1 1 udp 1 127.0.0.1 9 typ host"]))
     assert [s.mid for s in again.sections] == ["0", "1"]
@@ -61,8 +61,8 @@ def test_what_is_written_can_be_read_back() -> None:
     assert again.sections[0].rids == ["q", "h"]
 
 
-def test_a_refused_section_needs_no_name() -> None:
-    """Pion gives it none."""
+def test_rejected_media_section_needs_no_mid() -> None:
+    """Pion omits the mid of a rejected section."""
     refused = "m=audio 0 UDP/TLS/RTP/SAVPF 0\n"
     parsed = sdp.parse(OFFER + refused + refused)
     assert [s.mid for s in sdp.parse(sdp.write(parsed, 1, 2, [])).sections] == ["0", "1", "", ""]
@@ -85,7 +85,7 @@ def test_a_refused_section_needs_no_name() -> None:
         "x" * 600_000,
     ],
 )
-def test_nonsense_is_malformed(text: str) -> None:
+def test_invalid_sdp_raises_malformed_message(text: str) -> None:
     with pytest.raises(MalformedMessage):
         sdp.parse(text)
 

@@ -13,13 +13,13 @@ sent{{kind="video"}} 2.5e+06
 """
 
 
-def test_each_sample_names_its_worker_and_each_metric_is_described_once() -> None:
+def test_merged_metrics_have_worker_labels_and_one_description() -> None:
     page = merged({1: PAGE.format(4.0), 0: PAGE.format(3.0)}) + gauge("workers", "Workers", 2)
-    found = {family.name: family for family in text_string_to_metric_families(page)}
-    assert [(s.labels, s.value) for s in found["rooms"].samples] == [
+    families = {family.name: family for family in text_string_to_metric_families(page)}
+    assert [(s.labels, s.value) for s in families["rooms"].samples] == [
         ({"worker": "0"}, 3.0),
         ({"worker": "1"}, 4.0),
     ]
-    assert found["sent"].samples[1].labels == {"worker": "1", "kind": "video"}
-    assert found["workers"].samples[0].value == 2
+    assert families["sent"].samples[1].labels == {"worker": "1", "kind": "video"}
+    assert families["workers"].samples[0].value == 2
     assert page.count("# HELP rooms") == 1

@@ -6,14 +6,14 @@ from signaling.workers.placement import SETTLED, Placement
 
 
 def pool(workers: int) -> Placement:
-    made = Placement(workers)
+    placement = Placement(workers)
     for index in range(workers):
-        made.started(index, 0)
-        made.came_up(index)
-    return made
+        placement.started(index, 0)
+        placement.came_up(index)
+    return placement
 
 
-def test_rooms_are_spread_and_stay_where_they_are() -> None:
+def test_rooms_are_spread_over_workers_and_never_move() -> None:
     placement = pool(2)
     assert [placement.place(room, 1) for room in "abcd"] == [0, 1, 0, 1]
     placement.reported(0, 0.9, "ac", asked=2)
@@ -22,7 +22,7 @@ def test_rooms_are_spread_and_stay_where_they_are() -> None:
     assert [placement.owner(room) for room in "abx"] == [0, 1, None]
 
 
-def test_a_new_room_goes_where_there_is_least_to_do() -> None:
+def test_new_room_goes_to_least_loaded_worker() -> None:
     placement = pool(3)
     for index, load in enumerate((0.8, 0.1, 0.5)):
         placement.reported(index, load, (), asked=1)
@@ -31,14 +31,14 @@ def test_a_new_room_goes_where_there_is_least_to_do() -> None:
     assert placement.place("d", 4) == 2
 
 
-def test_small_differences_of_load_do_not_gather_rooms_at_one_worker() -> None:
+def test_small_load_difference_still_spreads_rooms() -> None:
     placement = pool(2)
     placement.reported(0, 0.02, (), asked=1)
     placement.reported(1, 0.01, (), asked=1)
     assert [placement.place(room, 2) for room in "abcd"] == [0, 1, 0, 1]
 
 
-def test_a_room_is_forgotten_when_its_worker_no_longer_has_it_but_not_before_it_can() -> None:
+def test_room_missing_from_its_worker_is_forgotten_after_grace() -> None:
     placement = pool(2)
     placement.place("a", 1)
     assert placement.reported(0, 0, (), asked=1.1) == []
@@ -50,7 +50,7 @@ def test_a_room_is_forgotten_when_its_worker_no_longer_has_it_but_not_before_it_
     assert placement.owner("a") is None
 
 
-def test_the_rooms_of_a_lost_worker_are_placed_anew_and_no_others() -> None:
+def test_only_rooms_of_lost_worker_are_reassigned() -> None:
     placement = pool(2)
     for room in "abcd":
         placement.place(room, 1)
@@ -62,7 +62,7 @@ def test_the_rooms_of_a_lost_worker_are_placed_anew_and_no_others() -> None:
     assert [placement.owner(room) for room in "bd"] == [1, 1]
 
 
-def test_a_worker_that_does_not_come_up_gets_no_rooms() -> None:
+def test_worker_that_fails_to_start_gets_no_rooms() -> None:
     placement = pool(2)
     placement.lost(0, 60)
     placement.started(0, 60)
@@ -71,13 +71,13 @@ def test_a_worker_that_does_not_come_up_gets_no_rooms() -> None:
     assert placement.place("b", 66) is None
 
 
-def test_a_worker_that_keeps_dying_is_forked_ever_more_slowly() -> None:
+def test_crashing_worker_is_restarted_with_backoff() -> None:
     placement, now, pauses = pool(1), 60.0, []
     for _ in range(12):
-        _, again = placement.lost(0, now)
-        pauses.append(again - now)
-        placement.started(0, again)
-        now = again + 0.5
+        _, restart_at = placement.lost(0, now)
+        pauses.append(restart_at - now)
+        placement.started(0, restart_at)
+        now = restart_at + 0.5
     assert pauses[:2] == [0, 0]
     assert pauses[2:5] == pytest.approx([0.1, 0.2, 0.4])
     assert pauses[-1] == pytest.approx(10)

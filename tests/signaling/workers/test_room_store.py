@@ -21,7 +21,7 @@ def grants(issued: float, identity: str = "an", **video: object) -> Grants:
 
 
 def through_the_channel(memory: RoomStore, room: str) -> list[RoomSnapshot]:
-    """As they arrive at a worker."""
+    """Returns the room's snapshots after sending them through a worker channel."""
     near, far = channel.pair()
     with near, far:
         sent = list(memory.restored(room))
@@ -32,22 +32,22 @@ def through_the_channel(memory: RoomStore, room: str) -> list[RoomSnapshot]:
     return [RoomSnapshot.from_json(json.loads(body)) for _, body, _ in received]
 
 
-def test_a_created_room_and_changed_rights_are_the_same_at_another_worker() -> None:
-    memory = RoomStore()
-    memory.created(RoomInfo(name="r", metadata="m" * 60_000, empty_timeout=7, max_participants=9))
+def test_room_settings_and_permissions_are_restored_on_another_worker() -> None:
+    store = RoomStore()
+    store.created(RoomInfo(name="r", metadata="m" * 60_000, empty_timeout=7, max_participants=9))
     for number in range(450):
-        memory.permissions.set("r", f"member {number}", 100.0, MUZZLED)
+        store.permissions.set("r", f"member {number}", 100.0, MUZZLED)
     engine = Engine(MediaConfig("key", "s" * 32))
-    for part in through_the_channel(memory, "r"):
+    for part in through_the_channel(store, "r"):
         engine.restore(part)
     info = engine.rooms["r"].state.info
     assert (len(info.metadata), info.empty_timeout, info.max_participants) == (60_000, 7, 9)
-    kept = engine._permissions
-    assert not kept.of(grants(99, "member 449")).can_publish
-    assert kept.of(grants(99, "member 450")).can_publish
+    permissions = engine._permissions
+    assert not permissions.of(grants(99, "member 449")).can_publish
+    assert permissions.of(grants(99, "member 450")).can_publish
 
 
-def test_a_room_of_which_nothing_was_decided_needs_no_restoring() -> None:
+def test_forgotten_room_has_nothing_to_restore() -> None:
     memory = RoomStore()
     memory.created(RoomInfo(name="r"))
     memory.permissions.set("r", "an", 1, MUZZLED)
@@ -56,25 +56,25 @@ def test_a_room_of_which_nothing_was_decided_needs_no_restoring() -> None:
     assert not memory.was_created("r")
 
 
-def test_changed_rights_bind_tokens_issued_before_and_not_after() -> None:
-    kept = Permissions()
-    kept.set("r", "an", 100.0, MUZZLED)
-    assert not kept.of(grants(100)).can_publish
-    assert kept.of(grants(101)).can_publish
-    assert kept.of(grants(99, "binh")).can_publish
+def test_permission_change_applies_only_to_earlier_tokens() -> None:
+    permissions = Permissions()
+    permissions.set("r", "an", 100.0, MUZZLED)
+    assert not permissions.of(grants(100)).can_publish
+    assert permissions.of(grants(101)).can_publish
+    assert permissions.of(grants(99, "binh")).can_publish
 
 
-def test_nobody_becomes_a_recorder_or_hidden_by_changed_rights() -> None:
-    kept = Permissions()
-    kept.set("r", "an", 100.0, ParticipantPermission(hidden=True, recorder=True))
-    assert not kept.of(grants(99)).hidden
-    kept.set("r", "an", 100.0, ParticipantPermission())
-    bound = kept.of(grants(99, hidden=True, recorder=True))
-    assert bound.hidden
-    assert bound.recorder
+def test_permission_change_cannot_alter_hidden_or_recorder_flags() -> None:
+    permissions = Permissions()
+    permissions.set("r", "an", 100.0, ParticipantPermission(hidden=True, recorder=True))
+    assert not permissions.of(grants(99)).hidden
+    permissions.set("r", "an", 100.0, ParticipantPermission())
+    effective = permissions.of(grants(99, hidden=True, recorder=True))
+    assert effective.hidden
+    assert effective.recorder
 
 
-def test_revoked_tokens_are_known_by_their_time_and_the_number_kept_is_bounded() -> None:
+def test_revocation_covers_earlier_tokens_and_storage_is_bounded() -> None:
     revoked = Revocations()
     revoked.add("r", "an", 100.0)
     assert revoked.cover(grants(100))
@@ -83,7 +83,7 @@ def test_revoked_tokens_are_known_by_their_time_and_the_number_kept_is_bounded()
     for number in range(MAX_KEPT):
         revoked.add("r", f"member {number}", 100.0)
     assert not revoked.cover(grants(100)), "the oldest goes"
-    kept = Permissions()
+    permissions = Permissions()
     for number in range(MAX_KEPT + 5):
-        kept.set(f"room {number % 100}", f"member {number}", 100.0, MUZZLED)
-    assert sum(len(list(kept.of_room(f"room {n}"))) for n in range(100)) <= MAX_KEPT
+        permissions.set(f"room {number % 100}", f"member {number}", 100.0, MUZZLED)
+    assert sum(len(list(permissions.of_room(f"room {n}"))) for n in range(100)) <= MAX_KEPT
