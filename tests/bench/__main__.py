@@ -99,7 +99,7 @@ def main() -> int:
     if words.NAME in options.parts and not options.speech:
         parser.error("words needs --speech FOLDER: the repository has no speech to judge by")
     build.main()  # an engine without it would be measured on its Python path
-    for name in options.parts or [one for one in PARTS if one != words.NAME or options.speech]:
+    for name in options.parts or [part for part in PARTS if part != words.NAME or options.speech]:
         paired = name == hundred.NAME and options.scribe
         keep(hundred.WITH_SCRIBE if paired else name, PARTS[name](options))
         write_document()

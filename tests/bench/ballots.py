@@ -1,4 +1,4 @@
-"""P5: ballots by the hundred in a large cell's vote."""
+"""Benchmark P5: hundreds of ballots in one vote of a large cell."""
 
 import asyncio
 import tempfile
@@ -20,18 +20,18 @@ MEMBERS, BALLOTS = 50, 500
 
 
 def measure(members: int = MEMBERS) -> dict[str, Any]:
-    """On each kind of database: a flood of ballots, and one with a kill."""
-    found: dict[str, Any] = {"members": members, "ballots": BALLOTS, "databases": {}}
+    """Times a flood of ballots on each database, with and without killing the app."""
+    results: dict[str, Any] = {"members": members, "ballots": BALLOTS, "databases": {}}
     for kind in ("SQLite", "PostgreSQL"):
         with tempfile.TemporaryDirectory(prefix="chibo-bench-") as name, databases(kind) as env:
-            found["databases"][kind] = asyncio.run(_sessions(Path(name), members, env))
-        print(as_table({**found}), flush=True)
-    return found
+            results["databases"][kind] = asyncio.run(_sessions(Path(name), members, env))
+        print(as_table({**results}), flush=True)
+    return results
 
 
 @contextmanager
 def databases(brand: str) -> Iterator[dict[str, str]]:
-    """Settings that put both installations on databases of this kind."""
+    """Yields settings that put both installations on SQLite or PostgreSQL."""
     if brand == "SQLite":
         yield {}
         return
@@ -51,10 +51,12 @@ async def _sessions(folder: Path, members: int, env: Mapping[str, str]) -> dict[
 
 
 async def cast_all(
-    voters: list[Keeper], found: dict[str, Any], most: int = BALLOTS, killing: Cell | None = None
+    voters: list[Keeper], results: dict[str, Any], most: int = BALLOTS, killing: Cell | None = None
 ) -> None:
-    """All voters at once, each again as soon as acknowledged, until `most` are sent. The
-    application of `killing` dies when two fifths are acknowledged."""
+    """Has all voters vote repeatedly until `most` ballots are sent; stores times in `results`.
+
+    Kills the app process of `killing`, if given, once two fifths are acknowledged.
+    """
     numbers, took = count(), [len(voter.took) for voter in voters]
     sent = asyncio.Event()
 
@@ -73,7 +75,7 @@ async def cast_all(
     await asyncio.gather(kill(), *(vote(voter) for voter in voters))
     seconds = time.monotonic() - begun
     times = [t for voter, before in zip(voters, took, strict=True) for t in voter.took[before:]]
-    found |= {
+    results |= {
         "voters": len(voters),
         "acknowledged": len(times),
         "seconds": round(seconds, 2),
@@ -83,15 +85,18 @@ async def cast_all(
     }
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown; seconds."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats the results as a Markdown table, in seconds."""
     lines = [
         "| database | ballots acknowledged | at once | per second | median | 99th percentile "
         "| longest | lost |",
         "|---|---|---|---|---|---|---|---|",
     ]
-    for kind, each in found["databases"].items():
-        for name, flood in ((kind, each["plain"]), (f"{kind}, `kill -9` of app", each["killed"])):
+    for kind, floods in results["databases"].items():
+        for name, flood in (
+            (kind, floods["plain"]),
+            (f"{kind}, `kill -9` of app", floods["killed"]),
+        ):
             rate = f"{flood['acknowledged'] / flood['seconds']:.0f}"
             numbers = [flood["acknowledged"], flood["voters"], rate]
             numbers += [f"{flood[key]:.2f}" for key in ("median", "p99", "longest")]

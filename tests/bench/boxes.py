@@ -1,4 +1,4 @@
-"""A secret election of seven among nine, with two slow phones as voters and counting board."""
+"""Benchmark of a secret election; two slow phones vote and form the counting board."""
 
 import asyncio
 import os
@@ -40,12 +40,12 @@ PRESS_AND_WAIT = """button => new Promise(done => {
 
 
 def measure(sizes: Sequence[int] = SIZES) -> dict[str, Any]:
-    found: dict[str, Any] = {"elections": []}
+    results: dict[str, Any] = {"elections": []}
     for voters in sizes:
         with tempfile.TemporaryDirectory(prefix="chibo-bench-") as name:
-            found["elections"].append(asyncio.run(_election(Path(name), voters)))
-        print(as_table(found), flush=True)
-    return found
+            results["elections"].append(asyncio.run(_election(Path(name), voters)))
+        print(as_table(results), flush=True)
+    return results
 
 
 async def _election(folder: Path, voters: int) -> dict[str, Any]:
@@ -67,20 +67,23 @@ async def _election(folder: Path, voters: int) -> dict[str, Any]:
         await _elect_board(cell, members, pages)
         normal = await computing_time(pages[0])
         async with slowed(browser, SLOWER):
-            found = await _vote(chair, list(members.values()), pages)
-            found["slower"] = round(await computing_time(pages[0]) / normal, 1)
+            timings = await _vote(chair, list(members.values()), pages)
+            timings["slower"] = round(await computing_time(pages[0]) / normal, 1)
         box = await BoxPhone(chair).election()
-    return {"voters": voters, **found, **_check_beside_peer(box, voters)}
+    return {"voters": voters, **timings, **_check_beside_peer(box, voters)}
 
 
 async def _phone(browser: Browser, cell: Cell, slug: str, session: str) -> Page:
-    """In the room without picture or sound."""
+    """Opens the meeting room in a phone-sized page, without media."""
     account = cell.accounts[slug]
     context = await browser.new_context(viewport=PHONE, locale="vi-VN", reduced_motion="reduce")
     context.set_default_timeout(LONGEST * 1000)
     cookies = account.http.cookies.jar
     await context.add_cookies(
-        [{"name": one.name, "value": one.value or "", "url": account.origin} for one in cookies]
+        [
+            {"name": cookie.name, "value": cookie.value or "", "url": account.origin}
+            for cookie in cookies
+        ]
     )
     await without_media(context, session)
     page = await context.new_page()
@@ -93,8 +96,8 @@ async def _press(page: Page, label: str) -> None:
 
 
 async def _elect_board(cell: Cell, members: dict[str, HeadlessMember], pages: list[Page]) -> None:
-    """From the opening until the board's vote is closed."""
-    chair, others = members[CHAIR], [one for slug, one in members.items() if slug != CHAIR]
+    """Runs the session from its opening until the vote on the counting board closes."""
+    chair, others = members[CHAIR], [member for slug, member in members.items() if slug != CHAIR]
     await start_roll_call(chair, members[SECRETARY].view["me"])
     await everyone(others, "check_in")
     await chair.check_in()
@@ -104,7 +107,7 @@ async def _elect_board(cell: Cell, members: dict[str, HeadlessMember], pages: li
     while await press_next(chair) != "start_item":
         pass
     board = [(await cell.accounts[slug].get(f"{chair.path}/view"))["me"] for slug in BOARD]
-    item, names = chair.view["current_item"], [one.view["me"] for one in others[:NAMES]]
+    item, names = chair.view["current_item"], [member.view["me"] for member in others[:NAMES]]
     await give(chair, "propose-matter", item=item, purpose="committee", names=names, seats=SEATS)
     await give(chair, "propose-matter", item=item, purpose="board", names=board)
     await press_next(chair)
@@ -165,23 +168,23 @@ async def _send_slip(page: Page) -> float:
 
 
 def _check_beside_peer(like: belenios.Box, voters: int) -> dict[str, float]:
-    """Seconds to check every ballot of such an election, by chibo and by belenios-tool."""
-    made = keyed(like.slip)
-    ballots = [_ballot(made.box) for _ in range(voters)]
+    """Times how long chibo and belenios-tool take to check all ballots of an election."""
+    election = keyed(like.slip)
+    ballots = [_ballot(election.box) for _ in range(voters)]
     begun = time.monotonic()
     for ballot in ballots:
-        belenios.check_ballot(made.box, ballot)
-    shares = made.shares(belenios.add_up(made.box, ballots))
-    ours = time.monotonic() - begun
-    archive = belenios_tool.Archive(belenios.archive(made.box, ballots, shares, 0))
+        belenios.check_ballot(election.box, ballot)
+    shares = election.shares(belenios.add_up(election.box, ballots))
+    chibo_seconds = time.monotonic() - begun
+    archive = belenios_tool.Archive(belenios.archive(election.box, ballots, shares, 0))
     with archive.folder() as folder:
         begun = time.monotonic()
         belenios_tool.run(folder, "election", "verify")
-        return {"check": round(ours, 1), "peer": round(time.monotonic() - begun, 1)}
+        return {"check": round(chibo_seconds, 1), "peer": round(time.monotonic() - begun, 1)}
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown; seconds."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats the results as a Markdown table, in seconds."""
     columns = {
         "voters": "voters",
         "slower": "phones slowed by",
@@ -192,6 +195,9 @@ def as_table(found: Mapping[str, Any]) -> str:
         "check": "checking all ballots",
         "peer": "`belenios-tool election verify`",
     }
-    rows = [columns.values(), *([str(one[key]) for key in columns] for one in found["elections"])]
+    rows = [
+        columns.values(),
+        *([str(election[key]) for key in columns] for election in results["elections"]),
+    ]
     lines = [f"| {' | '.join(row)} |" for row in rows]
     return "\n".join([lines[0], "|---" * len(columns) + "|", *lines[1:]])

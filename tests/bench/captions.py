@@ -1,4 +1,4 @@
-"""From a word spoken into one Chromium to its letters in another, through the whole demo."""
+"""Benchmark of caption delay, from speech in one Chromium to text in another."""
 
 import asyncio
 import tempfile
@@ -18,7 +18,7 @@ from tests.support.stack import Stack
 
 PAUSE = 2.5  # seconds between two clips
 SETTLE = 4.0  # recorder and scribe learn that somebody reads, and the model is loaded
-# A microphone that says what it is given, and tells when it began.
+# A fake microphone: `say` plays a clip and returns its start time.
 MICROPHONE = """{
   const sound = new AudioContext(), into = sound.createMediaStreamDestination();
   const hush = new ConstantSourceNode(sound, { offset: 0 });
@@ -46,8 +46,10 @@ WATCH = """box => {
 
 
 async def measure(clips: Sequence[Samples]) -> dict[str, Any]:
-    """Seconds by clip: from where its speech begins to the first letters, and from where it ends
-    to the last. Raises AssertionError for a clip without a caption."""
+    """Returns the delay in seconds of the first and the last caption update of each clip.
+
+    They count from the start and the end of speech. A clip without a caption fails.
+    """
     async with AsyncExitStack() as leaving:
         stack = Stack(Path(leaving.enter_context(tempfile.TemporaryDirectory())), CHIBO_SCRIBE="on")
         leaving.callback(stack.stop)
@@ -65,7 +67,7 @@ async def measure(clips: Sequence[Samples]) -> dict[str, Any]:
         await reader.press_control("Phụ đề")
         await asyncio.sleep(SETTLE)
         await reader.page.get_by_role("region", name="Phụ đề").evaluate(WATCH)
-        first, last = zip(*[await _delays(chair, reader, one) for one in clips], strict=True)
+        first, last = zip(*[await _delays(chair, reader, clip) for clip in clips], strict=True)
     return {"first": first, "last": last}
 
 

@@ -26,7 +26,7 @@ RECEIPT_SECONDS = 120  # a bound, not a target
 
 @dataclass(frozen=True, slots=True)
 class Held:
-    """A session that was held."""
+    """Measurements of one completed session."""
 
     receipt: float  # seconds from the close until the chair's screen shows it
     lines: int  # of the log
@@ -39,10 +39,10 @@ class Cell:
     accounts: dict[str, Account] = field(default_factory=dict)  # by slug, the chair first
 
     async def sign_in(self) -> None:
-        """All official members; each request of theirs opens a connection of its own."""
-        config, several = self.plans[0].config, asyncio.Semaphore(SIGNING_IN_AT_ONCE)
+        """Signs in all official members, with clients that open a connection per request."""
+        config, semaphore = self.plans[0].config, asyncio.Semaphore(SIGNING_IN_AT_ONCE)
 
-        async def one(slug: str, phone: str, password: str) -> None:
+        async def sign_in_member(slug: str, phone: str, password: str) -> None:
             account = Account(self.stack.url, f"{slug}.localhost:{self.stack.port}")
             none_kept = httpx.Limits(max_connections=None, max_keepalive_connections=0)
             headers = dict(account.http.headers)
@@ -51,23 +51,21 @@ class Cell:
                 base_url=self.stack.url, headers=headers, timeout=60, limits=none_kept
             )
             self.accounts[slug] = account
-            async with several:
+            async with semaphore:
                 await account.sign_in(phone, password, lambda: next_code(config, phone)[1])
 
         size = int(self.stack.env["BENCH_MEMBERS"])
         members = [person for person in people_of(size) if person.kind == "official"]
-        await asyncio.gather(*(one(p.slug, p.phone, p.password) for p in members))
+        await asyncio.gather(*(sign_in_member(p.slug, p.phone, p.password) for p in members))
 
     async def hold(
         self, folder: Path, voting: Callable[[list[Keeper]], Awaitable[None]] | None = None
     ) -> Held:
-        """One session to its receipt; `voting` is called with all voters in the first vote.
-
-        Raises Lost when the evidence lacks something that was acknowledged."""
+        """Runs a session until its receipt, calling `voting` with all voters in the first vote."""
         cell_id = (await self.accounts[CHAIR].get("/api/cells"))["cells"][0]["id"]
         await session_of_today(self.accounts[CHAIR], cell_id)
         listed = (await self.accounts[CHAIR].get("/api/sessions"))["sessions"]
-        session = next(one["id"] for one in listed if one["stage"] in ("convened", "waiting"))
+        session = next(entry["id"] for entry in listed if entry["stage"] in ("convened", "waiting"))
         async with AsyncExitStack() as leaving:
             people: dict[str, Keeper] = {}
             for slug, account in self.accounts.items():
@@ -102,7 +100,7 @@ class Cell:
 
 @asynccontextmanager
 async def large_cell(folder: Path, members: int, **env: str) -> AsyncIterator[Cell]:
-    """A cell of that many people, all signed in, on SQLite unless `env` names databases."""
+    """Yields a cell with its members signed in, on SQLite unless `env` names databases."""
     stack = Stack(folder / "data", BENCH_MEMBERS=str(members), **env)
     stack.program = ("-m", "tests.bench.large_demo")
     await asyncio.to_thread(stack.start)

@@ -1,4 +1,4 @@
-"""Day 03 at a province's committee: 3,000 sessions are witnessed, and then all report at once."""
+"""Benchmark of a provincial committee: 3,000 sessions are countersigned, then all report."""
 
 import asyncio
 import os
@@ -54,7 +54,7 @@ async def _process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
 
 @asynccontextmanager
 async def running_app(env: Mapping[str, str], port: int) -> AsyncIterator[int]:
-    """An application process that answers on that port, by its process id."""
+    """Starts an app process on the port and yields its process id once it answers."""
 
     async def answers() -> bool:
         try:
@@ -70,7 +70,7 @@ async def running_app(env: Mapping[str, str], port: int) -> AsyncIterator[int]:
 
 def _pair(conn: Connection, senders: Sequence[Sender]) -> None:
     now = datetime.now(UTC)
-    for keys in (one.keys for one in senders):
+    for keys in (sender.keys for sender in senders):
         key = {"spki": to_base64url(keys.seal.public.spki), "key_id": keys.seal.key_id}
         times = {"enrolled_at": now, "confirmed_at": now}
         put_peer(conn, {"id": keys.installation_id, "kind": "cell", **key, **times})
@@ -84,23 +84,25 @@ def _processor(pids: Sequence[int]) -> dict[str, float]:
 async def _witness(line: Line, senders: Sequence[Sender], pids: Sequence[int]) -> dict[str, Any]:
     begin = time.monotonic() + WARM_UP
     end = begin + MEASURED
-    running = asyncio.gather(*(s.witness(line, one, end) for s in senders for one in s.sessions))
+    running = asyncio.gather(
+        *(s.witness(line, session, end) for s in senders for session in s.sessions)
+    )
     await asyncio.sleep(WARM_UP)
     before = _processor(pids)
     await asyncio.sleep(MEASURED)
     after = _processor(pids)
     await running
-    taken = [seconds for at, seconds in line.tally.answered if begin <= at < end]
+    latencies = [seconds for at, seconds in line.tally.answered if begin <= at < end]
     slowed = sum(begin <= at < end for at in line.tally.slowed)
     return {
         "processes": len(pids),
-        "per second": round(len(taken) / MEASURED),
-        "slowed percent": round(100 * slowed / (slowed + len(taken))),
+        "per second": round(len(latencies) / MEASURED),
+        "slowed percent": round(100 * slowed / (slowed + len(latencies))),
         "failed": line.tally.failed,
-        "median ms": round(1000 * percentile(taken, 0.5)),
-        "p99 ms": round(1000 * percentile(taken, 0.99)),
+        "median ms": round(1000 * percentile(latencies, 0.5)),
+        "p99 ms": round(1000 * percentile(latencies, 0.99)),
         "processor ms": {
-            name: round(1000 * (after[name] - before[name]) / len(taken), 1) for name in after
+            name: round(1000 * (after[name] - before[name]) / len(latencies), 1) for name in after
         },
         "memory MB": round(sum(map(memory_megabytes, pids))),
     }
@@ -120,12 +122,16 @@ def _stored(conn: Connection) -> dict[str, Any]:
 
 async def _report(line: Line, senders: Sequence[Sender], database: Database) -> dict[str, Any]:
     began = time.monotonic()
-    await asyncio.gather(*(one.report(line) for one in senders))
+    await asyncio.gather(*(sender.report(line) for sender in senders))
     seconds, stored = time.monotonic() - began, await database.read(_stored)
-    sessions = [one for sender in senders for one in sender.sessions]
-    assert stored["headers"] == {one.id: one.written for one in sessions}, "headers were lost"
-    assert stored["reports"] == {one.id: one.receipt.sha256 for one in sessions}
-    assert len({one.receipt.number for one in sessions}) == stored["closed"] == len(sessions)
+    sessions = [session for sender in senders for session in sender.sessions]
+    assert stored["headers"] == {session.id: session.written for session in sessions}, (
+        "headers were lost"
+    )
+    assert stored["reports"] == {session.id: session.receipt.sha256 for session in sessions}
+    assert (
+        len({session.receipt.number for session in sessions}) == stored["closed"] == len(sessions)
+    )
     return {
         "seconds": round(seconds),
         "kilobytes each": round(sessions[0].report.stat().st_size / 1000),
@@ -139,7 +145,9 @@ async def _report(line: Line, senders: Sequence[Sender], database: Database) -> 
 def _senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
     keys = [Keyring.open(folder / f"keys{n}") for n in range(-(-sessions // OF_ONE_SENDER))]
     original = Original(keys[0])
-    senders = [Sender(one, f"127.0.1.{n}", receiver, original) for n, one in enumerate(keys, 1)]
+    senders = [
+        Sender(keyring, f"127.0.1.{n}", receiver, original) for n, keyring in enumerate(keys, 1)
+    ]
     for n in range(sessions):
         senders[n // OF_ONE_SENDER].add_session(f"s{n:05}", folder)
     return senders
@@ -173,7 +181,7 @@ def measure(sessions: int = SESSIONS) -> dict[str, Any]:
         return uvloop.run(_day(Path(folder), urls[NAME], sessions))
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(data: Mapping[str, Any]) -> str:
     head = ["application processes", "countersignatures a second", "slowed down, %", "failed"]
     head += ["answer, ms: median, 99th percentile", "mean interval of a session, s"]
     head += ["processor ms each: application, senders, the rest", "memory of the application, MB"]
@@ -181,16 +189,16 @@ def as_table(found: Mapping[str, Any]) -> str:
         [
             *(str(row[name]) for name in ("processes", "per second", "slowed percent", "failed")),
             f"{row['median ms']}, {row['p99 ms']}",
-            str(round(found["sessions"] / row["per second"])),
+            str(round(data["sessions"] / row["per second"])),
             ", ".join(map(str, row["processor ms"].values())),
             str(row["memory MB"]),
         ]
-        for row in found["witnessing"]
+        for row in data["witnessing"]
     ]
     table = "\n".join(f"| {' | '.join(row)} |" for row in (head, ["---"] * len(head), *rows))
-    last = found["reports"]
+    last = data["reports"]
     return (
-        f"{table}\n\nThe last of {found['sessions']:,} reports of {last['kilobytes each']} kB had "
+        f"{table}\n\nThe last of {data['sessions']:,} reports of {last['kilobytes each']} kB had "
         f"its receipt after {last['seconds']} s; {last['slowed']:,} requests were slowed down and "
         f"{last['failed']} failed. By then the worker had the figures of {last['indexed']:,} "
         f"reports and the verdicts of {last['checked']:,}."

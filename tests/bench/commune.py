@@ -1,4 +1,4 @@
-"""A commune's installation as `chibo serve` runs it: many cells, each with a session for now."""
+"""A commune's installation run by `chibo serve`, with a convened session for each cell."""
 
 import asyncio
 import json
@@ -34,7 +34,10 @@ START_WITHIN = 90.0  # seconds; a guard
 
 
 class Commune:
-    """`cells` holds the devices of each cell, the chair's first; session N is that of cell N."""
+    """A commune's installation; `cells` lists each cell's devices, the chair's first.
+
+    Session N belongs to cell N.
+    """
 
     def __init__(self, folder: Path, cells: int, members: int, **settings: str) -> None:
         self.port, self.media_port, tcp, udp = free_ports(4)
@@ -58,7 +61,7 @@ class Commune:
         )
         self.config = config = Config.load(self._env)
         prepare_database(config)
-        self.cells = asyncio.run(_settle(config, self.host, cells, members))
+        self.cells = asyncio.run(_seed_cells(config, self.host, cells, members))
         self.pids: dict[str, int] = {}
 
     def start(self) -> None:
@@ -93,7 +96,7 @@ class Commune:
         return False
 
     def yielding(self) -> int:
-        """How much of the pictures gives way, in the worker that has the least processor time."""
+        """Returns the highest load shedding level among the media workers."""
         url = f"http://127.0.0.1:{self.media_port}/metrics"
         with suppress(OSError), urllib.request.urlopen(url, timeout=3) as answer:
             samples = [line.split() for line in answer.read().decode().splitlines()]
@@ -101,30 +104,31 @@ class Commune:
         return 0
 
     def recorded(self) -> dict[str, Any]:
-        """What is missing from all recordings, % of packets and seconds of gaps, and how much of
-        the cameras they hold in each size."""
+        """Returns packet loss, gap seconds and the share of each video size in all recordings."""
         records = [
             json.loads(line)
             for path in self._data.rglob("manifest.jsonl")
             for line in path.read_text().splitlines()
         ]
-        segments = [one for one in records if one["type"] == "segment"]
-        lost, packets = (sum(one[name] for one in segments) for name in ("lost", "packets"))
-        stated = [one for one in records if one["type"] == "gap"]
-        cameras = {one["track"] for one in segments if one["kind"] == "video"}
+        segments = [record for record in records if record["type"] == "segment"]
+        lost, packets = (sum(record[name] for record in segments) for name in ("lost", "packets"))
+        gap_records = [record for record in records if record["type"] == "gap"]
+        cameras = {record["track"] for record in segments if record["kind"] == "video"}
         gaps = Counter[str]()
-        for one in stated:
-            gaps["video" if one["track"] in cameras else "audio"] += one["to_ms"] - one["from_ms"]
+        for record in gap_records:
+            gaps["video" if record["track"] in cameras else "audio"] += (
+                record["to_ms"] - record["from_ms"]
+            )
         sizes = [
-            sum(one["duration_ms"] for one in segments if one["width"] == width)
+            sum(record["duration_ms"] for record in segments if record["width"] == width)
             for width, *_ in reversed(LAYERS)
         ]
         return {
             "lost": round(100 * lost / (lost + packets), 3),
-            "lost_audio": sum(one["lost"] for one in segments if one["kind"] == "audio"),
+            "lost_audio": sum(record["lost"] for record in segments if record["kind"] == "audio"),
             "audio_gaps": round(gaps["audio"] / 1000, 1),
             "video_gaps": round(gaps["video"] / 1000, 1),
-            "sizes": [round(100 * each / sum(sizes)) for each in sizes],
+            "sizes": [round(100 * duration / sum(sizes)) for duration in sizes],
         }
 
     def stop(self) -> None:
@@ -136,10 +140,10 @@ class Commune:
             self._child.wait()
 
 
-async def _settle(config: Config, host: str, cells: int, members: int) -> list[list[Device]]:
+async def _seed_cells(config: Config, host: str, cells: int, members: int) -> list[list[Device]]:
     services = build_services(config)
     now = datetime.now(UTC)
-    found = []
+    devices = []
     for number in range(1, cells + 1):
         first = number * MOST_MEMBERS
         tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, members + 1)}
@@ -155,7 +159,7 @@ async def _settle(config: Config, host: str, cells: int, members: int) -> list[l
             ),
         )
         await services.session.convene(f"session{number}", begun, "p01", now)
-        found.append(
+        devices.append(
             [
                 Device(
                     id=person,
@@ -169,24 +173,24 @@ async def _settle(config: Config, host: str, cells: int, members: int) -> list[l
             ]
         )
     services.database.close()
-    return found
+    return devices
 
 
 def socket_owners(pids: dict[str, int]) -> dict[str, str]:
     owners = {}
     for name, pid in pids.items():
-        for one in tree(pid):
-            for handle in Path(f"/proc/{one}/fd").iterdir():
+        for process_id in tree(pid):
+            for handle in Path(f"/proc/{process_id}/fd").iterdir():
                 with suppress(OSError):
                     owners[os.readlink(handle)] = name
     return owners
 
 
 def dropped(owners: dict[str, str]) -> dict[str, int]:
-    """Datagrams that the kernel threw away because their reader was late, by process."""
-    found: Counter[str] = Counter()
+    """Counts, by process, the datagrams that the kernel dropped because they were read late."""
+    drops: Counter[str] = Counter()
     for line in Path("/proc/net/udp").read_text().splitlines()[1:]:
         words = line.split()
         if (name := owners.get(f"socket:[{words[9]}]")) is not None:
-            found[name] += int(words[-1])
-    return dict(found)
+            drops[name] += int(words[-1])
+    return dict(drops)

@@ -1,4 +1,4 @@
-"""The compiled participants of the media benches (`tests/bench/load`), one process for all."""
+"""Controls the Go load generator (`tests/bench/load`) that simulates participants."""
 
 import asyncio
 import json
@@ -26,7 +26,7 @@ class NotServed(AssertionError):
 
 
 class Crowd:
-    """People come and go by name; every second it says what all of them got so far."""
+    """The load generator's process: adds and removes participants and reports each second."""
 
     def __init__(self, child: "subprocess.Popen[str]") -> None:
         self.pid = child.pid
@@ -34,40 +34,43 @@ class Crowd:
         self._lines = cast(IO[str], child.stdout)
         self._stdin = cast(IO[str], child.stdin)
 
-    def join(self, name: str, given: str = "", **does: bool) -> None:
-        """`does`: video, audio, speaks, repeats, dynacast, subscribe, whole (else a subscriber
-        only counts). `given` is a token of the application's."""
-        self._tell({"name": name, "token": given or token(name), **does})
+    def join(self, name: str, given: str = "", **flags: bool) -> None:
+        """Adds a participant, with the token `given` or a generated one.
+
+        Flags: video, audio, speaks, repeats, dynacast, subscribe, and whole (without which a
+        subscriber only counts packets).
+        """
+        self._tell({"name": name, "token": given or token(name), **flags})
 
     def leave(self, name: str) -> None:
         self._tell({"leave": name})
 
     async def report(self) -> dict[str, Any]:
-        """The next second's; raises NotServed if anybody failed."""
-        said = await self.told()
-        if said["errors"]:
-            raise NotServed(said)
-        return said
+        """Returns the next second's report; raises NotServed if any participant failed."""
+        report = await self.told()
+        if report["errors"]:
+            raise NotServed(report)
+        return report
 
     async def told(self) -> dict[str, Any]:
-        """The next second's, whoever failed."""
-        said: dict[str, Any] = json.loads(await asyncio.to_thread(self._lines.readline))
-        return said
+        """Returns the next second's report, even if participants failed."""
+        report: dict[str, Any] = json.loads(await asyncio.to_thread(self._lines.readline))
+        return report
 
     async def flowing(self, streams: int) -> None:
-        """Waits until so many streams have reached their subscribers."""
+        """Waits until `streams` streams have reached their subscribers."""
         deadline = time.monotonic() + FLOWING_WITHIN
-        while (said := await self.report())["flowing"] < streams:
+        while (report := await self.report())["flowing"] < streams:
             if time.monotonic() > deadline:
-                raise NotServed(f"{said} of {streams} streams")
+                raise NotServed(f"{report} of {streams} streams")
 
     def _tell(self, message: dict[str, Any]) -> None:
         self._stdin.write(json.dumps(message) + "\n")
         self._stdin.flush()
 
 
-def _serve_first(pid: int) -> None:
-    """Phones do not wait for the server's processor."""
+def _raise_priority(pid: int) -> None:
+    """Raises the load generator's priority, as real phones do not share the server's CPU."""
     try:
         Path(f"/proc/{pid}/autogroup").write_text("-6")
     except OSError as error:
@@ -78,8 +81,11 @@ def _serve_first(pid: int) -> None:
 def crowd(
     url: str, quality: int, scenery: Scenery | None = None, thrifty: bool = False
 ) -> Iterator[Crowd]:
-    """Subscribers ask for the simulcast layer `quality`; without scenery, packets are made up.
-    A `thrifty` crowd shares its cores with the server: one thread, sockets read in batches."""
+    """Starts the load generator, whose subscribers request the simulcast layer `quality`.
+
+    Without `scenery` it sends synthetic packets. `thrifty` (one thread, batched reads) is for
+    sharing cores with the server.
+    """
     assert LOAD.exists(), "build/bench-load is not there; `make build/bench-load` needs Go"
     child = subprocess.Popen(
         [str(LOAD)],
@@ -91,7 +97,7 @@ def crowd(
     )
     try:
         if thrifty:
-            _serve_first(child.pid)
+            _raise_priority(child.pid)
         plan = {"url": url, "quality": quality, **(scenery.plan if scenery else {})}
         people = Crowd(child)
         people._tell(plan | {"thrifty": thrifty})

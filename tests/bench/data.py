@@ -1,4 +1,4 @@
-"""What an hour costs a member in each data-saving mode: all bytes on her line, both ways."""
+"""Benchmark of a member's data use per hour in each data-saving mode, in both directions."""
 
 from __future__ import annotations
 
@@ -22,17 +22,17 @@ SETTLE, SECONDS = 6.0, 10.5  # one loop of the speech
 
 
 async def _hour(session: Session) -> dict[str, float]:
-    """Megabytes in an hour, and how well the speech is understood."""
+    """Measures megabytes per hour and speech intelligibility (STOI)."""
     ways = {"down": session.line.down, "up": session.line.up}
     began, before = time.monotonic(), {name: way.octets for name, way in ways.items()}
     stoi = await session.understood(SECONDS)
     scale = 3600 / (time.monotonic() - began) / 1e6
-    found = {name: round((way.octets - before[name]) * scale, 2) for name, way in ways.items()}
-    return {**found, "both": round(sum(found.values()), 2), "stoi": round(stoi, 3)}
+    megabytes = {name: round((way.octets - before[name]) * scale, 2) for name, way in ways.items()}
+    return {**megabytes, "both": round(sum(megabytes.values()), 2), "stoi": round(stoi, 3)}
 
 
 async def _modes(session: Session, runs: int) -> list[dict[str, Any]]:
-    member, found = session.member, []
+    member, results = session.member, []
     check = member.page.url
     for mode in (LISTEN, SPEAKER):
         await member.page.goto(check)
@@ -45,8 +45,8 @@ async def _modes(session: Session, runs: int) -> list[dict[str, Any]]:
         hours = [await _hour(session) for _ in range(runs)]
         widths = await member.page.evaluate(WIDTHS)
         assert widths == ([160] if mode == SPEAKER else []), (mode, widths)
-        found.append({"mode": mode, "stated": int(stated), "runs": hours})
-    return found
+        results.append({"mode": mode, "stated": int(stated), "runs": hours})
+    return results
 
 
 async def _run(engine: str, runs: int) -> list[dict[str, Any]]:
@@ -66,23 +66,23 @@ async def _run(engine: str, runs: int) -> list[dict[str, Any]]:
             stack = leaving.enter_context(started(folder / "demo", **settings))
             ports = int(process.url.rpartition(":")[2]), media
         async with behind_relay(stack, *ports) as session:
-            return [{"engine": engine, **one} for one in await _modes(session, runs)]
+            return [{"engine": engine, **mode} for mode in await _modes(session, runs)]
 
 
 def measure(engines: Sequence[str] = tuple(ENGINES), runs: int = 1) -> dict[str, Any]:
-    found = {"modes": [mode for engine in engines for mode in asyncio.run(_run(engine, runs))]}
-    print(as_table(found))
-    return found
+    results = {"modes": [mode for engine in engines for mode in asyncio.run(_run(engine, runs))]}
+    print(as_table(results))
+    return results
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = [
         "| mode | engine | the screen says, MB an hour | measured | received | sent | STOI |",
         "|---|---|---|---|---|---|---|",
     ]
-    for one in found["modes"]:
+    for row in results["modes"]:
         cells = [
-            spread([run[key] for run in one["runs"]]) for key in ("both", "down", "up", "stoi")
+            spread([run[key] for run in row["runs"]]) for key in ("both", "down", "up", "stoi")
         ]
-        lines.append(f"| {one['mode']} | {one['engine']} | {one['stated']} | {' | '.join(cells)} |")
+        lines.append(f"| {row['mode']} | {row['engine']} | {row['stated']} | {' | '.join(cells)} |")
     return "\n".join(lines)

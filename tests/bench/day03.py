@@ -1,7 +1,8 @@
-"""Every cell of a commune meets at the same hour, on the third of the month.
+"""Benchmark in which every cell of a commune meets at once, as on the third of the month.
 
-All of it on this machine: the installation as `chibo serve` runs it, the members' devices and
-their media. In the middle of the talk other programs take all cores for a while."""
+The installation, the members' devices and their media all run on this machine. Midway, other
+programs take all cores for a while.
+"""
 
 import asyncio
 import math
@@ -34,7 +35,7 @@ LAYER = 1  # what a phone takes with one large picture and three small ones, on 
 AS_BROWSERS = {"subscribe": True, "repeats": True, "dynacast": True}
 TILE = 320  # pixels across, for which a browser asks the same layer
 TALK, BURST = 15.0, 5.0  # seconds: undisturbed, and with foreign load
-RECOVERY = 10.0  # seconds after the burst in which all may become well again
+RECOVERY = 10.0  # seconds allowed for recovery after the burst
 AFTER = RECOVERY + 5.0
 FLOWING_WITHIN = 20.0  # seconds, for one session
 ENTERING = 2.0  # seconds more that a session is given where its streams cannot be counted
@@ -65,15 +66,17 @@ ROWS: dict[str, tuple[str | int, ...]] = {
 def measure(
     sizes: Sequence[int] = SIZES, burst: float = BURST, browser: bool = False, runs: int = 1
 ) -> dict[str, Any]:
-    """With `browser` one member of the first session is in Chromium, which takes its part of the
-    machine."""
+    """Runs the benchmark for each number of simultaneous sessions in `sizes`.
+
+    With `browser`, one member of the first session uses Chromium, which adds load.
+    """
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    found: dict[str, Any] = {"runs": []}
+    results: dict[str, Any] = {"runs": []}
     for cells in [*sizes] * runs:
-        found["runs"].append(_hold(cells, burst, browser))
-        print(as_table(found), flush=True)
-    return found
+        results["runs"].append(_hold(cells, burst, browser))
+        print(as_table(results), flush=True)
+    return results
 
 
 def _hold(cells: int, burst: float, browser: bool) -> dict[str, Any]:
@@ -127,38 +130,38 @@ class _Day:
             await asyncio.gather(*(sitting.leave() for sitting in sittings))
 
     async def _join_media(self, stack: AsyncExitStack) -> None:
-        """One session after the other: people come within a quarter of an hour, not in a second."""
+        """Connects media one session at a time, since real members arrive over several minutes."""
         flowing = 0
         for sitting in self._sittings:
             tokens = await sitting.media_tokens()
             if self._browser and sitting is self._sittings[0]:
                 url = f"ws://127.0.0.1:{self._commune.media_port}"
                 self._eye = await stack.enter_async_context(eye.opened(url, tokens.pop(), TILE))
-            for n, given in enumerate(tokens):
-                does = {"video": n < CAMERAS, "audio": n < MICROPHONES, "speaks": n == 0}
-                self._people.join(f"{sitting.id}.{n}", given, **AS_BROWSERS, **does)
+            for n, token in enumerate(tokens):
+                flags = {"video": n < CAMERAS, "audio": n < MICROPHONES, "speaks": n == 0}
+                self._people.join(f"{sitting.id}.{n}", token, **AS_BROWSERS, **flags)
             flowing += (CAMERAS + MICROPHONES) * (len(tokens) - 1)
             deadline = time.monotonic() + FLOWING_WITHIN
-            while (said := await self._people.told())["flowing"] < flowing:
+            while (report := await self._people.told())["flowing"] < flowing:
                 if await asyncio.to_thread(self._commune.yielding) >= ShedLevel.SPEAKERS_ONLY:
                     await asyncio.sleep(ENTERING)
-                    break  # they are not all to flow now
+                    break  # under load shedding, some streams never start
                 if time.monotonic() > deadline:
-                    self._note(f"only {said['flowing']} of {flowing} streams began")
+                    self._note(f"only {report['flowing']} of {flowing} streams began")
                     break
         self._say("everybody sees and hears")
 
     def _say(self, what: str) -> None:
         print(f"{time.monotonic() - self._begun:.0f} s: {what}", flush=True)
 
-    def _note(self, what: str, lasting: bool = False) -> None:
-        """The burst excuses only what passes with it."""
-        if what not in self._gave and (lasting or not self._disturbed):
-            self._gave[what] = round(time.monotonic() - self._begun)
-            self._say(what)
+    def _note(self, problem: str, lasting: bool = False) -> None:
+        """Records a problem's first occurrence; during the burst, only if it is `lasting`."""
+        if problem not in self._gave and (lasting or not self._disturbed):
+            self._gave[problem] = round(time.monotonic() - self._begun)
+            self._say(problem)
 
     async def _watch(self) -> None:
-        """Each second: what is no longer as it should be."""
+        """Checks for problems every second and records them."""
         before = await self._people.told()
         owners = socket_owners(self._commune.pids)
         thrown = dropped(owners)
@@ -187,37 +190,39 @@ class _Day:
                     self._note(f"a ballot took over {SLOW:g} s")
 
     async def _talk(self) -> dict[str, Any]:
-        """What it costs while people talk, and how soon all is well after a burst."""
+        """Measures resource use during the discussion, and recovery time after a load burst."""
         await self._gate.opened("talk")
         self._say("people talk")
         pids = self._commune.pids | {"load": self._people.pid}
         spent = {name: processor_seconds(pid) for name, pid in pids.items()}
-        mine, all_of_it, begun = time.process_time(), machine_seconds(), time.monotonic()
+        own_cpu, total_cpu, begun = time.process_time(), machine_seconds(), time.monotonic()
         self._yielding.clear()
         await asyncio.sleep(TALK)
         took = time.monotonic() - begun
         used = {name: processor_seconds(pid) - spent[name] for name, pid in pids.items()}
-        used["load"] += time.process_time() - mine
-        used["others"] = machine_seconds() - all_of_it - sum(used.values())
-        said = [report for at, report in self._reports if at > begun]
-        frames, seconds = (said[-1][name] - said[0][name] for name in ("frames", "at"))
-        found = {
+        used["load"] += time.process_time() - own_cpu
+        used["others"] = machine_seconds() - total_cpu - sum(used.values())
+        reports = [report for at, report in self._reports if at > begun]
+        frames, seconds = (reports[-1][name] - reports[0][name] for name in ("frames", "at"))
+        results = {
             "sent": round(100 * frames / (seconds * FRAMES * len(self._sittings)), 1),
-            "lost": round(100 * _lost(said[0], said[-1]), 2),
-            "megabits": round(8e-6 * (said[-1]["octets"] - said[0]["octets"]) / seconds),
+            "lost": round(100 * _lost(reports[0], reports[-1]), 2),
+            "megabits": round(8e-6 * (reports[-1]["octets"] - reports[0]["octets"]) / seconds),
             "core": {name: round(100 * seconds / took) for name, seconds in used.items()},
             "memory": {name: round(memory_megabytes(pid)) for name, pid in pids.items()},
             "yielding": round(sum(self._yielding) / len(self._yielding), 1),
         }
         if self._burst:
-            found["back_after"] = await self._disturb()
-        return found
+            results["back_after"] = await self._disturb()
+        return results
 
     async def _disturb(self) -> int | None:
-        """Seconds from the end of the foreign load until as many streams move as did throughout
-        the talk, and as there are of sound at least; None if that does not come."""
+        """Loads all cores, then returns the seconds until the streams recover, or None if never.
+
+        Recovered means as many streams flow as before, and no fewer than there are audio streams.
+        """
         begun = time.monotonic() - TALK
-        before = min(said["moving"] for at, said in self._reports if at > begun)
+        before = min(report["moving"] for at, report in self._reports if at > begun)
         before = max(before, len(self._sittings) * MICROPHONES * (MEMBERS - 1 - self._browser))
         self._disturbed = True
         self._say("other programs take all cores")
@@ -227,18 +232,18 @@ class _Day:
         await asyncio.sleep(RECOVERY)
         self._disturbed = False
         await asyncio.sleep(AFTER - RECOVERY - 1)
-        after = [(at - ended, said) for at, said in self._reports if at > ended]
+        after = [(at - ended, report) for at, report in self._reports if at > ended]
         self._say(f"pictures gave way, by the second: {''.join(map(str, self._yielding))}")
         if self._eye is not None:
             self._tell_seen(ended)
-        still = " ".join(str(max(0, before - said["moving"])) for _, said in after)
+        still = " ".join(str(max(0, before - report["moving"])) for _, report in after)
         self._say(f"of {before} streams stood still, by the second after the burst: {still}")
-        bad = [at for at, said in after if said["moving"] < before]
+        bad = [at for at, report in after if report["moving"] < before]
         last = bad[-1] if bad else 0.0
         return None if not after or last == after[-1][0] else round(last)
 
     def _tell_seen(self, ended: float) -> None:
-        """What the browser showed from shortly before the burst on."""
+        """Prints the browser's video statistics, starting shortly before the burst."""
         self._say("in the browser: pictures, width of the smallest, longest that one stood still")
         for at, seen in self._seen:
             if at > ended - self._burst - 3:
@@ -246,7 +251,7 @@ class _Day:
                 print(f"  {at - ended:+.0f} s: {shown}", flush=True)
 
     def _found(self) -> dict[str, Any]:
-        ballots = [each for sitting in self._sittings for each in sitting.ballots]
+        ballots = [seconds for sitting in self._sittings for seconds in sitting.ballots]
         return {
             "cells": len(self._sittings),
             "held": sum(not sitting.failed for sitting in self._sittings),
@@ -259,7 +264,7 @@ class _Day:
 
 
 def _lost(before: Mapping[str, Any], after: Mapping[str, Any]) -> float:
-    """Which part of the packets between two reports did not arrive."""
+    """Returns the fraction of packets lost between two reports."""
     arrived, lost = (after[name] - before[name] for name in ("packets", "lost"))
     return float(lost / max(1, arrived + lost))
 
@@ -270,14 +275,14 @@ def _take_all_cores(seconds: float) -> None:
         other.wait()
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     sizes: dict[int, list[Mapping[str, Any]]] = {}
-    for run in found["runs"]:
+    for run in results["runs"]:
         sizes.setdefault(run["cells"], []).append(run)
     lines = [f"| sessions | {' | '.join(map(str, sizes))} |", "|---" * (len(sizes) + 1) + "|"]
     lines.append(f"| runs | {' | '.join(str(len(runs)) for runs in sizes.values())} |")
     for name, path in ROWS.items():
-        if all(path[0] not in run for run in found["runs"]):
+        if all(path[0] not in run for run in results["runs"]):
             continue  # not measured
         cells = (spread([_figure(run, path) for run in runs], "g") for runs in sizes.values())
         lines.append(f"| {name} | {' | '.join(cells).replace('inf', 'never')} |")
@@ -285,7 +290,7 @@ def as_table(found: Mapping[str, Any]) -> str:
 
 
 def _figure(run: Any, path: Sequence[str | int]) -> float:
-    """Infinite for what never happened."""
+    """Returns the number at `path` in a run's results, or infinity if there is none."""
     try:
         return float(reduce(getitem, path, run))
     except (LookupError, TypeError):

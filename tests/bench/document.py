@@ -1,4 +1,4 @@
-"""Makes the tables of bench/README.md from what bench/results keeps."""
+"""Generates the tables of docs/development/benchmarks.md from bench/results."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -57,7 +57,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
 
 
 def filled_in(text: str) -> str:
-    """The text with each `<!-- name -->` … `<!-- /name -->` holding that table of today's."""
+    """Returns the text with the current table in each `<!-- name -->` … `<!-- /name -->`."""
     for name, as_table in TABLES.items():
         if not (RESULTS / f"{name}.json").exists():
             continue

@@ -1,4 +1,4 @@
-"""A Chromium that watches everybody and notes how long each decoded picture stood still."""
+"""A Chromium viewer that subscribes to all videos and measures how long they freeze."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -46,20 +46,20 @@ FOLLOW = """(width) => {
 
 
 class Eye:
-    """`take_gap` says how long a picture stood still since the last call, freezes in all, how many
-    pictures there are, and how wide the smallest is as it comes."""
+    """A browser page that measures video freezes."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
 
     async def take_gap(self) -> dict[str, Any]:
-        found: dict[str, Any] = await self.page.evaluate("takeGap()")
-        return found
+        """Returns the longest stall since the last call, freezes, streams and smallest width."""
+        stats: dict[str, Any] = await self.page.evaluate("takeGap()")
+        return stats
 
 
 @asynccontextmanager
 async def opened(url: str, token: str, width: int = 160) -> AsyncIterator[Eye]:
-    """Joins as the web does: adaptive streams, so tiles of `width` take the layer that fits."""
+    """Joins a room in Chromium with adaptive streams and tiles `width` pixels wide."""
     with page_server() as address:
         async with async_playwright() as playwright:
             browser = await playwright.chromium.launch(

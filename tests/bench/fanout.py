@@ -110,13 +110,13 @@ class Hall:
 
 
 async def serve(subscribers: int) -> None:
-    """The engine's process: prints how to reach it, then what it has used."""
+    """Runs the engine; prints its connection details, then its resource use."""
     hall = Hall(subscribers)
     participants = [*hall.publishers, *hall.subscribers]
-    ways = [
+    credentials = [
         (m.peer.ice.ufrag, m.peer.ice.password, [key.hex() for key in m.keys]) for m in participants
     ]
-    print(json.dumps({"port": hall.port, "ways": ways}), flush=True)
+    print(json.dumps({"port": hall.port, "ways": credentials}), flush=True)
     for participant in participants:
         await participant.peer.ice.reachable.wait()
     hall.open()
@@ -125,14 +125,14 @@ async def serve(subscribers: int) -> None:
     before, used, began = hall.delivered(), usage(), time.monotonic()
     await asyncio.sleep(SECONDS)
     packets = hall.delivered() - before
-    found = {
+    results = {
         "microseconds": (usage() - used) * 1e6 / max(1, packets),
         "a_second": packets / (time.monotonic() - began),
         "share_of_core": (usage() - used) / (time.monotonic() - began),
         "megabytes": memory(),
     }
     upkeep.cancel()
-    print(json.dumps(found), flush=True)
+    print(json.dumps(results), flush=True)
 
 
 def usage() -> float:
@@ -146,7 +146,7 @@ def memory() -> float:
 
 
 class Camera:
-    """Packets of one publisher, when they are due."""
+    """A simulated publisher that sends its video and audio packets on schedule."""
 
     def __init__(self, sock: socket.socket, key: bytes) -> None:
         self.sock = sock
@@ -196,7 +196,7 @@ class Camera:
 
 
 def run(path: str, subscribers: int) -> dict[str, float]:
-    """One measurement in a fresh engine, with the load from this process."""
+    """Takes one measurement of a fresh engine process, generating the load from this one."""
     engine = subprocess.Popen(
         [sys.executable, "-m", "tests.bench.fanout", "--subscribers", str(subscribers)],
         cwd=ROOT,
@@ -207,15 +207,15 @@ def run(path: str, subscribers: int) -> dict[str, float]:
     assert engine.stdout is not None
     sockets: list[socket.socket] = []
     try:
-        told = json.loads(engine.stdout.readline())
-        for ufrag, password, _ in told["ways"]:
+        details = json.loads(engine.stdout.readline())
+        for ufrag, password, _ in details["ways"]:
             sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-            sock.connect((HOST, told["port"]))
+            sock.connect((HOST, details["port"]))
             sock.send(stun.request(f"{ufrag}:c", password, os.urandom(12)))
             sockets.append(sock)
         cameras = [
             Camera(sock, bytes.fromhex(keys[0]))
-            for sock, (_, _, keys) in zip(sockets[:PUBLISHERS], told["ways"], strict=False)
+            for sock, (_, _, keys) in zip(sockets[:PUBLISHERS], details["ways"], strict=False)
         ]
         began = time.monotonic()
         with contextlib.suppress(ConnectionRefusedError):  # the engine has seen enough
@@ -224,8 +224,8 @@ def run(path: str, subscribers: int) -> dict[str, float]:
                 for camera in cameras:
                     camera.send(elapsed)
                 time.sleep(STEP)
-        found: dict[str, float] = json.loads(engine.stdout.readline())
-        return found
+        results: dict[str, float] = json.loads(engine.stdout.readline())
+        return results
     finally:
         engine.terminate()
         engine.wait()
@@ -234,28 +234,28 @@ def run(path: str, subscribers: int) -> dict[str, float]:
 
 
 def measure() -> dict[str, Any]:
-    """Both paths in turn, so that a busy machine burdens both alike."""
+    """Measures the Python and native paths alternately, so machine noise affects both."""
     paths = [path for path in PATHS if path == "python" or not build.missing()]
     if "native" in paths and not library().exists():
         build.build(library())
-    found: dict[str, Any] = {}
+    results: dict[str, Any] = {}
     for _ in range(ROUNDS):
         for subscribers in SUBSCRIBERS:
             for path in paths:
                 result = run(path, subscribers)
                 for figure, value in result.items():
-                    rows = found.setdefault(str(subscribers), {}).setdefault(path, {})
+                    rows = results.setdefault(str(subscribers), {}).setdefault(path, {})
                     rows.setdefault(figure, []).append(round(value, 3))
-    return {"profile": PROFILE, "subscribers": found}
+    return {"profile": PROFILE, "subscribers": results}
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     rows = [
         "| subscribers | path | CPU per delivered packet, µs | packets per second "
         "| share of a core | memory, MB |",
         "|---|---|---|---|---|---|",
     ]
-    for subscribers, paths in found["subscribers"].items():
+    for subscribers, paths in results["subscribers"].items():
         for path, figures in paths.items():
             rows.append(
                 f"| {subscribers} | {path} | {spread(figures['microseconds'])} | "

@@ -1,4 +1,4 @@
-"""P6: five hundred ballots from as many connections, while as many live sockets watch."""
+"""Benchmark P6: 500 ballots on 500 connections while 500 WebSockets receive updates."""
 
 import asyncio
 import contextlib
@@ -36,22 +36,22 @@ KILLED_AFTER = 2 / 5
 
 
 class Lost(AssertionError):
-    """Something acknowledged is not in the log."""
+    """An acknowledged ballot is missing from the log or the count."""
 
 
 def measure(members: int = MEMBERS) -> dict[str, Any]:
-    """On each kind of database: one flood, and one in which the application is killed."""
+    """Times a flood of ballots on each database, with and without killing the app."""
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    found: dict[str, Any] = {"members": members, "connections": members * EACH, "databases": {}}
+    results: dict[str, Any] = {"members": members, "connections": members * EACH, "databases": {}}
     for kind in ("SQLite", "PostgreSQL"):
         floods = {}
         for name, killed in (("plain", False), ("killed", True)):
             with tempfile.TemporaryDirectory(prefix="chibo-") as folder, _database(kind) as url:
                 floods[name] = asyncio.run(_session(Path(folder), url, members, killed))
-        found["databases"][kind] = floods
-    print(as_table(found), flush=True)
-    return found
+        results["databases"][kind] = floods
+    print(as_table(results), flush=True)
+    return results
 
 
 @contextmanager
@@ -83,10 +83,10 @@ async def _session(folder: Path, url: str, members: int, killed: bool) -> dict[s
             flood = Flood(app, list(people.values()), port)
             await leaving.enter_async_context(flood.watched())
             await flood.open_vote()
-            found = await flood.run(killed)
+            results = await flood.run(killed)
         lines = await services.database.read(store.entries_after, SESSION, 0)
         flood.check({line.seq: line.hash for line in lines}, lines)
-        return found
+        return results
     finally:
         services.database.close()
 
@@ -113,7 +113,7 @@ class App:
             self.process.send_signal(number)
 
     def processor_seconds(self) -> float:
-        """User and system time of the process so far."""
+        """Returns the user and system CPU time that the process has used."""
         assert self.process
         fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
@@ -141,16 +141,16 @@ async def _application(env: Mapping[str, str]) -> AsyncIterator[App]:
 
 @asynccontextmanager
 async def _recorder(config: Config, port: int) -> AsyncIterator[None]:
-    """Signed statements of a recorder that has everything on disk, each second."""
+    """Simulates a healthy recorder by posting a signed checkpoint every second."""
     signer = Signer.load(config.recorder_spki_file.with_suffix(".pem"))
-    said: dict[str, Any] = {"session_id": SESSION, "head": "0" * 64, "tracks": [], "gaps": []}
-    said |= {"segments": 0, "bytes": 0, "disk_free": 10**10, "state": "recording", "problem": ""}
+    fields: dict[str, Any] = {"session_id": SESSION, "head": "0" * 64, "tracks": [], "gaps": []}
+    fields |= {"segments": 0, "bytes": 0, "disk_free": 10**10, "state": "recording", "problem": ""}
     headers = {"authorization": f"Bearer {SERVICE_KEY}", "content-type": "application/json"}
 
-    async def speak() -> None:
+    async def post_checkpoints() -> None:
         async with httpx.AsyncClient(trust_env=False, timeout=5) as http:
             for seq in count(1):
-                facts = {**said, "seq": seq, "checkpoint_nonce": ""}
+                facts = {**fields, "seq": seq, "checkpoint_nonce": ""}
                 body = httpx.Request(
                     "POST", "http://x", json={**facts, "time_ms": int(time.time() * 1000)}
                 ).content
@@ -162,7 +162,7 @@ async def _recorder(config: Config, port: int) -> AsyncIterator[None]:
                     )
                 await asyncio.sleep(1)
 
-    task = asyncio.create_task(speak())
+    task = asyncio.create_task(post_checkpoints())
     try:
         yield
     finally:
@@ -182,7 +182,7 @@ class Flood:
 
     @asynccontextmanager
     async def watched(self) -> AsyncIterator[None]:
-        """While entered, each member has ten live sockets."""
+        """Keeps ten WebSockets open for each member while the context is active."""
         for _ in range(EACH):
             more = [Listener(self.port, person) for person in self.people]
             self.listeners += more
@@ -212,22 +212,24 @@ class Flood:
         await chair.give("open-vote", motion="m1", seconds=3600)
 
     async def run(self, killed: bool) -> dict[str, Any]:
-        """All members at once, each with its ten ballots one after the other, every ballot on a
-        connection of its own that was open before."""
+        """Has all members vote at once, ten times each, and returns the timings.
+
+        Each ballot uses its own connection, opened beforehand.
+        """
         motion = (await self.people[0].view())["motion"]
         ballots = {
             person.id: await self._ballots(person, motion, place)
             for place, person in enumerate(self.people)
         }
-        heard = sum(listener.bytes for listener in self.listeners)
-        told = sum(listener.messages for listener in self.listeners)
+        bytes_before = sum(listener.bytes for listener in self.listeners)
+        messages_before = sum(listener.messages for listener in self.listeners)
         worked, begun = self.app.processor_seconds(), time.monotonic()
         dying = asyncio.create_task(self._kill()) if killed else None
-        await asyncio.gather(*(self._vote(each) for each in ballots.values()))
+        await asyncio.gather(*(self._vote(batch) for batch in ballots.values()))
         seconds = time.monotonic() - begun
         if dying:
             await dying
-        messages = sum(listener.messages for listener in self.listeners) - told
+        messages = sum(listener.messages for listener in self.listeners) - messages_before
         return {
             "voters": len(self.people),
             "sockets": len(self.listeners),
@@ -238,7 +240,7 @@ class Flood:
             "longest": round(max(self.took), 3),
             "processor": 0.0 if killed else round(self.app.processor_seconds() - worked, 2),
             "messages": messages,
-            "bytes": sum(listener.bytes for listener in self.listeners) - heard,
+            "bytes": sum(listener.bytes for listener in self.listeners) - bytes_before,
         }
 
     async def _ballots(self, person: Person, motion: Mapping[str, Any], place: int) -> list[Ballot]:
@@ -264,8 +266,7 @@ class Flood:
         self.app.tell(signal.SIGKILL)
 
     def check(self, hashes: Mapping[int, str], lines: list[Any]) -> None:
-        """Raises Lost unless every acknowledgement stands in the log and every member's last
-        acknowledged ballot counts."""
+        """Raises Lost unless all acknowledged ballots are logged and each member's last counts."""
         for ack in self.acks:
             if hashes.get(ack["seq"]) != ack["hash"]:
                 raise Lost(f"line {ack['seq']} was acknowledged")
@@ -284,15 +285,18 @@ async def _at_stage(chair: Person, stage: str) -> None:
     raise TimeoutError(stage)
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown; seconds."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats the results as a Markdown table, in seconds."""
     lines = [
         "| database | ballots acknowledged | WebSockets | per second | median "
         "| 99th percentile | longest | lost | CPU time | sent to each socket |",
         "|---|---|---|---|---|---|---|---|---|---|",
     ]
-    for kind, each in found["databases"].items():
-        for name, flood in ((kind, each["plain"]), (f"{kind}, `kill -9` of app", each["killed"])):
+    for kind, floods in results["databases"].items():
+        for name, flood in (
+            (kind, floods["plain"]),
+            (f"{kind}, `kill -9` of app", floods["killed"]),
+        ):
             rate = f"{flood['acknowledged'] / flood['seconds']:.0f}"
             numbers = [flood["acknowledged"], flood["sockets"], rate]
             numbers += [f"{flood[key]:.2f}" for key in ("median", "p99", "longest")]

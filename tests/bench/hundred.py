@@ -1,4 +1,4 @@
-"""P2: one session of a hundred members with the recorder, all of it on this machine's cores."""
+"""Benchmark P2: one recorded session of a hundred members, all on this machine."""
 
 import asyncio
 import tempfile
@@ -31,18 +31,18 @@ SETTLE = 5.0
 
 
 def measure(minutes: float = MINUTES, scribe: bool = False) -> dict[str, Any]:
-    """With `scribe` twice, the second time with captions and transcript of every microphone.
+    """Measures one session; with `scribe`, a second one with captions and a transcript.
 
     Raises AssertionError if anybody cannot join or is cut off.
     """
-    found = _held(minutes, scribe=False)
+    results = _run_session(minutes, scribe=False)
     if scribe:
-        found["with_scribe"] = _held(minutes, scribe=True)
-    print(as_table(found), flush=True)
-    return found
+        results["with_scribe"] = _run_session(minutes, scribe=True)
+    print(as_table(results), flush=True)
+    return results
 
 
-def _held(minutes: float, scribe: bool) -> dict[str, Any]:
+def _run_session(minutes: float, scribe: bool) -> dict[str, Any]:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="chibo-hundred-")))
         process = own_engine(folder)
@@ -113,47 +113,47 @@ async def _window(engine: Process, people: Crowd, record: Record, seconds: float
 
 
 async def _latest(people: Crowd, seconds: float) -> dict[str, Any]:
-    """The first report after so many seconds; those that waited meanwhile are read."""
+    """Discards reports for `seconds` and returns the next one."""
     due = time.monotonic() + seconds
     while True:
-        said = await people.report()
+        report = await people.report()
         if time.monotonic() > due:
-            return said
+            return report
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    if "with_scribe" not in found:
-        return _table(found)
-    scribe = found["with_scribe"]["scribe"]
+def as_table(results: Mapping[str, Any]) -> str:
+    if "with_scribe" not in results:
+        return _table(results)
+    scribe = results["with_scribe"]["scribe"]
     return (
-        f"{_table(found)}\n\nThe second run, with captions and a transcript of every microphone "
+        f"{_table(results)}\n\nThe second run, with captions and a transcript of every microphone "
         f"(`--scribe`). The recogniser used {scribe['core']} % of a core and "
         f"{scribe['memory']} MB, and made {scribe['captions']} captions and "
-        f"{scribe['utterances']} utterances.\n\n{_table(found['with_scribe'])}"
+        f"{scribe['utterances']} utterances.\n\n{_table(results['with_scribe'])}"
     )
 
 
-def _table(found: Mapping[str, Any]) -> str:
-    core, memory, recorded = found["core"], found["memory"], found["recorded"]
+def _table(run: Mapping[str, Any]) -> str:
+    core, memory, recorded = run["core"], run["memory"], run["recorded"]
     return "\n".join(
         [
             "| packets delivered/s | lost, % | later than 20 ms, % | 99th percentile delay of the "
             "median second, ms | of the worst second | longest stall, s "
             "| stalls over 1 s |",
             "|---|---|---|---|---|---|---|",
-            f"| {found['packets']} | {found['lost']} | {found['late']} "
-            f"| {found['delay_median_second']} | {found['delay_worst_second']} "
-            f"| {found['longest']:.2f} | {found['freezes']} |",
+            f"| {run['packets']} | {run['lost']} | {run['late']} "
+            f"| {run['delay_median_second']} | {run['delay_worst_second']} "
+            f"| {run['longest']:.2f} | {run['freezes']} |",
             "",
             "| | engine | recorder | load |",
             "|---|---|---|---|",
             f"| core, % | {core['engine']} | {core['recorder']} | {core['load']} |",
             f"| memory, MB | {memory['engine']} | {memory['recorder']} | {memory['load']} |",
             "",
-            f"{found['minutes']:g} minutes on the engine's {found['path']} path. Recorded: "
+            f"{run['minutes']:g} minutes on the engine's {run['path']} path. Recorded: "
             f"{recorded['segments']} segments, {recorded['megabytes']:g} MB, {recorded['gaps']} "
             f"gaps, the longest {recorded['longest_gap']:g} s; verification found "
             f"{recorded['fault'] or 'no fault'}. Headless clients disconnected: "
-            f"{found.get('cut_off', 0)}.",
+            f"{run.get('cut_off', 0)}.",
         ]
     )

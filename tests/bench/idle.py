@@ -46,15 +46,15 @@ async def _measure(cell: Commune, folder: Path) -> dict[str, Any]:
 
 
 def _seconds_by_role(supervisor: int) -> Counter[str]:
-    found: dict[str, float] = {}
+    seconds: dict[str, float] = {}
     for pid in tree(supervisor):
         words = Path(f"/proc/{pid}/cmdline").read_text().split("\0")
         role = next((name for name in ROLES if name in words), "supervisor")
-        found[role] = found.get(role, 0.0) + running_seconds(pid)
-    return Counter(found)
+        seconds[role] = seconds.get(role, 0.0) + running_seconds(pid)
+    return Counter(seconds)
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    rows = [*found["core"].items(), ("all", sum(found["core"].values()))]
+def as_table(results: Mapping[str, Any]) -> str:
+    rows = [*results["core"].items(), ("all", sum(results["core"].values()))]
     lines = (f"| {role} | {percent:.2f} |" for role, percent in rows)
     return "\n".join(["| process | core, % |", "|---|---|", *lines])

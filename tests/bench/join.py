@@ -31,7 +31,7 @@ LONGEST = 20.0  # seconds after which a join counts as failed
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """The line of whoever joins, for media and signalling: seconds each way, bit/s, lost part."""
+    """Network conditions of a joining client: one-way delay in s, bit/s and loss fraction."""
 
     delay: float
     rate: float | None = None
@@ -48,7 +48,7 @@ WAYS: Mapping[str, Way] = {
 async def _join(
     browser: Browser, page_url: str, url: str, ports: tuple[int, int], seed: int, way: Way
 ) -> dict[str, float]:
-    """Seconds until the first picture and until the first sound."""
+    """Joins the room and returns the seconds until the first frame and the first audio."""
     http, media = ports
     async with slow_tcp(http, way.delay, way.loss, seed) as near, relay(media, seed) as line:
         for direction in (line.up, line.down):
@@ -58,9 +58,9 @@ async def _join(
         await page.evaluate("port => { relayPort = port }", line.port)
         address = url.replace(f":{http}", f":{near}")
         call = f"timedJoin('{address}', '{token(VIEWER, 'lines')}', {LONGEST})"
-        found: dict[str, float] = await page.evaluate(call)
+        timings: dict[str, float] = await page.evaluate(call)
         await page.context.close()
-    return found
+    return timings
 
 
 async def _run(engine: str, times: int) -> list[dict[str, Any]]:
@@ -82,38 +82,38 @@ async def _run(engine: str, times: int) -> list[dict[str, Any]]:
             await speaker.evaluate("publish()")
             ports = int(process.url.rpartition(":")[2]), port
             await _join(browser, page_url, process.url, ports, 0, Way(0.0))  # warms up
-            found = []
+            results = []
             for name, way in WAYS.items():
                 joins = [
                     await _join(browser, page_url, process.url, ports, seed, way)
                     for seed in range(1, times + 1)
                 ]
-                found.append({"way": name, "engine": engine, "joins": joins})
+                results.append({"way": name, "engine": engine, "joins": joins})
                 print(name, engine, joins, flush=True)
-            return found
+            return results
 
 
 def measure(times: int = TIMES) -> dict[str, Any]:
-    """Each way so many times on each engine."""
+    """Times `times` joins for each network condition on each engine."""
     runs = [run for engine in ENGINES for run in asyncio.run(_run(engine, times))]
-    found = {"runs": sorted(runs, key=lambda run: list(WAYS).index(run["way"]))}
-    print(as_table(found))
-    return found
+    results = {"runs": sorted(runs, key=lambda run: list(WAYS).index(run["way"]))}
+    print(as_table(results))
+    return results
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """One row per way and engine: seconds, median and 95th percentile."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats median and 95th percentile seconds, one row per network condition and engine."""
     lines = [
         "| link | engine | joins | first frame | first audio | both |",
         "|---|---|---|---|---|---|",
     ]
-    for run in found["runs"]:
+    for run in results["runs"]:
         joins = [{**join, "both": max(join["picture"], join["sound"])} for join in run["joins"]]
-        cells = [_two([join[what] for join in joins]) for what in ("picture", "sound")]
-        cells.append(_two([join["both"] for join in joins]))
+        cells = [_percentiles([join[what] for join in joins]) for what in ("picture", "sound")]
+        cells.append(_percentiles([join["both"] for join in joins]))
         lines.append(f"| {run['way']} | {run['engine']} | {len(joins)} | {' | '.join(cells)} |")
     return "\n".join(lines)
 
 
-def _two(values: Sequence[float]) -> str:
+def _percentiles(values: Sequence[float]) -> str:
     return f"{percentile(values, 0.5):.2f}, {percentile(values, 0.95):.2f}"

@@ -73,17 +73,19 @@ async def _run(engine: str) -> list[dict[str, float]]:
 
 
 def measure(runs: int = 1) -> dict[str, Any]:
-    found = {"engines": {one: [asyncio.run(_run(one)) for _ in range(runs)] for one in ENGINES}}
-    print(as_table(found))
-    return found
+    results = {
+        "engines": {name: [asyncio.run(_run(name)) for _ in range(runs)] for name in ENGINES}
+    }
+    print(as_table(results))
+    return results
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = [
         "| engine | first picture, mean, s | longest | requested layer, mean, s | longest |",
         "|---|---|---|---|---|",
     ]
-    for engine, runs in found["engines"].items():
+    for engine, runs in results["engines"].items():
         cells = []
         for what in ("first", "requested"):
             waits = [[viewer[what] for viewer in run] for run in runs]

@@ -17,7 +17,7 @@ from server.ops.launch import Plan, prepare_database, run_until_stopped
 
 
 def people_of(size: int) -> tuple[FictionalPerson, ...]:
-    """The demo's people and as many more members as make `size` official ones."""
+    """Returns the demo's people plus enough extra members to make `size` official ones."""
     members = sum(person.kind == "official" for person in PEOPLE)
     more = (
         FictionalPerson(
@@ -34,7 +34,7 @@ def people_of(size: int) -> tuple[FictionalPerson, ...]:
 
 
 def plans_from(env: Mapping[str, str]) -> list[Plan]:
-    """The two installations, cell first."""
+    """Returns the launch plans of the cell and the committee, in that order."""
     return make_plans(Path(env["CHIBO_DATA"]), env, None)
 
 

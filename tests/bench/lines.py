@@ -1,7 +1,7 @@
-"""What is seen and heard in Chromium on bad lines, on our engine and on LiveKit.
+"""Benchmark of video and audio quality in Chromium on bad networks, against LiveKit.
 
-One Chromium shows a moving picture in simulcast layers and speaks, another one watches. The line
-of one of them goes bad: its packets pass a relay, both ways.
+One Chromium publishes simulcast video and speech; another watches. The packets of one of them pass
+through a relay that degrades both directions.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ NAME = "lines"
 
 @dataclass(frozen=True, slots=True)
 class Schedule:
-    """What happens to the line of `whose`. `blocked`: the viewer's lets only TCP through."""
+    """Network phases applied to the participant `whose`; `blocked` blocks the viewer's UDP."""
 
     phases: Sequence[Phase]
     whose: str = VIEWER
@@ -62,7 +62,7 @@ USUAL = tuple(SCHEDULES)
 
 
 async def _run(engine: str, names: Sequence[str], seed: int) -> list[dict[str, Any]]:
-    """All schedules in one room, with a new viewer for each."""
+    """Runs the schedules in one room, with a new viewer for each."""
     from tests.interop.engine_rig import CHROMIUM, CHROMIUM_ARGUMENTS, page_server
 
     with ExitStack() as stack:
@@ -83,7 +83,7 @@ async def _run(engine: str, names: Sequence[str], seed: int) -> list[dict[str, A
             first = await joined(browser, page_url, process.url, VIEWER)  # warms up
             await until_full(first)
             await first.context.close()
-            found = []
+            results = []
             for name in names:
                 schedule = SCHEDULES[name]
                 async with relay(port, seed) as lines[VIEWER]:
@@ -96,13 +96,13 @@ async def _run(engine: str, names: Sequence[str], seed: int) -> list[dict[str, A
                     phases = await watch(viewer, lines[schedule.whose], schedule.phases, spoken)
                     await OPEN.apply(lines[SPEAKER])
                     await viewer.context.close()
-                found.append({"line": name, "engine": engine, "full": full, "phases": phases})
-                print(_told(found[-1]), flush=True)
-            return found
+                results.append({"line": name, "engine": engine, "full": full, "phases": phases})
+                print(_describe(results[-1]), flush=True)
+            return results
 
 
-def _told(run: Mapping[str, Any]) -> str:
-    """What was noticed, sample by sample, for whoever watches the bench."""
+def _describe(run: Mapping[str, Any]) -> str:
+    """Formats a run's samples as progress output."""
     lines = [f"{run['line']}, {run['engine']}: full picture after {run['full']} s"]
     for phase in run["phases"]:
         samples = phase["samples"]
@@ -118,46 +118,46 @@ def measure(
     seed: int = 1,
     times: int = 1,
 ) -> dict[str, Any]:
-    """Each schedule on each engine, so many times, each with the next seed."""
+    """Runs each schedule on each engine `times` times, with consecutive seeds."""
     runs = [
         run
         for turn in range(times)
         for engine in engines
         for run in asyncio.run(_run(engine, names, seed + turn))
     ]
-    found = {"seed": seed, "runs": sorted(runs, key=lambda run: names.index(run["line"]))}
-    print(as_table(found))
-    return found
+    results = {"seed": seed, "runs": sorted(runs, key=lambda run: names.index(run["line"]))}
+    print(as_table(results))
+    return results
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """One row per phase and engine: that of the run with the median STOI."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats one row per phase and engine, from the run with the median STOI."""
     lines = [
         "| link | phase | engine | frames per second, median | minimum | video width | "
         "concealed audio | STOI | full video again after, s |",
         "|---|---|---|---|---|---|---|---|---|",
     ]
-    alike = defaultdict(list)
-    for run in found["runs"]:
+    grouped = defaultdict(list)
+    for run in results["runs"]:
         for phase in run["phases"]:
             if phase["phase"] != OPEN.name:
-                alike[run["line"], run["engine"], phase["phase"]].append((run, phase))
-    for runs in alike.values():
-        run, phase = sorted(runs, key=lambda one: one[1]["stoi"] or 0)[len(runs) // 2]
+                grouped[run["line"], run["engine"], phase["phase"]].append((run, phase))
+    for runs in grouped.values():
+        run, phase = sorted(runs, key=lambda pair: pair[1]["stoi"] or 0)[len(runs) // 2]
         samples = phase["samples"]
         frames = [sample["frames"] for sample in samples]
         lines.append(
             f"| {run['line']} | {phase['phase']} | {run['engine']} | "
             f"{statistics.median(frames):.0f} | {min(frames):.0f} | {widths(samples)} | "
             f"{statistics.mean(s['concealed'] for s in samples):.1%} | "
-            f"{spread([one['stoi'] for _, one in runs if one['stoi'] is not None])} | "
+            f"{spread([other['stoi'] for _, other in runs if other['stoi'] is not None])} | "
             f"{_back(run, phase)} |"
         )
     return "\n".join(lines)
 
 
 def widths(samples: Sequence[Mapping[str, Any]]) -> str:
-    """The picture's width in pixels and for how many seconds, in order; 0 while it stands."""
+    """Lists successive video widths with their durations; 0 means that the video froze."""
     shown = [(s["width"] if s["frames"] else 0, s["seconds"]) for s in samples]
     runs = [(width, sum(s for _, s in run)) for width, run in groupby(shown, lambda pair: pair[0])]
     return ", ".join(f"{width} ({seconds:.0f} s)" for width, seconds in runs)

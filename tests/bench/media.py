@@ -1,7 +1,8 @@
-"""What forwarding costs, our engine beside LiveKit under the same load.
+"""Benchmark of the cost of forwarding media, on our engine and on LiveKit.
 
-The engine has one core, the load the other: compiled publishers and subscribers, and a few
-subscribers that check every packet."""
+The engine runs on one core and the load on another: the Go load generator, and a few subscribers
+that check every packet.
+"""
 
 import asyncio
 import os
@@ -29,7 +30,7 @@ WHOLE = 1  # compiled subscribers that decrypt, and so can read the time of send
 
 @dataclass(frozen=True, slots=True)
 class Shape:
-    """A room: publishers of three-layer pictures and of sound, subscribers, the layer they take."""
+    """A room's numbers of cameras, microphones and subscribers, and the subscribed layer."""
 
     cameras: int
     microphones: int
@@ -65,10 +66,11 @@ ENGINES: Mapping[str, Callable[[Path], Process]] = {
 def measure(
     seconds: float = SECONDS, rounds: int = ROUNDS, takers: Collection[int] = ()
 ) -> dict[str, Any]:
-    """Each shape on each engine, engines in turn so that noise of the machine meets all.
+    """Measures each room shape, alternating engines so that machine noise affects all.
 
-    With `takers`, only the rooms of so many subscribers, and not the growth of one."""
-    found: dict[str, Any] = {"seconds": seconds, "cost": [], "growth": []}
+    `takers` selects rooms by subscriber count and skips the growth series.
+    """
+    results: dict[str, Any] = {"seconds": seconds, "cost": [], "growth": []}
     wanted = [shape for shape in COST if not takers or shape.subscribers in takers]
     for kind, shapes in (("cost", wanted), ("growth", () if takers else GROWTH)):
         for shape in shapes:
@@ -79,8 +81,8 @@ def measure(
                 for engine in engines:
                     run = _run(engine, shape, seconds)
                     print(f"{shape}, {engine}, round {number + 1}: {run}", flush=True)
-                    found[kind].append({"shape": str(shape), "engine": engine, **run})
-    return found
+                    results[kind].append({"shape": str(shape), "engine": engine, **run})
+    return results
 
 
 def _run(engine: str, shape: Shape, seconds: float) -> dict[str, Any]:
@@ -138,7 +140,7 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
         after[name] - before[name] for name in ("frames", "at", "octets", "packets")
     )
     due = span * (shape.cameras * CAMERA_FRAMES + shape.microphones * MICROPHONE_FRAMES)
-    found = {
+    results = {
         "sent": round(100 * frames / due, 1),
         "size": round(octets / counted),
         "load": round(100 * (processor_seconds(load.pid) - spent) / took, 1),
@@ -155,22 +157,22 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
     }
     for client in clients:
         await client.stop()
-    return found
+    return results
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown of what `measure` found; medians of the rounds, with their spread."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats the results as Markdown: the medians of the rounds, with their spread."""
     text = [
         "| room | engine | core, % | packets delivered/s | CPU per packet, µs | lost, % "
         "| 99th percentile delay, ms | memory, MB | frames sent, % | bytes per packet |",
         "|---" * 10 + "|",
     ]
     for kind in ("cost", "growth"):
-        keys = dict.fromkeys((run["shape"], run["engine"]) for run in found[kind])
+        keys = dict.fromkeys((run["shape"], run["engine"]) for run in results[kind])
         for shape, engine in keys:
-            runs = [r for r in found[kind] if (r["shape"], r["engine"]) == (shape, engine)]
+            runs = [r for r in results[kind] if (r["shape"], r["engine"]) == (shape, engine)]
             text.append(_row(shape, engine, runs))
-        if kind == "cost" and found["growth"]:
+        if kind == "cost" and results["growth"]:
             text += ["", "Growth of one room, three microphones open:", "", *text[:2]]
     return "\n".join(text)
 

@@ -1,5 +1,4 @@
-"""P3: what recording one more camera and microphone costs the recorder, and that what is on disk
-is to the byte what was sent."""
+"""Benchmark P3: the recorder's cost per camera and microphone, and byte-exact recording."""
 
 import asyncio
 import tempfile
@@ -27,8 +26,8 @@ TIME = 12  # bytes that the load puts after each picture: its time of sending
 
 
 def measure(seconds: float = SECONDS, rounds: int = ROUNDS) -> dict[str, Any]:
-    """Pairs come while the recorder runs; each round has a new recorder."""
-    found: dict[str, Any] = {"seconds": seconds, "rounds": [], "pictures": 0, "sounds": 0}
+    """Measures a new recorder in each round while camera and microphone pairs are added."""
+    results: dict[str, Any] = {"seconds": seconds, "rounds": [], "pictures": 0, "sounds": 0}
     for _ in range(rounds):
         with ExitStack() as stack:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="chibo-pairs-")))
@@ -40,12 +39,12 @@ def measure(seconds: float = SECONDS, rounds: int = ROUNDS) -> dict[str, Any]:
             ended = record.end()
             assert not ended["fault"], ended
             same = _compared(record.folder, scenery)
-            found["rounds"].append({"steps": steps, "recorded": ended})
-            found["pictures"] += same["video"]
-            found["sounds"] += same["audio"]
+            results["rounds"].append({"steps": steps, "recorded": ended})
+            results["pictures"] += same["video"]
+            results["sounds"] += same["audio"]
             print(steps, same, flush=True)
-    print(as_table(found), flush=True)
-    return found
+    print(as_table(results), flush=True)
+    return results
 
 
 async def _steps(people: Crowd, record: Record, seconds: float) -> list[dict[str, float]]:
@@ -66,13 +65,12 @@ async def _steps(people: Crowd, record: Record, seconds: float) -> list[dict[str
 
 
 def _compared(folder: Path, scenery: Scenery) -> dict[str, int]:
-    """How many recorded frames of each kind are those of the scenery, byte for byte. Raises
-    AssertionError on one that is not."""
+    """Asserts that every recorded frame equals a sent one; returns frame counts by kind."""
     sent = {
         "video": {frame.data for frame in assets.read(scenery.pictures[HIGH]).frames},
         "audio": {frame.data for frame in assets.read(scenery.sound).frames},
     }
-    found = {"video": 0, "audio": 0}
+    counts = {"video": 0, "audio": 0}
     for path in sorted((folder / "segments").glob("*.webm")):
         with av.open(str(path)) as segment:
             (stream,) = segment.streams
@@ -81,26 +79,26 @@ def _compared(folder: Path, scenery: Scenery) -> dict[str, int]:
                     data = bytes(packet)
                     same = data[:-TIME] if stream.type == "video" else data
                     assert same in sent[stream.type], f"{path.name}: a frame that nobody sent"
-                    found[stream.type] += 1
-    return found
+                    counts[stream.type] += 1
+    return counts
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = ["| cameras and microphones | core, % | memory, MB |", "|---|---|---|"]
     for index, pairs in enumerate(PAIRS):
-        steps = [one["steps"][index] for one in found["rounds"]]
+        steps = [run["steps"][index] for run in results["rounds"]]
         core, memory = ([step[name] for step in steps] for name in ("core", "memory"))
         lines.append(f"| {pairs} | {spread(core)} | {spread(memory)} |")
     further = {
         name: spread(
-            [slope(PAIRS, [step[name] for step in one["steps"]]) for one in found["rounds"]]
+            [slope(PAIRS, [step[name] for step in run["steps"]]) for run in results["rounds"]]
         )
         for name in ("core", "memory")
     }
     lines += [
         f"| each further one | {further['core']} | {further['memory']} |",
         "",
-        f"All {found['pictures']} recorded frames and {found['sounds']} recorded audio "
+        f"All {results['pictures']} recorded frames and {results['sounds']} recorded audio "
         "packets are identical to what was sent.",
     ]
     return "\n".join(lines)

@@ -7,56 +7,56 @@ TICKS = os.sysconf("SC_CLK_TCK")
 
 
 def tree(pid: int) -> list[int]:
-    """The process and all that descend from it."""
-    found = [pid]
-    for one in found:
-        for task in Path(f"/proc/{one}/task").glob("*/children"):
-            found += [int(child) for child in task.read_text().split()]
-    return found
+    """Returns the ids of the process and all its descendants."""
+    pids = [pid]
+    for parent in pids:
+        for task in Path(f"/proc/{parent}/task").glob("*/children"):
+            pids += [int(child) for child in task.read_text().split()]
+    return pids
 
 
 def processor_seconds(pid: int) -> float:
-    """User and system time of the tree so far, of children that have ended too."""
+    """Returns the CPU time of the process tree, including children that have exited."""
     total = 0
-    for one in tree(pid):
-        fields = Path(f"/proc/{one}/stat").read_text().rpartition(")")[2].split()
+    for process_id in tree(pid):
+        fields = Path(f"/proc/{process_id}/stat").read_text().rpartition(")")[2].split()
         total += sum(int(ticks) for ticks in fields[11:15])
     return total / TICKS
 
 
 def running_seconds(pid: int) -> float:
-    """Processor time of one process's present threads, in nanoseconds' resolution, not ticks'."""
+    """Returns the CPU time of one process's live threads, at nanosecond resolution."""
     threads = Path(f"/proc/{pid}/task").glob("*/schedstat")
     return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
 
 
 def machine_seconds() -> float:
-    """Processor time of all programs on this machine so far."""
+    """Returns the CPU time used so far by all programs on this machine."""
     words = Path("/proc/stat").read_text().partition("\n")[0].split()[1:]
     user, nice, system, _idle, _waiting, interrupts, soft, *_ = map(int, words)
     return (user + nice + system + interrupts + soft) / TICKS
 
 
 def memory_megabytes(pid: int) -> float:
-    """Resident memory of the tree; pages that processes share are counted once."""
+    """Returns the resident memory of the process tree, counting shared pages once."""
     return _proportional(pid, "Pss:")
 
 
 def peak_megabytes(pid: int) -> float:
-    """The most resident memory that one process has had; 0 once it has ended."""
+    """Returns the peak resident memory of one process, or 0 once it has exited."""
     lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     return sum(int(line.split()[1]) for line in lines if line.startswith("VmHWM:")) / 1024
 
 
 def own_megabytes(pid: int) -> float:
-    """The tree's memory without that of files, whose part depends on who else has them open."""
+    """Returns the process tree's memory without mapped files, whose share varies with others."""
     return _proportional(pid, "Pss_Anon:")
 
 
 def _proportional(pid: int, name: str) -> float:
     kilobytes = 0
-    for one in tree(pid):
-        for line in Path(f"/proc/{one}/smaps_rollup").read_text().splitlines():
+    for process_id in tree(pid):
+        for line in Path(f"/proc/{process_id}/smaps_rollup").read_text().splitlines():
             if line.startswith(name):
                 kilobytes += int(line.split()[1])
     return kilobytes / 1024
@@ -64,6 +64,6 @@ def _proportional(pid: int, name: str) -> float:
 
 def pin(pid: int, core: int) -> None:
     """Binds the process and all its present threads to one core; later ones inherit it."""
-    for one in tree(pid):
-        for thread in Path(f"/proc/{one}/task").iterdir():
+    for process_id in tree(pid):
+        for thread in Path(f"/proc/{process_id}/task").iterdir():
             os.sched_setaffinity(int(thread.name), {core})

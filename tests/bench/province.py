@@ -1,4 +1,4 @@
-"""A generated province, and a tenth of it: the import of its list, first views and search."""
+"""Benchmark of list import, first page loads and search for a generated province."""
 
 import asyncio
 import os
@@ -54,15 +54,15 @@ async def _site(folder: Path, kind: str, url: str) -> Installation:
 
 
 def _run_import(site: Installation, file: Path) -> tuple[float, float]:
-    """Seconds, and the most megabytes."""
+    """Runs `chibo import-list` and returns its seconds and peak megabytes."""
     began, command = time.perf_counter(), [CHIBO, "import-list", str(file), "--apply"]
     child = subprocess.Popen(command, env=os.environ | site.env, stdout=subprocess.DEVNULL)
-    most = 0.0
+    peak = 0.0
     while child.poll() is None:
-        most = max(most, peak_megabytes(child.pid))
+        peak = max(peak, peak_megabytes(child.pid))
         time.sleep(0.1)
     assert child.returncode == 0
-    return time.perf_counter() - began, most
+    return time.perf_counter() - began, peak
 
 
 async def _import(folder: Path, url: str, communes: int) -> dict[str, int]:
@@ -79,18 +79,18 @@ async def _import(folder: Path, url: str, communes: int) -> dict[str, int]:
     return {"import": round(first[0]), "import again": round(again[0]), "import memory": memory}
 
 
-async def _median(do: Callable[..., Awaitable[Any]], *args: Any) -> int:
-    taken = []
+async def _median(action: Callable[..., Awaitable[Any]], *args: Any) -> int:
+    durations = []
     for _ in range(TIMES):
         began = time.perf_counter()
-        await do(*args)
-        taken.append(time.perf_counter() - began)
-    return round(statistics.median(taken) * 1000)
+        await action(*args)
+        durations.append(time.perf_counter() - began)
+    return round(statistics.median(durations) * 1000)
 
 
 async def _view(officer: httpx.AsyncClient, browser: Browser, path: str, selector: str) -> int:
-    """From the address until `selector` is laid out, with an empty cache."""
-    url, taken = str(officer.base_url), []
+    """Returns the median ms from navigation until `selector` is laid out, with a cold cache."""
+    url, durations = str(officer.base_url), []
     cookie = {"name": "chibo", "value": officer.cookies["chibo"], "url": url}
     drawn = f"() => document.querySelector({selector!r})?.offsetHeight && performance.now()"
     for _ in range(TIMES):
@@ -98,8 +98,8 @@ async def _view(officer: httpx.AsyncClient, browser: Browser, path: str, selecto
             await context.add_cookies([cookie])
             page = await context.new_page()
             await page.goto(url + path, wait_until="commit")
-            taken.append(await (await page.wait_for_function(drawn)).json_value())
-    return round(statistics.median(taken))
+            durations.append(await (await page.wait_for_function(drawn)).json_value())
+    return round(statistics.median(durations))
 
 
 async def _timed(
@@ -123,12 +123,12 @@ async def _timed(
 
 
 def _analyse(conn: Connection) -> None:
-    """As PostgreSQL does by itself in time."""
+    """Updates the planner's statistics, as PostgreSQL eventually does by itself."""
     conn.exec_driver_sql("ANALYZE")
 
 
 async def _views(folder: Path, url: str, sizes: Sequence[int]) -> list[dict[str, int]]:
-    site, found, database = await _site(folder, "committee", url), [], Database(url)
+    site, results, database = await _site(folder, "committee", url), [], Database(url)
     async with await site.officer() as commune, chromium() as browser:
         await database.write(lambda conn: conn.execute(role.update().values(body_id="b0")))
         async with await site.officer() as province:
@@ -139,18 +139,18 @@ async def _views(folder: Path, url: str, sizes: Sequence[int]) -> list[dict[str,
                 await database.write(_analyse)
                 async with running_app(site.env, site.port) as pid:
                     timed = await _timed(province, commune, browser)
-                    found.append(timed | {"memory": round(memory_megabytes(pid))})
-                print(communes, found[-1], flush=True)
+                    results.append(timed | {"memory": round(memory_megabytes(pid))})
+                print(communes, results[-1], flush=True)
     database.close()
-    return found
+    return results
 
 
 async def _measure(folder: Path, urls: Mapping[str, str], sizes: Sequence[int]) -> list[Any]:
-    found = await _views(folder / NAME, urls[NAME], sizes)
-    for row, size in zip(found, sizes, strict=True):
+    results = await _views(folder / NAME, urls[NAME], sizes)
+    for row, size in zip(results, sizes, strict=True):
         row |= {"communes": size, **await _import(folder / str(size), urls[f"list{size}"], size)}
         print(row, flush=True)
-    return found
+    return results
 
 
 def measure(sizes: Sequence[int] = SIZES) -> dict[str, Any]:
@@ -159,11 +159,15 @@ def measure(sizes: Sequence[int] = SIZES) -> dict[str, Any]:
         return {"rows": asyncio.run(_measure(Path(folder), urls, sizes))}
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    sizes = [row["communes"] for row in found["rows"]]
-    each = {"communes": 1, "cells": rows.CELLS, "members": rows.CELLS * rows.MEMBERS}
-    each["search passages"] = rows.CELLS * rows.MONTHS * rows.PASSAGES
-    head, *counts = ([name, *(f"{n * size:,}" for size in sizes)] for name, n in each.items())
-    figures = ([title, *(f"{r[name]:,}" for r in found["rows"])] for name, title in COLUMNS.items())
+def as_table(results: Mapping[str, Any]) -> str:
+    sizes = [row["communes"] for row in results["rows"]]
+    per_commune = {"communes": 1, "cells": rows.CELLS, "members": rows.CELLS * rows.MEMBERS}
+    per_commune["search passages"] = rows.CELLS * rows.MONTHS * rows.PASSAGES
+    head, *counts = (
+        [name, *(f"{n * size:,}" for size in sizes)] for name, n in per_commune.items()
+    )
+    figures = (
+        [title, *(f"{r[name]:,}" for r in results["rows"])] for name, title in COLUMNS.items()
+    )
     lines = head, ["---"] * len(head), *counts, *figures
     return "\n".join(f"| {' | '.join(line)} |" for line in lines)

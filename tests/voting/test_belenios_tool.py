@@ -23,12 +23,12 @@ HELD = keyed(SURPLUS)
 BALLOTS = HELD.ballots(VOTES[SURPLUS][0])
 
 
-def packed(ballots: Sequence[str], added: Sequence[str], **false: object) -> bytes:
-    """An archive of `ballots`, in which `added` were counted."""
+def packed(ballots: Sequence[str], added: Sequence[str], **overrides: object) -> bytes:
+    """Returns an archive that lists `ballots` but whose tally counts only `added`."""
     tally = belenios.add_up(HELD.box, added)
     shares = HELD.shares(tally)
-    true = {"shares": shares, "result": belenios.result(HELD.box, tally, shares, len(added))}
-    return public_data.pack(HELD.box, ballots, tally, timestamp=TIME, **true | false)
+    correct = {"shares": shares, "result": belenios.result(HELD.box, tally, shares, len(added))}
+    return public_data.pack(HELD.box, ballots, tally, timestamp=TIME, **correct | overrides)
 
 
 @pytest.mark.parametrize(
@@ -36,31 +36,31 @@ def packed(ballots: Sequence[str], added: Sequence[str], **false: object) -> byt
     [*((slip, 3, (1, 2, 3, 5)) for slip in VOTES), (QUESTION, 2, ()), (QUESTION, 5, range(1, 8))],
     ids=[*map(slip_name, VOTES), "board of two", "all of five"],
 )
-def test_the_tool_accepts_our_election(slip, board, owners):
-    held, (votes, sheet) = keyed(slip, board), VOTES[slip]
-    ballots = held.ballots(votes)
-    shares = held.shares(belenios.add_up(held.box, ballots), owners)
-    sums = belenios_tool.check(belenios.archive(held.box, ballots, shares, TIME))
+def test_belenios_tool_accepts_our_election(slip, board, owners):
+    election, (votes, sheet) = keyed(slip, board), VOTES[slip]
+    ballots = election.ballots(votes)
+    shares = election.shares(belenios.add_up(election.box, ballots), owners)
+    sums = belenios_tool.check(belenios.archive(election.box, ballots, shares, TIME))
     assert belenios.sheet(slip, write({"result": sums}), 5, 4) == sheet
 
 
-def test_the_controls_fail_only_for_their_fault():
+def test_belenios_tool_accepts_unaltered_control_ballot():
     ballots = [*BALLOTS, honest()]
     assert belenios_tool.check(packed(ballots, ballots)) == [[1, 4, 1, 1, 1]]
 
 
 @pytest.mark.parametrize("make", BAD_BALLOTS)
-def test_the_tool_refuses_a_false_ballot(make):
+def test_belenios_tool_refuses_dishonest_ballot(make):
     with pytest.raises(Refused, match=r"^verify-ballot"):
         belenios_tool.check(packed([*BALLOTS, make()], BALLOTS))
 
 
-def test_a_sum_that_omits_a_ballot_is_refused():
+def test_tally_omitting_ballot_is_refused():
     with pytest.raises(Refused, match=r"^(sum|verify):"):
         belenios_tool.check(packed(BALLOTS, BALLOTS[1:]))
 
 
-def test_a_wrong_number_of_ballots_is_refused(monkeypatch):
+def test_wrong_ballot_count_is_refused(monkeypatch):
     def miscounting(value: object) -> str:
         return write(value).replace('"num_tallied":4', '"num_tallied":5')
 
@@ -69,19 +69,19 @@ def test_a_wrong_number_of_ballots_is_refused(monkeypatch):
         belenios_tool.check(packed(BALLOTS, BALLOTS))
 
 
-def test_an_archive_without_a_result_is_refused():
+def test_archive_without_result_is_refused():
     with Archive(packed(BALLOTS, BALLOTS)).folder(until="PartialDecryption") as folder:
         cut = next(folder.iterdir()).read_bytes()
     with pytest.raises(Refused, match=r"^result:"):
         belenios_tool.check(cut)
 
 
-def test_the_tool_refuses_a_false_result():
+def test_belenios_tool_refuses_false_result():
     with pytest.raises(Refused, match=r"^verify:"):
         belenios_tool.check(packed(BALLOTS, BALLOTS, result='{"result":[[1,2,2,0,1]]}'))
 
 
-def test_the_tool_refuses_a_share_that_moves_a_vote():
+def test_belenios_tool_refuses_altered_decryption_share():
     tally = belenios.add_up(HELD.box, BALLOTS)
     shares = HELD.shares(tally)
     factor = json.loads(shares[2])["decryption_factors"][0][1]
@@ -92,7 +92,7 @@ def test_the_tool_refuses_a_share_that_moves_a_vote():
 
 
 class ToolElection:
-    """An election that the tool makes from start to end, with a key like ours."""
+    """An election run entirely by belenios-tool, with the same key structure as ours."""
 
     UUID = "MadeByThePeer12"
     GROUP = ("--group", "Ed25519")
@@ -119,25 +119,32 @@ class ToolElection:
             self.run("setup", "generate-trustee-key", *self.GROUP)
         self.file("public_keys.jsons", "".join(self.read("*.pubkey")))
         self.board = [self.step(1, "--threshold-context", f"{n}/2/3").strip() for n in (1, 2, 3)]
-        certs = "".join(self.read(f"{one}.cert")[0] for one in self.board)
-        known = ("--certs", self.file("certs", certs))
-        sent = "".join(self.step(3, *known, "--key", f"{one}.key") for one in self.board)
-        polynomials = ("--polynomials", self.file("polynomials", sent))
-        self.step(4, *known, *polynomials)
-        outputs = "".join(
-            self.step(5, *known, "--key", f"{one}.key", given=self.read(f"{one}.vinput")[0])
-            for one in self.board
+        certs = "".join(self.read(f"{trustee}.cert")[0] for trustee in self.board)
+        certs_option = ("--certs", self.file("certs", certs))
+        sent = "".join(
+            self.step(3, *certs_option, "--key", f"{trustee}.key") for trustee in self.board
         )
-        self.file("threshold.json", self.step(6, *known, *polynomials, given=outputs))
+        polynomials = ("--polynomials", self.file("polynomials", sent))
+        self.step(4, *certs_option, *polynomials)
+        outputs = "".join(
+            self.step(
+                5, *certs_option, "--key", f"{trustee}.key", given=self.read(f"{trustee}.vinput")[0]
+            )
+            for trustee in self.board
+        )
+        self.file("threshold.json", self.step(6, *certs_option, *polynomials, given=outputs))
         self.run("setup", "make-trustees")
 
     def vote(self, questions: object, choices: Sequence[object]) -> None:
-        named = (*self.GROUP, "--uuid", self.UUID)
-        self.run("setup", "generate-credentials", *named, "--count", len(choices))
-        public = sorted(one.partition(",")[0] for one in json.loads(self.read("*.pubcreds")[0]))
+        options = (*self.GROUP, "--uuid", self.UUID)
+        self.run("setup", "generate-credentials", *options, "--count", len(choices))
+        public = sorted(
+            credential_line.partition(",")[0]
+            for credential_line in json.loads(self.read("*.pubcreds")[0])
+        )
         self.file("public_creds.json", write(public))
         template = write({"description": DESCRIPTION, "name": "chibo", "questions": questions})
-        self.run("setup", "make-election", *named, "--template", self.file("template", template))
+        self.run("setup", "make-election", *options, "--template", self.file("template", template))
         self.run("archive", "init")
         credentials = json.loads(self.read("*.privcreds")[0]).values()
         for credential, choice in zip(credentials, choices, strict=True):
@@ -150,8 +157,8 @@ class ToolElection:
         self.add("EncryptedTally", "compute-encrypted-tally")
         for owner, file in enumerate(sorted(self.folder.glob("*.privkey")), 1):
             self.add("PartialDecryption", "decrypt", "--privkey", file, "--trustee-id", owner)
-        for owner, one in enumerate(self.board[1:], 4):
-            keys = ("--key", f"{one}.key", "--decryption-key", f"{one}.dkey")
+        for owner, trustee in enumerate(self.board[1:], 4):
+            keys = ("--key", f"{trustee}.key", "--decryption-key", f"{trustee}.dkey")
             self.add("PartialDecryption", "decrypt-threshold", *keys, "--trustee-id", owner)
         self.add("Result", "compute-result")
         return Archive((self.folder / f"{self.UUID}.bel").read_bytes())
@@ -168,12 +175,12 @@ def as_the_tool_takes_it(slip: Slip, marks: belenios.Marks) -> list[list[int]]:
 
 
 @pytest.mark.parametrize("slip", VOTES, ids=slip_name)
-def test_we_verify_the_tools_election(slip, tmp_path):
-    (votes, sheet), theirs = VOTES[slip], ToolElection(tmp_path)
-    theirs.make_key()
+def test_election_made_by_belenios_tool_passes_our_verification(slip, tmp_path):
+    (votes, sheet), election = VOTES[slip], ToolElection(tmp_path)
+    election.make_key()
     questions = json.loads(keyed(slip).box.election)["questions"]
-    theirs.vote(questions, [as_the_tool_takes_it(slip, marks) for marks in votes])
-    archive = theirs.count()
+    election.vote(questions, [as_the_tool_takes_it(slip, marks) for marks in votes])
+    archive = election.count()
 
     setup, ballots = archive.setup, archive.payloads("Ballot")
     box = belenios.read_box(archive.uuid, DESCRIPTION, slip, setup["election"], setup["trustees"])
@@ -181,11 +188,13 @@ def test_we_verify_the_tools_election(slip, tmp_path):
     assert sorted(credentials) == json.loads(setup["credentials"])
     tally = belenios.add_up(box, ballots)
     assert belenios.digest(tally) == archive.objects("EncryptedTally")[0]["encrypted_tally"]
-    owned = archive.objects("PartialDecryption")
-    shares = {one["owner"]: archive.data[one["payload"]] for one in owned}
+    decryptions = archive.objects("PartialDecryption")
+    shares = {
+        decryption["owner"]: archive.data[decryption["payload"]] for decryption in decryptions
+    }
     result = counting.decrypt(box, tally, shares, len(ballots), bound=False)
     assert [result] == archive.payloads("Result")
     assert belenios.sheet(slip, result, 5, 4) == sheet
     started = int(json.loads(archive.data["BELENIOS"])["timestamp"])
-    ours = public_data.pack(box, ballots, tally, shares, result, started)
-    assert Archive(ours).events == archive.events
+    repacked = public_data.pack(box, ballots, tally, shares, result, started)
+    assert Archive(repacked).events == archive.events

@@ -43,14 +43,14 @@ def ids(members: list[MemberStanding]) -> list[str]:
     return [m.member for m in members]
 
 
-def test_three_absent_on_duty_stay_in_a_base_of_twenty(rules: RuleSet) -> None:
+def test_excused_absentees_stay_in_voting_base(rules: RuleSet) -> None:
     cell = officials(20)
     base = voting_base(cell, ids(cell)[:17], rules, excused_throughout=ids(cell)[17:])
     assert base.size == 20
     assert Threshold.MORE_THAN_HALF.needed(base.size) == 11
 
 
-def test_clause_e_takes_excused_absentees_out_of_an_election_base(rules: RuleSet) -> None:
+def test_election_voting_base_excludes_excused_absentees(rules: RuleSet) -> None:
     cell = officials(20)
     base = voting_base(
         cell, ids(cell)[:17], rules, BaseKind.ELECTION, excused_throughout=ids(cell)[17:]
@@ -59,20 +59,20 @@ def test_clause_e_takes_excused_absentees_out_of_an_election_base(rules: RuleSet
     assert set(base.excluded) == {(m, Exclusion.EXCUSED_THROUGHOUT) for m in ids(cell)[17:]}
 
 
-def test_clause_e_can_be_set_for_ordinary_sessions_and_spares_who_came(rules: RuleSet) -> None:
+def test_ruling_excludes_excused_absentees_from_ordinary_voting_base(rules: RuleSet) -> None:
     local = rules.adjusted({"base.clause_e_ordinary": True}, "cấp ủy")
     cell = officials(5)
     base = voting_base(cell, ["m00", "m01", "m02", "m03"], local, excused_throughout=["m03", "m04"])
     assert base.members == ("m00", "m01", "m02", "m03")
 
 
-def test_an_exempt_member_counts_when_present_and_not_when_absent(rules: RuleSet) -> None:
+def test_exempt_member_counts_only_when_present(rules: RuleSet) -> None:
     cell = [*officials(4), MemberStanding("old", exempt=True)]
     assert "old" in voting_base(cell, ["old"], rules)
     assert voting_base(cell, [], rules).excluded == (("old", Exclusion.EXEMPT_ABSENT),)
 
 
-def test_an_exempt_member_who_came_counts_until_leaving(rules: RuleSet) -> None:
+def test_exempt_member_who_attended_counts_until_leaving(rules: RuleSet) -> None:
     roster = [*(MemberStanding(f"m{n}") for n in range(4)), MemberStanding("old", exempt=True)]
     assert voting_base(roster, ["m0"], rules, came=["old"]).size == 5
     assert voting_base(roster, ["m0"], rules).size == 4
@@ -82,7 +82,7 @@ def test_an_exempt_member_who_came_counts_until_leaving(rules: RuleSet) -> None:
     assert voting_base(roster, ["m0"], older, came=["old"]).size == 4
 
 
-def test_an_exempt_member_never_counts_for_screening_or_where_so_set(rules: RuleSet) -> None:
+def test_exempt_member_is_excluded_for_screening_or_by_ruling(rules: RuleSet) -> None:
     cell = [*officials(4), MemberStanding("old", exempt=True)]
     local = rules.adjusted({"base.exempt_present_counted": False}, "cấp ủy")
     screening = voting_base(cell, ["old"], rules, BaseKind.OFFICIAL_NOT_EXEMPT)
@@ -101,7 +101,7 @@ def test_an_exempt_member_never_counts_for_screening_or_where_so_set(rules: Rule
         (MemberStanding("x", temporary_here=True), Exclusion.TEMPORARY_HERE),
     ],
 )
-def test_these_members_are_outside_the_base_even_when_present(
+def test_non_voting_member_is_excluded_even_when_present(
     member: MemberStanding, reason: Exclusion, rules: RuleSet
 ) -> None:
     base = voting_base([*officials(3), member], ["x"], rules)
@@ -111,7 +111,7 @@ def test_these_members_are_outside_the_base_even_when_present(
 
 
 @given(cell=cells, data=st.data())
-def test_everybody_is_either_in_the_base_or_left_out_with_a_reason(
+def test_every_member_is_counted_or_excluded_with_reason(
     cell: list[MemberStanding], data: st.DataObject, rules: RuleSet
 ) -> None:
     present = data.draw(st.sets(st.sampled_from(ids(cell) or ["nobody"])))
@@ -124,7 +124,7 @@ def test_everybody_is_either_in_the_base_or_left_out_with_a_reason(
 
 
 @given(cell=cells, data=st.data())
-def test_whoever_is_present_and_may_vote_is_in_the_ordinary_base(
+def test_present_eligible_voters_are_in_voting_base(
     cell: list[MemberStanding], data: st.DataObject, rules: RuleSet
 ) -> None:
     present = data.draw(st.sets(st.sampled_from(ids(cell) or ["nobody"])))
@@ -135,7 +135,7 @@ def test_whoever_is_present_and_may_vote_is_in_the_ordinary_base(
 
 
 @given(cell=cells, data=st.data())
-def test_an_ordinary_absence_never_makes_the_base_smaller(
+def test_ordinary_absence_never_shrinks_voting_base(
     cell: list[MemberStanding], data: st.DataObject, rules: RuleSet
 ) -> None:
     cell = [replace(m, exempt=False) for m in cell]
@@ -143,42 +143,47 @@ def test_an_ordinary_absence_never_makes_the_base_smaller(
     assert voting_base(cell, present, rules) == voting_base(cell, ids(cell), rules)
 
 
-def test_the_base_of_those_present_holds_only_them(rules: RuleSet) -> None:
+def test_attendance_based_voting_base_holds_only_present_members(rules: RuleSet) -> None:
     base = voting_base(officials(5), ["m01", "m03"], rules, BaseKind.PRESENT)
     assert base.members == ("m01", "m03")
 
 
-def test_a_member_named_twice_is_an_error(rules: RuleSet) -> None:
+def test_duplicate_member_raises_error(rules: RuleSet) -> None:
     with pytest.raises(ValueError, match="twice"):
         voting_base([MemberStanding("a"), MemberStanding("a")], [], rules)
 
 
-def test_quorum_is_tested_over_twenty_with_seventeen_present(rules: RuleSet) -> None:
+def test_seventeen_of_twenty_present_meet_both_quorums(rules: RuleSet) -> None:
     cell = officials(20)
     base = voting_base(cell, ids(cell), rules)
-    seen = quorum(base, ids(cell)[:17], rules)
-    assert (seen.present, seen.base, seen.needed_half, seen.needed_two_thirds) == (17, 20, 11, 14)
-    assert seen.can_pass(Threshold.MORE_THAN_HALF)
-    assert seen.can_pass(Threshold.AT_LEAST_TWO_THIRDS)
+    attendance = quorum(base, ids(cell)[:17], rules)
+    assert (
+        attendance.present,
+        attendance.base,
+        attendance.needed_half,
+        attendance.needed_two_thirds,
+    ) == (17, 20, 11, 14)
+    assert attendance.can_pass(Threshold.MORE_THAN_HALF)
+    assert attendance.can_pass(Threshold.AT_LEAST_TWO_THIRDS)
 
 
 @pytest.mark.parametrize(("present", "half", "two_thirds"), [(10, 0, 0), (11, 1, 0), (14, 1, 1)])
-def test_exactly_half_present_can_pass_nothing(
+def test_quorum_needs_more_than_half_or_two_thirds_present(
     present: int, half: int, two_thirds: int, rules: RuleSet
 ) -> None:
     cell = officials(20)
-    seen = quorum(voting_base(cell, [], rules), ids(cell)[:present], rules)
-    assert (seen.half_met, seen.two_thirds_met) == (bool(half), bool(two_thirds))
+    attendance = quorum(voting_base(cell, [], rules), ids(cell)[:present], rules)
+    assert (attendance.half_met, attendance.two_thirds_met) == (bool(half), bool(two_thirds))
 
 
-def test_two_devices_and_guests_do_not_raise_the_quorum(rules: RuleSet) -> None:
+def test_second_devices_and_guests_do_not_count_toward_quorum(rules: RuleSet) -> None:
     base = voting_base(officials(4), [], rules)
-    seen = quorum(base, ["m00", "m00", "m01", "m01", "guest"], rules)
-    assert (seen.present, seen.half_met) == (2, False)
+    attendance = quorum(base, ["m00", "m00", "m01", "m01", "guest"], rules)
+    assert (attendance.present, attendance.half_met) == (2, False)
 
 
 @pytest.mark.parametrize(("floor", "needed"), [("2/3", 14), ("1/2", 10), ("3/4", 15), ("1", 20)])
-def test_an_attendance_floor_blocks_every_vote_below_it(
+def test_attendance_below_minimum_blocks_every_vote(
     floor: str, needed: int, rules: RuleSet
 ) -> None:
     local = rules.adjusted({"quorum.attendance_floor": floor}, "cấp ủy")
@@ -190,13 +195,13 @@ def test_an_attendance_floor_blocks_every_vote_below_it(
     assert not below.can_pass(Threshold.MORE_THAN_HALF)
 
 
-def test_an_empty_base_has_no_quorum(rules: RuleSet) -> None:
-    seen = quorum(voting_base([], [], rules), [], rules)
-    assert not seen.half_met
-    assert not seen.two_thirds_met
+def test_empty_voting_base_has_no_quorum(rules: RuleSet) -> None:
+    attendance = quorum(voting_base([], [], rules), [], rules)
+    assert not attendance.half_met
+    assert not attendance.two_thirds_met
 
 
-def test_a_cell_of_two_official_members_cannot_decide(rules: RuleSet) -> None:
+def test_cell_of_two_official_members_cannot_decide(rules: RuleSet) -> None:
     two = [*officials(2), MemberStanding("p", Category.PROBATIONARY)]
     guest = MemberStanding("g", temporary_here=True)
     assert not can_decide([*two, guest], rules)
@@ -204,32 +209,32 @@ def test_a_cell_of_two_official_members_cannot_decide(rules: RuleSet) -> None:
 
 
 @pytest.mark.parametrize("kept_out", [{"suspended": True}, {"prosecuted": True}])
-def test_who_may_not_take_part_does_not_make_a_cell_large_enough(
+def test_barred_members_do_not_count_toward_minimum_cell_size(
     kept_out: dict[str, bool], rules: RuleSet
 ) -> None:
-    """Else one of three could decide alone."""
+    """Otherwise one member of three could decide alone."""
     cell = [MemberStanding("a"), *(replace(MemberStanding(m), **kept_out) for m in "bc")]
     assert voting_base(cell, ["a"], rules).size == 1
     assert not can_decide(cell, rules)
     assert can_decide(cell, rules.adjusted({"cell.min_counts_barred": True}, "12-QĐ/ĐU"))
 
 
-def test_an_exempt_member_who_is_here_and_silent_stays_in_the_base_unless_a_body_says_no(
+def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(
     rules: RuleSet,
 ) -> None:
     cell = [*officials(4), MemberStanding("old", exempt=True)]
     votes = [Vote(m, Choice.APPROVE, Origin.DEVICE, 1) for m in ("m00", "m01")]
     local = rules.adjusted({"base.exempt_silent_counted": False}, "12-QĐ/ĐU")
     counted, left = (
-        tally(voting_base(cell, ["old"], each), votes, Threshold.MORE_THAN_HALF)
-        for each in (rules, local)
+        tally(voting_base(cell, ["old"], rule_set), votes, Threshold.MORE_THAN_HALF)
+        for rule_set in (rules, local)
     )
     assert (counted.base, counted.not_voted, left.base, left.not_voted) == (5, 3, 4, 2)
     votes.append(Vote("old", Choice.APPROVE, Origin.DEVICE, 1))
     assert tally(voting_base(cell, ["old"], local), votes, Threshold.MORE_THAN_HALF).base == 5
 
 
-def test_without_rules_a_suspended_member_counts_as_official(rules: RuleSet) -> None:
+def test_suspended_member_counts_as_official_without_rules_argument(rules: RuleSet) -> None:
     others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
     members = [*officials(3), *others]
     assert (official_members(members), official_members(members, rules)) == (4, 3)

@@ -18,13 +18,13 @@ def cell(away: int, here: int) -> list[MemberCircumstance]:
     return roster + [MemberCircumstance(MemberStanding(f"h{i:03}")) for i in range(here)]
 
 
-def test_exactly_half_is_not_enough_and_one_more_is(rules: RuleSet) -> None:
+def test_online_meeting_needs_more_than_half_of_members_away(rules: RuleSet) -> None:
     assert not eligibility(cell(10, 10), rules, JULY).eligible
     assert eligibility(cell(11, 9), rules, JULY).eligible
 
 
 @given(away=st.integers(0, 200), here=st.integers(0, 200))
-def test_eligible_means_twice_those_away_exceed_the_denominator(
+def test_eligibility_equals_strict_majority_of_members_away(
     away: int, here: int, rules: RuleSet
 ) -> None:
     result = eligibility(cell(away, here), rules, JULY)
@@ -32,7 +32,7 @@ def test_eligible_means_twice_those_away_exceed_the_denominator(
     assert (result.cannot_meet, result.denominator) == (away, away + here)
 
 
-def test_the_sum_is_shown_with_everybody_who_is_not_counted(rules: RuleSet) -> None:
+def test_eligibility_result_shows_arithmetic_and_excluded_members(rules: RuleSet) -> None:
     roster = [
         *cell(3, 2),
         MemberCircumstance(MemberStanding("exempt", exempt=True), Circumstance.ABROAD),
@@ -53,7 +53,7 @@ def test_the_sum_is_shown_with_everybody_who_is_not_counted(rules: RuleSet) -> N
     )
 
 
-def test_probationary_members_count_on_both_sides(rules: RuleSet) -> None:
+def test_probationary_members_count_in_numerator_and_denominator(rules: RuleSet) -> None:
     away = MemberStanding("p", Category.PROBATIONARY)
     roster = [*cell(1, 1), MemberCircumstance(away, Circumstance.STUDENT_SUMMER_BREAK)]
     result = eligibility(roster, rules, JULY)
@@ -61,7 +61,7 @@ def test_probationary_members_count_on_both_sides(rules: RuleSet) -> None:
 
 
 @pytest.mark.parametrize("circumstance", [c for c in Circumstance if c is not Circumstance.NONE])
-def test_every_circumstance_counts_and_has_a_name(
+def test_every_circumstance_counts_as_away_and_has_label(
     circumstance: Circumstance, rules: RuleSet
 ) -> None:
     result = eligibility([MemberCircumstance(MemberStanding("a"), circumstance)], rules, JULY)
@@ -69,10 +69,10 @@ def test_every_circumstance_counts_and_has_a_name(
     assert circumstance.text_vi
 
 
-def test_students_are_away_only_while_they_have_their_summer_break(rules: RuleSet) -> None:
+def test_students_count_as_away_only_in_summer_break(rules: RuleSet) -> None:
     student = MemberCircumstance(MemberStanding("a"), Circumstance.STUDENT_SUMMER_BREAK)
-    held = {month for month in range(1, 13) if eligible_in(month, student, rules)}
-    assert held == {6, 7, 8}
+    months = {month for month in range(1, 13) if eligible_in(month, student, rules)}
+    assert months == {6, 7, 8}
     shorter = rules.adjusted({"eligibility.student_break_months": ("7",)}, "12-QĐ/ĐU")
     assert not eligible_in(6, student, shorter)
 
@@ -81,11 +81,11 @@ def eligible_in(month: int, member: MemberCircumstance, rules: RuleSet) -> bool:
     return eligibility([member], rules, date(2026, month, 3)).eligible
 
 
-def test_an_empty_roster_may_not_meet_online(rules: RuleSet) -> None:
+def test_empty_roster_may_not_meet_online(rules: RuleSet) -> None:
     assert not eligibility([], rules, JULY).eligible
 
 
-def test_without_a_day_the_summer_break_counts_in_any_month(rules: RuleSet) -> None:
+def test_summer_break_counts_when_no_date_is_given(rules: RuleSet) -> None:
     roster = [MemberCircumstance(MemberStanding("student"), Circumstance.STUDENT_SUMMER_BREAK)]
     assert eligibility(roster, rules) == eligibility(roster, rules, JULY)
     assert eligibility(roster, rules).eligible

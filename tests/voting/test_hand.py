@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from tests.voting.room import Room
 
 
-def test_a_hand_of_somebody_in_the_room_counts(room: Room) -> None:
+def test_hand_vote_of_member_in_room_counts(room: Room) -> None:
     hand = accept_hand("m1", "approve", room.ledger, room.motion, {"m1"})
     assert hand == Hand("m1", Choice.APPROVE)
     result = tally(room.motion.base, [hand.vote(9)], room.motion.threshold)
@@ -28,19 +28,21 @@ def test_a_hand_of_somebody_in_the_room_counts(room: Room) -> None:
         ("m1", "yes", HandRefusal.CHOICE_INVALID),
     ],
 )
-def test_other_hands_are_refused(member: str, choice: str, code: HandRefusal, room: Room) -> None:
+def test_invalid_hand_vote_is_refused_with_reason(
+    member: str, choice: str, code: HandRefusal, room: Room
+) -> None:
     in_room = {"m1", "stranger"}
     assert accept_hand(member, choice, room.ledger, room.motion, in_room) == HandRefused(code)
     assert code.text_vi.endswith(".")
 
 
-def test_no_hand_after_the_close(room: Room) -> None:
+def test_hand_vote_is_refused_after_voting_closes(room: Room) -> None:
     closed = replace(room.motion, is_open=False)
     refused = accept_hand("m1", "approve", room.ledger, closed, {"m1"})
     assert refused == HandRefused(HandRefusal.MOTION_CLOSED)
 
 
-def test_no_hand_for_a_member_who_voted_on_their_own_device(room: Room) -> None:
+def test_hand_vote_is_refused_after_device_vote(room: Room) -> None:
     room.send(room.ballot("m1", "disapprove"))
     refused = accept_hand("m1", "approve", room.ledger, room.motion, {"m1"})
     assert refused == HandRefused(HandRefusal.VOTED_ALREADY)

@@ -1,4 +1,4 @@
-"""One contract for every way of voting, and the engine against the naive counting."""
+"""A contract for every voting method, and comparisons with an independent count."""
 
 import random
 from collections import Counter
@@ -38,12 +38,12 @@ def in_a_box(choices: list[Choice]) -> Sheet:
 
 
 def encrypted(choices: list[Choice]) -> Sheet:
-    return keyed(QUESTION).sheet([[list(Choice).index(one)] for one in choices], len(choices))
+    return keyed(QUESTION).sheet([[list(Choice).index(choice)] for choice in choices], len(choices))
 
 
 @pytest.fixture(params=["open", "paper", "encrypted"])
 def way(request: pytest.FixtureRequest, rules: RuleSet) -> Way:
-    """A method, how choices become its evidence, and evidence that one voter of one voted twice."""
+    """A voting method, a function from choices to its input, and an input with a double vote."""
     ways: dict[str, Way] = {
         "open": (OpenBallot(), by_name, by_name([YES]) + by_name([NO])),
         "paper": (PaperBallot(Slip("question"), rules), in_a_box, in_a_box([YES, NO])),
@@ -54,30 +54,30 @@ def way(request: pytest.FixtureRequest, rules: RuleSet) -> Way:
 
 @pytest.mark.parametrize(("threshold", "needed"), [*zip(Threshold, (11, 14), strict=True)])
 @pytest.mark.parametrize("rest", [[], [NO] * 6, [NEITHER] * 6])
-def test_the_last_yes_decides_whatever_the_rest_of_the_base_does(way, threshold, needed, rest):
+def test_outcome_depends_only_on_approvals_reaching_threshold(way, threshold, needed, rest):
     method, evidence, _ = way
     for yes, words in ((needed - 1, "không thông qua"), (needed, "thông qua")):
-        found = method.count(base_of(20), threshold, evidence([YES] * yes + rest))
-        assert (found.base, found.needed, found.passed) == (20, needed, yes == needed)
-        assert found.sentence_vi == f"{yes}/20, cần {needed}: {words}"
+        outcome = method.count(base_of(20), threshold, evidence([YES] * yes + rest))
+        assert (outcome.base, outcome.needed, outcome.passed) == (20, needed, yes == needed)
+        assert outcome.sentence_vi == f"{yes}/20, cần {needed}: {words}"
 
 
-def test_nothing_passes_without_a_vote(way):
+def test_motion_without_votes_does_not_pass(way):
     method, evidence, _ = way
     assert not method.count(base_of(0), Threshold.AT_LEAST_TWO_THIRDS, evidence([])).passed
 
 
-def test_voters_are_of_the_base_and_present(way):
+def test_voters_must_be_eligible_and_present(way):
     here = ["m0", "m2", "guest"]
     assert way[0].voters(base_of(3), here, [*here, "m1"]) == ["m0", "m2"]
 
 
-def test_only_paper_needs_the_room(way):
-    afar = [] if isinstance(way[0], PaperBallot) else ["m0"]
-    assert way[0].voters(base_of(1), ["m0"], []) == afar
+def test_only_paper_ballots_require_physical_presence(way):
+    remote_voters = [] if isinstance(way[0], PaperBallot) else ["m0"]
+    assert way[0].voters(base_of(1), ["m0"], []) == remote_voters
 
 
-def test_nobody_votes_twice(way):
+def test_double_vote_raises_error(way):
     method, _, twice = way
     with pytest.raises(VotingError):
         method.count(base_of(1), Threshold.MORE_THAN_HALF, twice)
@@ -91,17 +91,17 @@ def test_engine_and_naive_counting_agree_on_open_votes():
         last: dict[Origin, dict[str, str]] = {origin: {} for origin in Origin}
         votes = []
         for order in range(2 * len(members)):
-            who, origin = chance.choice((*members, "guest")), chance.choice(list(Origin))
-            last[origin][who] = choice = chance.choice([YES] * 5 + [NO, NEITHER])
-            votes.append(Vote(who, choice, origin, order))
+            member, origin = chance.choice((*members, "guest")), chance.choice(list(Origin))
+            last[origin][member] = choice = chance.choice([YES] * 5 + [NO, NEITHER])
+            votes.append(Vote(member, choice, origin, order))
         chance.shuffle(votes)
-        found = OpenBallot().count(Base(members, (), exempt), threshold, votes)
+        outcome = OpenBallot().count(Base(members, (), exempt), threshold, votes)
         expected = independent_count.count_by_name(members, exempt, *last.values(), threshold)
-        assert {name: getattr(found, name) for name in expected} == expected
+        assert {name: getattr(outcome, name) for name in expected} == expected
 
 
 def test_engine_and_naive_counting_agree_on_paper(rules):
-    chance, seen = random.Random(2), Counter[Verdict]()
+    chance, verdicts = random.Random(2), Counter[Verdict]()
     ruled = {"classes.added_downwards": True, "election.runoff_needs_majority": False}
     settings = [(rules, {}), (rules.adjusted(ruled, "cấp ủy"), ruled)]
     for _ in range(4000):
@@ -111,21 +111,25 @@ def test_engine_and_naive_counting_agree_on_paper(rules):
         slip = chance.choice([Slip("question"), Slip("classes", names), election, election])
         sheet, threshold = filled_in(chance, slip, base), chance.choice(list(Threshold))
         in_force, values = chance.choice(settings)
-        found = PaperBallot(slip, in_force).count(base_of(base), threshold, sheet)
-        told = asdict(slip)
-        assert independent_count.count_on_paper(told, sheet.marks, base, threshold, values) == {
+        outcome = PaperBallot(slip, in_force).count(base_of(base), threshold, sheet)
+        slip_data = asdict(slip)
+        assert independent_count.count_on_paper(
+            slip_data, sheet.marks, base, threshold, values
+        ) == {
             "base": base,
-            "needed": found.needed,
-            "verdicts": list(found.verdicts),
-            "passed": found.passed,
+            "needed": outcome.needed,
+            "verdicts": list(outcome.verdicts),
+            "passed": outcome.passed,
         }
-        assert len(found.those(Verdict.ELECTED)) <= seats
-        seen.update(found.verdicts)
+        assert len(outcome.those(Verdict.ELECTED)) <= seats
+        verdicts.update(outcome.verdicts)
         (first, *others), *rows = sheet.marks
-        off = [chance.choice((0, 0, 0, 1, -1)) for _ in range(3)]
-        marks = ((first + off[0], *others), *rows)
-        slipped = replace(sheet, marks=marks, issued=base + off[1], valid=sheet.valid + off[2])
-        assert independent_count.adds_up(told, asdict(slipped), base) != any(
-            mismatches(slip, slipped, base)
+        errors = [chance.choice((0, 0, 0, 1, -1)) for _ in range(3)]
+        marks = ((first + errors[0], *others), *rows)
+        miscounted = replace(
+            sheet, marks=marks, issued=base + errors[1], valid=sheet.valid + errors[2]
         )
-    assert min(seen[verdict] for verdict in Verdict) > 50
+        assert independent_count.adds_up(slip_data, asdict(miscounted), base) != any(
+            mismatches(slip, miscounted, base)
+        )
+    assert min(verdicts[verdict] for verdict in Verdict) > 50

@@ -1,4 +1,4 @@
-"""Which rulings hold for a body that has others above it."""
+"""Which rulings apply to a Party body that has higher bodies above it."""
 
 import random
 from datetime import date, timedelta
@@ -28,7 +28,7 @@ def value_of(key: str, *levels: list[Ruling], days: int = 0) -> RuleValue:
     return resolve(DAY + timedelta(days=days), levels).rules.rule(key).value
 
 
-def test_a_ruling_reaches_down_until_a_lower_body_rules_otherwise() -> None:
+def test_ruling_is_inherited_unless_lower_body_overrides_it() -> None:
     assert value_of(LENGTH, [ruling(LENGTH, 120)], [], []) == 120
     assert value_of(LENGTH, [ruling(LENGTH, 120)], [ruling(LENGTH, 60, days=-9)], []) == 60
 
@@ -48,46 +48,48 @@ def test_a_ruling_reaches_down_until_a_lower_body_rules_otherwise() -> None:
         ),
     ],
 )
-def test_under_a_binding_ruling_only_a_stricter_value_holds(
+def test_binding_ruling_allows_only_stricter_overrides(
     key: str, fixed: RuleValue, stricter: RuleValue, looser: RuleValue
 ) -> None:
     above = [ruling(key, fixed, binding=True)]
     assert value_of(key, above, [], [ruling(key, stricter)]) == stricter
-    found = resolve(DAY, [above, [], [earlier := ruling(key, looser, days=-30)]])
-    assert found.rules.rule(key).value == fixed
-    assert found.yielding == {Placed(2, earlier)}
+    resolved = resolve(DAY, [above, [], [earlier := ruling(key, looser, days=-30)]])
+    assert resolved.rules.rule(key).value == fixed
+    assert resolved.yielding == {Placed(2, earlier)}
 
 
-def test_a_lower_body_may_forbid_secret_ballots_but_not_allow_them() -> None:
+def test_lower_body_may_forbid_but_not_allow_secret_ballots() -> None:
     assert value_of(SECRET, [ruling(SECRET, True, binding=True)], [ruling(SECRET, False)]) is False
     assert value_of(SECRET, [ruling(SECRET, False, binding=True)], [ruling(SECRET, True)]) is False
 
 
 @pytest.mark.parametrize("seconds", [200, 400])
-def test_a_rule_without_a_stricter_direction_takes_no_other_value(seconds: int) -> None:
+def test_binding_rule_without_stricter_direction_cannot_be_overridden(seconds: int) -> None:
     assert value_of(TURN, [ruling(TURN, 240, binding=True)], [ruling(TURN, seconds)]) == 240
 
 
-def test_a_lower_ruling_returns_when_the_body_above_no_longer_binds() -> None:
+def test_lower_ruling_applies_again_when_binding_ruling_ends() -> None:
     above = [ruling(LENGTH, 120, binding=True), ruling(LENGTH, 120, days=10)]
-    held = [value_of(LENGTH, above, [ruling(LENGTH, 60, days=-5)], days=n) for n in (-1, 9, 10)]
-    assert held == [60, 120, 60]
+    values = [value_of(LENGTH, above, [ruling(LENGTH, 60, days=-5)], days=n) for n in (-1, 9, 10)]
+    assert values == [60, 120, 60]
 
 
-def test_an_unknown_rule_or_an_unfit_value_binds_nobody() -> None:
+def test_ruling_with_unknown_key_or_invalid_value_is_ignored() -> None:
     above = [ruling("later.rule", 1, binding=True), ruling(LENGTH, "long", binding=True)]
     assert value_of(LENGTH, above, [ruling(LENGTH, 60)]) == 60
 
 
-def test_directions_are_given_only_for_adjustable_rules() -> None:
-    assert {*STRICTER, *OF_INSTALLATION} <= {one.key for one in ENTRIES if one.adjustable}
+def test_only_adjustable_rules_have_stricter_direction() -> None:
+    assert {*STRICTER, *OF_INSTALLATION} <= {rule.key for rule in ENTRIES if rule.adjustable}
 
 
-def test_a_single_body_has_the_rules_and_the_version_that_it_had_without_a_tree() -> None:
-    made = (ruling(LENGTH, 60, days=-900), ruling(FLOOR, "2/3"), ruling(FLOOR, None, days=40))
-    changes = {one.effective_from for one in ENTRIES} | {one.effective_from for one in made}
+def test_single_body_resolves_to_same_rules_as_without_hierarchy() -> None:
+    rulings = (ruling(LENGTH, 60, days=-900), ruling(FLOOR, "2/3"), ruling(FLOOR, None, days=40))
+    changes = {rule.effective_from for rule in ENTRIES} | {
+        decision.effective_from for decision in rulings
+    }
     for day in {day + timedelta(days=n) for day in changes for n in (-1, 0, 1)}:
-        assert resolve(day, [made]).rules == rules_for(day, made)
+        assert resolve(day, [rulings]).rules == rules_for(day, rulings)
         assert resolve(day, []).rules == rules_at(day)
 
 
@@ -109,7 +111,7 @@ RULES = {
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_no_value_in_a_random_tree_is_looser_than_a_binding_one_above(seed: int) -> None:
+def test_random_hierarchy_never_loosens_binding_ruling(seed: int) -> None:
     chance, checked = random.Random(seed), 0
     chains: list[list[list[Ruling]]] = [[]]
     for _ in range(25):
@@ -122,8 +124,8 @@ def test_no_value_in_a_random_tree_is_looser_than_a_binding_one_above(seed: int)
     for chain in chains:
         rules = resolve(DAY, chain).rules
         for n in range(len(chain)):
-            for key, held in resolve(DAY, chain[: n + 1]).holding.items():
-                if held.ruling.binding:
-                    assert RULES[key][1](rules.rule(key).value, held.ruling.value)
+            for key, placed in resolve(DAY, chain[: n + 1]).holding.items():
+                if placed.ruling.binding:
+                    assert RULES[key][1](rules.rule(key).value, placed.ruling.value)
                     checked += 1
     assert checked > 20

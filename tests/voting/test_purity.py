@@ -27,13 +27,13 @@ def imported(module: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)
-def test_only_cryptography_imports_more_than_the_standard_library(module: Path) -> None:
+def test_only_cryptographic_modules_import_third_party_libraries(module: Path) -> None:
     outside = imported(module) - sys.stdlib_module_names - {"voting"}
     assert outside == LIBRARIES.get(module.stem, set())
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)
-def test_no_module_reads_a_clock_a_disk_or_chance(module: Path) -> None:
+def test_voting_modules_use_no_clock_disk_or_randomness(module: Path) -> None:
     source = module.read_text(encoding="utf-8")
     assert not imported(module) & EDGES
     assert not any(clock in source for clock in (".now(", ".today(", ".utcnow(", "open("))

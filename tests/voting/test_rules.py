@@ -33,7 +33,7 @@ from voting.rules_renewed import RENEWALS
 from voting.threshold import Threshold
 
 
-def test_the_numbers_of_a_session_are_those_of_the_documents(rules: RuleSet) -> None:
+def test_default_session_rules_have_documented_values(rules: RuleSet) -> None:
     assert rules.number("cell.min_official_members") == 3
     assert rules.number("materials.lead_days") == 1
     assert rules.number("report.deadline_days") == 2
@@ -49,11 +49,11 @@ def test_the_numbers_of_a_session_are_those_of_the_documents(rules: RuleSet) -> 
     assert rules.flag("base.clause_e_ordinary") is False
 
 
-def test_every_rule_tells_its_source_and_a_person_what_it_means() -> None:
+def test_every_rule_has_source_and_explanation() -> None:
     assert all(entry.source and entry.note_vi.endswith((".", "?")) for entry in ENTRIES)
 
 
-def test_no_key_has_two_values_on_one_day() -> None:
+def test_no_rule_has_two_values_on_one_day() -> None:
     for day in {entry.effective_from for entry in ENTRIES}:  # any overlap begins on such a day
         keys = Counter(entry.key for entry in ENTRIES if entry.in_force(day))
         assert [key for key, count in keys.items() if count > 1] == [], day
@@ -80,8 +80,8 @@ DOCUMENTS = {
 CITED = re.compile(r"\d+(?:-[A-Z]+Đ?/[A-Z]+|/\d{4}/QH\d+)")
 
 
-def test_a_rule_of_today_rests_on_a_document_that_is_in_force(rules: RuleSet) -> None:
-    """The first that its source names; others may tell where the words were read."""
+def test_current_rules_cite_documents_in_force(rules: RuleSet) -> None:
+    """Checks the first document cited; later ones may only say where the text was read."""
     wrong = []
     for rule in rules.entries:
         if cited := CITED.search(rule.source):
@@ -91,7 +91,7 @@ def test_a_rule_of_today_rests_on_a_document_that_is_in_force(rules: RuleSet) ->
     assert wrong == []
 
 
-def test_a_renewed_rule_has_the_same_value_and_no_gap() -> None:
+def test_renewed_rule_keeps_value_without_gap() -> None:
     for renewal in RENEWALS:
         last, first = (
             rules_at(renewal.since - timedelta(days=n)).rule(renewal.key) for n in (1, 0)
@@ -100,20 +100,20 @@ def test_a_renewed_rule_has_the_same_value_and_no_gap() -> None:
         assert last.source != first.source or last.effective_from < first.effective_from
 
 
-def test_a_rule_is_absent_before_its_first_day() -> None:
+def test_rule_is_missing_before_its_effective_date() -> None:
     before = date(2025, 10, 27)
     with pytest.raises(RuleMissing):
         rules_at(before).number("report.deadline_days")
     assert rules_at(before + timedelta(days=1)).number("report.deadline_days") == 2
 
 
-def test_a_rule_holds_on_its_last_day_and_not_the_day_after(rules: RuleSet) -> None:
+def test_rule_end_date_is_inclusive(rules: RuleSet) -> None:
     ending = replace(rules.rule("materials.lead_days"), effective_to=date(2026, 12, 31))
     assert ending.in_force(date(2026, 12, 31))
     assert not ending.in_force(date(2027, 1, 1))
 
 
-def test_the_version_changes_with_a_value_and_not_with_a_note(rules: RuleSet) -> None:
+def test_rule_set_version_depends_on_values_not_notes(rules: RuleSet) -> None:
     first, *rest = rules.entries
     renoted = RuleSet.of(rules.label, [replace(first, note_vi="Khác."), *rest])
     revalued = RuleSet.of(rules.label, [replace(first, value="x"), *rest])
@@ -121,23 +121,23 @@ def test_the_version_changes_with_a_value_and_not_with_a_note(rules: RuleSet) ->
     assert revalued.version != rules.version
 
 
-def test_ending_a_rule_later_leaves_past_versions_alone(rules: RuleSet) -> None:
+def test_adding_end_date_keeps_rule_set_version(rules: RuleSet) -> None:
     first, *rest = rules.entries
     ended = RuleSet.of(rules.label, [replace(first, effective_to=date(2027, 1, 1)), *rest])
     assert ended.version == rules.version
 
 
-def test_a_rule_set_survives_json(rules: RuleSet) -> None:
+def test_rule_set_round_trips_through_json(rules: RuleSet) -> None:
     assert RuleSet.from_data(json.loads(json.dumps(rules.to_data()))) == rules
 
 
-def test_an_altered_exported_rule_set_gets_another_version(rules: RuleSet) -> None:
+def test_altered_rule_set_export_gets_different_version(rules: RuleSet) -> None:
     data = json.loads(json.dumps(rules.to_data()))
     next(r for r in data["rules"] if r["key"] == "cell.min_official_members")["value"] = 2
     assert RuleSet.from_data(data).version != data["version"]
 
 
-def test_a_log_older_than_an_entry_means_what_held_before(rules: RuleSet) -> None:
+def test_rule_missing_from_old_log_gets_former_default(rules: RuleSet) -> None:
     older = [rule for rule in rules.entries if rule.key != "floor.seconds"]
     recorded = RuleSet.of(rules.label, older)
     read = rules_of_log(recorded.to_data())
@@ -145,22 +145,22 @@ def test_a_log_older_than_an_entry_means_what_held_before(rules: RuleSet) -> Non
     assert read.version == recorded.version
 
 
-def test_what_was_done_before_a_question_was_asked_holds_in_an_older_log(rules: RuleSet) -> None:
-    asked = {rule.key for rule in OPEN}
-    assert all(rules.rule(key).to_be_confirmed and rules.rule(key).adjustable for key in asked)
-    older = RuleSet.of(rules.label, (rule for rule in rules.entries if rule.key not in asked))
+def test_old_log_keeps_former_behaviour_for_unconfirmed_rules(rules: RuleSet) -> None:
+    open_keys = {rule.key for rule in OPEN}
+    assert all(rules.rule(key).to_be_confirmed and rules.rule(key).adjustable for key in open_keys)
+    older = RuleSet.of(rules.label, (rule for rule in rules.entries if rule.key not in open_keys))
     read = rules_of_log(older.to_data())
     assert read.version == older.version
     assert read.flag("cell.min_counts_barred") is True
     assert rules.flag("cell.min_counts_barred") is False
 
 
-def test_what_a_log_says_itself_is_not_completed(rules: RuleSet) -> None:
+def test_rules_recorded_in_log_are_read_unchanged(rules: RuleSet) -> None:
     local = rules.adjusted({"floor.seconds": 600}, "cấp ủy")
     assert rules_of_log(local.to_data()) == local
 
 
-def test_an_administrator_sets_a_floor_and_the_version_shows_it(rules: RuleSet) -> None:
+def test_setting_minimum_attendance_changes_rule_set_version(rules: RuleSet) -> None:
     local = rules.adjusted({"quorum.attendance_floor": "2/3"}, "Đảng ủy phường Bạch Đằng")
     assert local.share("quorum.attendance_floor") == Fraction(2, 3)
     assert local.rule("quorum.attendance_floor").confidence is Confidence.DECIDED
@@ -181,7 +181,7 @@ def test_an_administrator_sets_a_floor_and_the_version_shows_it(rules: RuleSet) 
         ("base.clause_e_ordinary", 1),
     ],
 )
-def test_an_administrator_sets_neither_the_documents_rules_nor_unfit_values(
+def test_adjusting_fixed_rule_or_to_invalid_value_is_refused(
     rules: RuleSet, key: str, value: str | int | None
 ) -> None:
     with pytest.raises(RuleNotAdjustable):
@@ -189,7 +189,7 @@ def test_an_administrator_sets_neither_the_documents_rules_nor_unfit_values(
 
 
 @pytest.mark.parametrize("value", ["hai phần ba", "3/2", "0", "-1/2", "1/0", "", "1e-9", "٢/٣"])
-def test_a_floor_that_is_no_share_of_the_base_is_refused(rules: RuleSet, value: str) -> None:
+def test_minimum_attendance_must_be_valid_fraction(rules: RuleSet, value: str) -> None:
     with pytest.raises(RuleNotAdjustable):
         rules.adjusted({"quorum.attendance_floor": value}, "ai đó")
 
@@ -201,24 +201,24 @@ def ruled(key: str, value: RuleValue, since: date, source: str = "12-QĐ/ĐU") -
 NEW_YEAR = date(2027, 1, 1)
 
 
-def test_a_ruling_holds_from_its_day_until_the_next_one() -> None:
+def test_ruling_applies_from_its_date_until_next_ruling() -> None:
     rulings = (
         ruled("floor.seconds", 600, NEW_YEAR + timedelta(days=10), "13-QĐ/ĐU"),
         ruled("floor.seconds", 120, NEW_YEAR),
     )
     days = (NEW_YEAR + timedelta(days=n) for n in (-1, 0, 9, 10))
-    held = [rules_for(day, rulings).rule("floor.seconds") for day in days]
-    assert [rule.value for rule in held] == [300, 120, 120, 600]
-    assert [rule.source for rule in held[2:]] == ["12-QĐ/ĐU", "13-QĐ/ĐU"]
-    assert held[3].effective_from == NEW_YEAR + timedelta(days=10)
+    in_force = [rules_for(day, rulings).rule("floor.seconds") for day in days]
+    assert [rule.value for rule in in_force] == [300, 120, 120, 600]
+    assert [rule.source for rule in in_force[2:]] == ["12-QĐ/ĐU", "13-QĐ/ĐU"]
+    assert in_force[3].effective_from == NEW_YEAR + timedelta(days=10)
 
 
-def test_of_two_rulings_from_one_day_the_later_entered_holds() -> None:
+def test_later_of_two_same_day_rulings_wins() -> None:
     rulings = (ruled("floor.seconds", 600, NEW_YEAR), ruled("floor.seconds", 200, NEW_YEAR))
     assert rules_for(NEW_YEAR, rulings).number("floor.seconds") == 200
 
 
-def test_a_confirmed_rule_keeps_its_value_and_is_unsure_no_more() -> None:
+def test_confirming_rule_keeps_value_and_marks_it_decided() -> None:
     key = "eligibility.counts_probationary"
     assert rules_at(NEW_YEAR).rule(key).to_be_confirmed
     confirmed = rules_for(NEW_YEAR, (ruled(key, True, NEW_YEAR),)).rule(key)
@@ -234,14 +234,12 @@ def test_a_confirmed_rule_keeps_its_value_and_is_unsure_no_more() -> None:
         ("there.is.none", 1),
     ],
 )
-def test_what_no_body_may_decide_changes_nothing_however_it_came_there(
-    key: str, value: RuleValue
-) -> None:
+def test_ruling_on_non_adjustable_rule_has_no_effect(key: str, value: RuleValue) -> None:
     assert rules_for(NEW_YEAR, (ruled(key, value, NEW_YEAR),)) == rules_at(NEW_YEAR)
 
 
-def test_a_ruling_does_not_outlive_the_entry_it_was_about() -> None:
-    """A document of 28/10/2025 set the time anew: what a body had ruled before is void."""
+def test_ruling_lapses_when_underlying_rule_is_replaced() -> None:
+    """A document of 28/10/2025 reset the session length, which voids earlier rulings."""
     entry = rules_at(NEW_YEAR).rule("session.min_minutes")
     before = ruled(entry.key, 60, entry.effective_from - timedelta(days=1))
     assert rules_for(NEW_YEAR, (before,)).number(entry.key) == 90
@@ -249,27 +247,27 @@ def test_a_ruling_does_not_outlive_the_entry_it_was_about() -> None:
     assert rules_for(NEW_YEAR, (since,)).number(entry.key) == 60
 
 
-def test_what_a_body_may_set_is_described_without_its_present_value() -> None:
-    """Else the sentence would contradict the next ruling."""
+def test_notes_of_adjustable_rules_contain_no_numbers() -> None:
+    """A number in the note would contradict the next ruling."""
     numbers = (rule for rule in ENTRIES if rule.adjustable and isinstance(rule.value, int))
     notes = [rule.note_vi for rule in numbers]
     assert len(notes) > 10
     assert not [note for note in notes if re.search(r"\d", note)]
 
 
-def test_a_rule_that_is_yes_or_no_is_asked_as_a_question() -> None:
-    """“Có” or “không” stands beside it: beside a statement, “không” would say its opposite."""
-    asked = [rule for rule in ENTRIES if isinstance(rule.value, bool)]
-    assert len(asked) > 5
-    assert not [rule.note_vi for rule in asked if "không?" not in rule.note_vi]
+def test_boolean_rule_is_worded_as_question() -> None:
+    """The screen shows yes or no beside the note; "no" would contradict a statement."""
+    flags = [rule for rule in ENTRIES if isinstance(rule.value, bool)]
+    assert len(flags) > 5
+    assert not [rule.note_vi for rule in flags if "không?" not in rule.note_vi]
 
 
 @pytest.mark.parametrize("kind", DecisionKind)
-def test_every_kind_of_decision_has_its_rule_today(kind: DecisionKind, rules: RuleSet) -> None:
+def test_every_decision_kind_has_current_rule(kind: DecisionKind, rules: RuleSet) -> None:
     assert decision_rule(kind, rules).rule_version == rules.version
 
 
-def test_membership_needs_two_thirds_and_a_resolution_more_than_half(rules: RuleSet) -> None:
+def test_only_membership_decisions_need_two_thirds(rules: RuleSet) -> None:
     two_thirds = {
         kind
         for kind in DecisionKind
@@ -284,7 +282,7 @@ def test_membership_needs_two_thirds_and_a_resolution_more_than_half(rules: Rule
     }
 
 
-def test_only_open_and_harmless_matters_are_voted_online_by_default(rules: RuleSet) -> None:
+def test_only_five_decision_kinds_are_allowed_online_by_default(rules: RuleSet) -> None:
     online = {kind for kind in DecisionKind if not motion_bars(kind, (), rules)}
     assert online == {
         DecisionKind.ORDINARY,
@@ -295,27 +293,25 @@ def test_only_open_and_harmless_matters_are_voted_online_by_default(rules: RuleS
     }
 
 
-def test_discipline_is_barred_for_what_it_is_and_for_its_secret_ballot(rules: RuleSet) -> None:
+def test_expulsion_is_barred_online_as_discipline_and_secret_ballot(rules: RuleSet) -> None:
     bars = motion_bars(DecisionKind.EXPULSION, (), rules)
     assert bars == (OnlineBar.DISCIPLINE, OnlineBar.SECRET_BALLOT)
 
 
 @pytest.mark.parametrize("content", Content)
-def test_every_barred_content_bars_even_an_ordinary_motion(
-    content: Content, rules: RuleSet
-) -> None:
+def test_barred_topic_blocks_even_ordinary_motion_online(content: Content, rules: RuleSet) -> None:
     bars = motion_bars(DecisionKind.ORDINARY, (content,), rules)
     assert [bar.value for bar in bars] == [content.value]
     assert all(bar.text_vi for bar in bars)
 
 
-def test_a_body_may_open_a_barred_content_but_secret_ballots_stay_out(rules: RuleSet) -> None:
+def test_allowing_topic_online_does_not_allow_secret_ballots(rules: RuleSet) -> None:
     open_rules = rules.adjusted({"online.barred_contents": ("election",)}, "cấp ủy")
     assert online_bars([Content.PERSONNEL], open_rules) == ()
     assert motion_bars(DecisionKind.EXPULSION, (), open_rules) == (OnlineBar.SECRET_BALLOT,)
 
 
-def test_no_body_may_open_state_secrets(rules: RuleSet) -> None:
+def test_state_secrets_can_never_be_allowed_online(rules: RuleSet) -> None:
     open_rules = rules.adjusted({"online.barred_contents": ()}, "cấp ủy")
     assert online_bars(list(Content), open_rules) == (OnlineBar.STATE_SECRET,)
     with pytest.raises(RuleNotAdjustable):

@@ -1,4 +1,4 @@
-"""The frame of the score, its scales, and what a body may make of them."""
+"""The session score: its groups, its scales, and what a Party body may adjust."""
 
 import pytest
 
@@ -12,7 +12,7 @@ def sheet(rules: RuleSet, **measured: Measure) -> dict[str, ScoreLine]:
     return {line.key: line for line in score_lines(rules, nothing | measured, {})}
 
 
-def test_the_groups_are_worth_what_the_frame_says(rules: RuleSet) -> None:
+def test_score_groups_have_prescribed_maximum_points(rules: RuleSet) -> None:
     lines = sheet(rules).values()
     worth = [sum(line.most for line in lines if line.group == group) for group in FRAME]
     assert worth == [5, 5, 10, 40, 5, 30, 5]
@@ -28,18 +28,18 @@ def test_the_groups_are_worth_what_the_frame_says(rules: RuleSet) -> None:
         ("papers", 3, {3: 2, 2: 0}),
     ],
 )
-def test_each_step_of_a_scale(
+def test_each_scale_step_gives_expected_points(
     rules: RuleSet, name: str, whole: int, points: dict[int, int]
 ) -> None:
     assert {n: sheet(rules, **{name: Measure(n, whole)})[name].points for n in points} == points
 
 
-def test_the_four_grades(rules: RuleSet) -> None:
-    found = [grade(total, rules) for total in (90, 89, 70, 69, 50, 49)]
-    assert found == ["good", "fair", "fair", "average", "average", "poor"]
+def test_total_score_maps_to_four_grades(rules: RuleSet) -> None:
+    grades = [grade(total, rules) for total in (90, 89, 70, 69, 50, 49)]
+    assert grades == ["good", "fair", "fair", "average", "average", "poor"]
 
 
-def test_a_body_writes_its_own_criteria(rules: RuleSet) -> None:
+def test_ruling_can_define_own_score_criteria(rules: RuleSet) -> None:
     local = rules.adjusted({"score.criteria.principles": "Dân chủ: 3; Kỷ luật: 2"}, "29-QĐ/TU")
     line = sheet(local)["principles.2"]
     assert (line.label, line.most) == ("Kỷ luật", 2)
@@ -56,6 +56,8 @@ def test_a_body_writes_its_own_criteria(rules: RuleSet) -> None:
         ("scale.present", "Đủ: 4"),
     ],
 )
-def test_no_body_adds_points_to_the_frame(rules: RuleSet, key: str, value: str) -> None:
+def test_malformed_or_inflated_score_ruling_is_refused(
+    rules: RuleSet, key: str, value: str
+) -> None:
     with pytest.raises(RuleNotAdjustable):
         rules.adjusted({f"score.{key}": value}, "29-QĐ/TU")

@@ -33,7 +33,7 @@ def vector_private_key() -> PrivateKey:
 
 
 @pytest.mark.parametrize("vector", VECTORS["canonical"], ids=lambda v: v["sha256"][:6])
-def test_canonical_bytes_are_those_of_the_shared_vectors(vector: dict[str, Any]) -> None:
+def test_canonical_bytes_match_shared_vectors(vector: dict[str, Any]) -> None:
     assert canonical_bytes(vector["value"]) == vector["bytes"].encode()
     assert statement_hash(vector["value"]) == vector["sha256"]
 
@@ -85,7 +85,7 @@ def test_canonical_bytes_read_back_as_the_same_value(value: Any) -> None:
 
 
 @given(json_values)
-def test_a_signature_holds_for_its_statement_and_is_64_bytes(value: Any) -> None:
+def test_signature_is_64_bytes_and_verifies_only_its_statement(value: Any) -> None:
     signature = KEY.sign(value)
     assert len(from_base64url(signature)) == 64
     assert KEY.public.verify(value, signature)
@@ -93,14 +93,14 @@ def test_a_signature_holds_for_its_statement_and_is_64_bytes(value: Any) -> None
 
 
 @given(st.integers(0, 511))
-def test_no_bit_of_a_signature_may_change(bit: int) -> None:
+def test_signature_with_flipped_bit_is_invalid(bit: int) -> None:
     raw = bytearray(from_base64url(VECTORS["ballots"][0]["signature"]))
     raw[bit // 8] ^= 1 << bit % 8
     key = PublicKey.from_jwk(VECTORS["key"]["jwk"])
     assert not key.verify(VECTORS["ballots"][0]["statement"], to_base64url(bytes(raw)))
 
 
-def test_a_signature_has_one_length() -> None:
+def test_zero_padded_signature_is_invalid() -> None:
     raw = from_base64url(VECTORS["ballots"][0]["signature"])
     padded = to_base64url(raw[:32] + b"\0" + raw[32:])
     key = PublicKey.from_jwk(VECTORS["key"]["jwk"])
@@ -108,12 +108,12 @@ def test_a_signature_has_one_length() -> None:
 
 
 @given(st.text() | st.binary(max_size=80).map(to_base64url))
-def test_hostile_signature_text_is_false_and_never_an_exception(text: str) -> None:
+def test_arbitrary_signature_text_fails_verification_without_raising(text: str) -> None:
     assert not KEY.public.verify({"a": 1}, text)
 
 
 @given(st.binary(max_size=120))
-def test_base64url_has_one_spelling(data: bytes) -> None:
+def test_base64url_round_trips_and_refuses_padding(data: bytes) -> None:
     text = to_base64url(data)
     assert from_base64url(text) == data
     with pytest.raises(MalformedStatement):
@@ -121,7 +121,7 @@ def test_base64url_has_one_spelling(data: bytes) -> None:
 
 
 @pytest.mark.parametrize("value", [2**53, float("nan"), "\ud800", {1: 2}, b"bytes"])
-def test_what_json_cannot_carry_is_malformed(value: object) -> None:
+def test_value_not_representable_in_json_is_malformed(value: object) -> None:
     with pytest.raises(MalformedStatement):
         canonical_bytes(value)
 
@@ -136,18 +136,18 @@ def test_what_json_cannot_carry_is_malformed(value: object) -> None:
         {"kty": "EC", "crv": "P-256", "x": to_base64url(b"\1" * 32), "y": to_base64url(b"\1" * 32)},
     ],
 )
-def test_a_jwk_that_is_no_p256_point_is_refused(jwk: dict[str, Any]) -> None:
+def test_jwk_without_valid_p256_point_is_refused(jwk: dict[str, Any]) -> None:
     with pytest.raises(KeyUnusable):
         PublicKey.from_jwk(jwk)
 
 
 @given(st.binary(max_size=100))
-def test_bytes_that_are_no_key_are_refused(data: bytes) -> None:
+def test_arbitrary_bytes_are_refused_as_public_key(data: bytes) -> None:
     with pytest.raises(KeyUnusable):
         PublicKey.from_spki(data)
 
 
-def test_a_private_key_survives_an_encrypted_file_and_prints_no_secret() -> None:
+def test_private_key_round_trips_encrypted_and_repr_hides_it() -> None:
     pem = KEY.to_pem(b"mat khau")
     assert PrivateKey.from_pem(pem, b"mat khau").public == KEY.public
     with pytest.raises(KeyUnusable):
@@ -155,7 +155,7 @@ def test_a_private_key_survives_an_encrypted_file_and_prints_no_secret() -> None
     assert "PRIVATE" not in repr(KEY)
 
 
-def test_one_key_written_with_a_short_point_keeps_its_id() -> None:
+def test_compressed_point_gives_same_public_key() -> None:
     key = PublicKey.from_jwk(VECTORS["key"]["jwk"])
     prefix, point = key.spki[:26], key.spki[27:]
     sign = b"\x03" if point[-1] & 1 else b"\x02"
@@ -180,7 +180,7 @@ JSON_VALUES = st.recursive(
 @example([1.0])
 @example(["\ud800"])
 @example({1: 2})
-def test_canonical_bytes_are_those_of_the_reference_library(value: Any) -> None:
+def test_canonical_bytes_match_reference_library(value: Any) -> None:
     try:
         expected = rfc8785.dumps(value)
     except (rfc8785.CanonicalizationError, UnicodeError):

@@ -11,7 +11,7 @@ FIRST = Rotation.make("here", A, B, "2026-11-22T01:00:00.000Z")
 SECOND = Rotation.make("here", B, C, "2026-11-23T01:00:00.000Z")
 
 
-def test_whoever_knew_any_of_the_keys_follows_to_the_last() -> None:
+def test_rotation_chain_leads_from_any_key_to_latest() -> None:
     assert successors(A.public, "here", [FIRST, SECOND]) == (B.public, C.public)
     assert successors(B.public, "here", [FIRST, SECOND]) == (C.public,)
     assert successors(C.public, "here", [FIRST, SECOND]) == ()
@@ -45,14 +45,14 @@ def test_whoever_knew_any_of_the_keys_follows_to_the_last() -> None:
         "to itself",
     ],
 )
-def test_a_change_that_both_keys_did_not_sign_for_this_installation_is_none(
+def test_forged_or_foreign_key_rotation_is_refused(
     forged: Rotation,
 ) -> None:
     with pytest.raises(BrokenSuccession):
         successors(A.public, "here", [forged])
 
 
-def test_nobody_comes_back_to_a_key_that_was_left() -> None:
+def test_rotation_back_to_retired_key_is_refused() -> None:
     back = Rotation.make("here", B, A, "2026-11-24T01:00:00.000Z")
     with pytest.raises(BrokenSuccession):
         successors(A.public, "here", [FIRST, back])

@@ -42,13 +42,13 @@ def approvals(count: int) -> list[Vote]:
         (13, TWO_THIRDS, "13/20, cần 14: không thông qua"),
     ],
 )
-def test_the_outcome_is_read_out_as_arithmetic(
+def test_outcome_sentence_shows_approvals_base_and_threshold(
     approve: int, threshold: Threshold, sentence: str
 ) -> None:
     assert tally(base_of(20), approvals(approve), threshold).sentence_vi == sentence
 
 
-def test_seventeen_voters_are_counted_over_twenty() -> None:
+def test_majority_is_counted_over_all_eligible_members() -> None:
     result = tally(base_of(20), approvals(10) + votes(*[Choice.DISAPPROVE] * 17)[10:], HALF)
     assert (result.approve, result.disapprove, result.not_voted) == (10, 7, 3)
     assert not result.passed
@@ -57,14 +57,14 @@ def test_seventeen_voters_are_counted_over_twenty() -> None:
 @given(
     st.lists(st.sampled_from([*Choice, None]), min_size=1, max_size=30), st.sampled_from(Threshold)
 )
-def test_abstaining_works_like_no_and_like_silence(
+def test_abstaining_disapproving_and_not_voting_give_same_outcome(
     choices: list[Choice | None], threshold: Threshold
 ) -> None:
     base = base_of(len(choices))
 
     def outcome(instead: Choice | None) -> bool:
-        told = [instead if c is not Choice.APPROVE else c for c in choices]
-        cast = [Vote(f"m{i:02}", c, Origin.DEVICE, 1, f"h{i}") for i, c in enumerate(told) if c]
+        replaced = [instead if c is not Choice.APPROVE else c for c in choices]
+        cast = [Vote(f"m{i:02}", c, Origin.DEVICE, 1, f"h{i}") for i, c in enumerate(replaced) if c]
         return tally(base, cast, threshold).passed
 
     assert outcome(Choice.ABSTAIN) == outcome(Choice.DISAPPROVE) == outcome(None)
@@ -84,7 +84,7 @@ cast_votes = st.lists(
 
 
 @given(cast_votes, st.integers(0, 20), st.sampled_from(Threshold), st.randoms())
-def test_the_order_of_arrival_never_changes_a_tally(
+def test_tally_is_independent_of_vote_order(
     cast: list[Vote], size: int, threshold: Threshold, chance: random.Random
 ) -> None:
     result = tally(base_of(size), cast, threshold)
@@ -94,34 +94,34 @@ def test_the_order_of_arrival_never_changes_a_tally(
 
 
 @given(cast_votes, st.integers(0, 20), st.sampled_from(Threshold))
-def test_the_four_counts_add_up_to_the_base_and_recount_by_name(
+def test_tally_totals_match_base_size_and_member_list(
     cast: list[Vote], size: int, threshold: Threshold
 ) -> None:
     result = tally(base_of(size), cast, threshold)
     counts = (result.approve, result.disapprove, result.abstain, result.not_voted)
     assert sum(counts) == result.base == size == len(result.by_member)
-    named = [line.choice for line in result.by_member]
+    choices = [line.choice for line in result.by_member]
     assert counts == tuple(
-        named.count(c) for c in (Choice.APPROVE, Choice.DISAPPROVE, Choice.ABSTAIN, None)
+        choices.count(c) for c in (Choice.APPROVE, Choice.DISAPPROVE, Choice.ABSTAIN, None)
     )
     assert result.passed == (result.approve >= result.needed)
     assert set(result.outside_base) == {v.member for v in cast} - set(base_of(size).members)
 
 
-def test_a_vote_from_outside_the_base_is_named_and_not_counted() -> None:
+def test_ineligible_vote_is_listed_but_not_counted() -> None:
     probationary = Vote("probationary", Choice.APPROVE, Origin.HAND, 9)
     result = tally(base_of(3), [*approvals(1), probationary], HALF)
     assert (result.approve, result.passed, result.outside_base) == (1, False, ("probationary",))
 
 
-def test_a_hand_entered_by_name_counts_like_a_ballot() -> None:
+def test_hand_vote_counts_like_device_ballot() -> None:
     hand = Vote("m01", Choice.APPROVE, Origin.HAND, 40)
     result = tally(base_of(3), [*approvals(1), hand], HALF)
     assert result.passed
     assert [line.origin for line in result.by_member] == [Origin.DEVICE, Origin.HAND, None]
 
 
-def test_a_hand_corrected_later_counts_as_corrected() -> None:
+def test_later_hand_vote_replaces_earlier() -> None:
     hands = [
         Vote("m00", Choice.APPROVE, Origin.HAND, 40),
         Vote("m00", Choice.ABSTAIN, Origin.HAND, 41),
@@ -129,14 +129,14 @@ def test_a_hand_corrected_later_counts_as_corrected() -> None:
     assert tally(base_of(1), hands, HALF).abstain == 1
 
 
-def test_no_hand_entered_for_a_member_outranks_their_own_signed_ballot() -> None:
+def test_signed_ballot_takes_precedence_over_hand_vote() -> None:
     own = Vote("m00", Choice.DISAPPROVE, Origin.DEVICE, 1, "h")
     hand = Vote("m00", Choice.APPROVE, Origin.HAND, 10_000)
     for cast in ([own, hand], [hand, own]):
         assert tally(base_of(1), cast, HALF).disapprove == 1
 
 
-def test_two_different_votes_in_one_place_are_an_error_not_a_choice() -> None:
+def test_conflicting_votes_with_same_counter_raise_error() -> None:
     forked = [
         Vote("m00", Choice.APPROVE, Origin.DEVICE, 3, "one"),
         Vote("m00", Choice.DISAPPROVE, Origin.DEVICE, 3, "other"),
@@ -145,7 +145,7 @@ def test_two_different_votes_in_one_place_are_an_error_not_a_choice() -> None:
         tally(base_of(1), forked, HALF)
 
 
-def test_accepted_ballots_are_counted_once_each_with_the_last_choice(room: Room) -> None:
+def test_only_last_ballot_of_each_member_is_counted(room: Room) -> None:
     for member in ("m1", "m2", "m3"):
         room.send(room.ballot(member, "approve"))
     room.send(room.ballot("m3", "disapprove"))

@@ -1,4 +1,4 @@
-"""Which kind of decision some words speak of, and whether they name anybody."""
+"""Detecting the kind of decision, and any named person, from a motion's wording."""
 
 import unicodedata
 
@@ -29,11 +29,11 @@ from voting.wording import read
         ("Xếp loại buổi sinh hoạt", None, False),
     ],
 )
-def test_words(text, kind, named):
-    found = read(text, ["Lò Văn An"])
-    assert (found.kind, bool(found.person)) == (kind, named)
+def test_wording_reveals_decision_kind_and_named_person(text, kind, named):
+    reading = read(text, ["Lò Văn An"])
+    assert (reading.kind, bool(reading.person)) == (kind, named)
 
 
 @pytest.mark.parametrize("name", ["H'Bia", "H\u2019Bia"])
-def test_a_name_is_quoted_with_its_apostrophe(name):
+def test_detected_name_keeps_its_apostrophe(name):
     assert read(f"Giao đ/c {name} giữ quỹ").person == f"đ/c {name}"
