@@ -1,4 +1,4 @@
-"""A seeded, fictional list of a province, as its organisation department would keep it."""
+"""Generates a fictional province's member list from a seed."""
 
 import csv
 import io
@@ -95,10 +95,11 @@ def province_list(
     members: int = 30,
     seed: int = 1,
 ) -> bytes:
-    """At most 225 communes, each with one officer, one base committee and `cells` cells.
+    """Returns a member list of up to 225 communes as a CSV or XLSX file.
 
-    A cell's first member is its secretary, the second its deputy. Phones count up from
-    0910000000, and those of officers from 0980000000.
+    Each commune has one officer, one base committee and `cells` cells. A cell's first member is its
+    secretary, the second its deputy. Phones count up from 0910000000, and those of officers from
+    0980000000.
     """
     rows = _rows(communes, cells, members, random.Random(seed))
     if form == "csv":

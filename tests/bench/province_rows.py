@@ -39,8 +39,8 @@ Rows = Iterator[tuple[Table, Any]]
 def _session(cell: dict[str, str], name: str, number: int, at: datetime, open_: bool) -> Rows:
     chance = random.Random(number)
     key = {"peer_id": cell["peer_id"], "session_id": f"s{number}"}
-    named = key | cell | {"cell_name": name, "starts_at": at, "title": "Sinh hoạt thường kỳ"}
-    yield followed, named | {"stage": "closed", "status": {"opened": True}, "heard_at": at}
+    common = key | cell | {"cell_name": name, "starts_at": at, "title": "Sinh hoạt thường kỳ"}
+    yield followed, common | {"stage": "closed", "status": {"opened": True}, "heard_at": at}
     report = {
         "number": number,
         "sha256": "",
@@ -60,17 +60,19 @@ def _session(cell: dict[str, str], name: str, number: int, at: datetime, open_: 
     )
     times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
     roll = Roll(kind="monthly", ended_at=at, came=came, absent={})
-    kept = Kept(figures=figures, **times, least_minutes=90, least_lead_hours=24, roll=roll)
-    stored = kept.model_dump(mode="json")
-    yield summary, named | {"version": number, "reckoning": INDEX_VERSION, "figures": stored}
+    indexed = Kept(figures=figures, **times, least_minutes=90, least_lead_hours=24, roll=roll)
+    stored = indexed.model_dump(mode="json")
+    yield summary, common | {"version": number, "reckoning": INDEX_VERSION, "figures": stored}
     yield session_figures, figures_row(*key.values(), stored)
     for n in range(PASSAGES):
-        said = Passage("opinion", " ".join(chance.choices(WORDS, k=16)), at + timedelta(minutes=n))
-        yield passage, {"session_id": key["session_id"], **search_index.row_of(said)}
+        opinion = Passage(
+            "opinion", " ".join(chance.choices(WORDS, k=16)), at + timedelta(minutes=n)
+        )
+        yield passage, {"session_id": key["session_id"], **search_index.row_of(opinion)}
 
 
 def _commune(n: int, root: str, now: datetime) -> Rows:
-    """With one installation for its cells."""
+    """Yields the rows of one commune, its installation, its cells and their sessions."""
     own, since = f"b{n}", {"since": ALWAYS}
     yield body, {"id": own, "level": "commune", "name": f"Đảng ủy xã {n}", **since}
     yield body_parent, {"body_id": own, "parent_id": root, **since}
@@ -96,7 +98,7 @@ def generate(conn: Connection) -> None:
 
 
 def copy(conn: Connection, communes: int, to: int) -> None:
-    """Grows the province from so many communes to so many. Ids of copies begin with x."""
+    """Grows the province from `communes` to `to` communes by copying; new ids begin with x."""
     run = conn.exec_driver_sql
     run("SET LOCAL maintenance_work_mem = '1GB'")
     # Building an index at once is far cheaper than adding to it row by row.
@@ -111,9 +113,11 @@ def copy(conn: Connection, communes: int, to: int) -> None:
     series = copies.table_valued("n").render_derived()
     for table in (*COPIED, *LARGE):
         unique = ("id", "body_id", "peer_id", "cell_id", "session_id")
-        ids = [one for one in table.c if one.name in unique and one is not body.c.peer_id]
-        values: dict[str, Any] = {one.name: one for one in table.c if one.name != "n"}
-        values |= {one.name: func.concat("x", series.c.n, one) for one in ids}
+        ids = [
+            column for column in table.c if column.name in unique and column is not body.c.peer_id
+        ]
+        values: dict[str, Any] = {column.name: column for column in table.c if column.name != "n"}
+        values |= {column.name: func.concat("x", series.c.n, column) for column in ids}
         for name in {"number", "version"} & values.keys():
             values[name] += series.c.n * (WRITTEN * CELLS * MONTHS)
         if table is body:

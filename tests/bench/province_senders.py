@@ -62,8 +62,8 @@ class Original:
 
     def copy(self, session: str) -> list[Entry]:
         entries, prev = [], GENESIS
-        for one in self.entries:
-            entry = replace(one, session=session, prev=prev)
+        for original in self.entries:
+            entry = replace(original, session=session, prev=prev)
             prev = statement_hash(entry.header())
             entries.append(replace(entry, hash=prev))
         return entries
@@ -96,7 +96,7 @@ class Session:
 
 @dataclass
 class Tally:
-    """By the monotonic clock."""
+    """Statistics of answered, throttled and failed requests, timed by the monotonic clock."""
 
     answered: list[tuple[float, float]] = field(default_factory=list)  # when, after how long
     slowed: list[float] = field(default_factory=list)
@@ -104,7 +104,7 @@ class Tally:
 
 
 class Sender:
-    """One installation, with an address of its own."""
+    """A simulated cell installation with its own IP address."""
 
     def __init__(self, keys: Keyring, address: str, receiver: str, original: Original) -> None:
         self.keys, self.receiver, self.original = keys, receiver, original
@@ -121,7 +121,7 @@ class Sender:
     def add_session(self, session_id: str, folder: Path) -> None:
         entries, report = self.original.copy(session_id), folder / session_id
         report.write_bytes(self.original.seal(entries, self.keys))
-        self.sessions.append(Session(session_id, [header_of(one) for one in entries], report))
+        self.sessions.append(Session(session_id, [header_of(entry) for entry in entries], report))
 
     async def witness(self, line: "Line", session: Session, until: float) -> None:
         """Sends the session's new headers at the worker's interval."""
@@ -147,7 +147,7 @@ class Sender:
         session.countersigned = answer.seq
 
     async def report(self, line: "Line") -> None:
-        """One report after another, each after its last headers and a question about formats."""
+        """Sends each session's remaining headers and then its report, retrying until accepted."""
         for session in self.sessions:
             failures = 0
             while session.receipt is None:
@@ -185,7 +185,7 @@ class Line:
         try:
             async with sender.http.post(url, data=data, headers=headers) as response:
                 received = httpx.Response(response.status, content=await response.read())
-            found = parse_response(received, answer)
+            parsed = parse_response(received, answer)
         except PeerBusy:
             self.tally.slowed.append(time.monotonic())
             raise
@@ -193,4 +193,4 @@ class Line:
             self.tally.failed += 1
             raise PeerUnavailable(str(error)) from error
         self.tally.answered.append((time.monotonic(), time.monotonic() - began))
-        return found
+        return parsed

@@ -1,4 +1,4 @@
-"""P6: from the close of a long session of a large cell to the upper committee's receipt."""
+"""Benchmark P6: time from closing a long session to the upper committee's receipt."""
 
 import asyncio
 import tempfile
@@ -18,15 +18,19 @@ BALLOTS = 3000
 
 
 def measure(members: int, sessions: int) -> dict[str, Any]:
-    found: dict[str, Any] = {"members": members, "databases": {}}
+    results: dict[str, Any] = {"members": members, "databases": {}}
     for kind in ("SQLite", "PostgreSQL"):
         with tempfile.TemporaryDirectory(prefix="chibo-bench-") as name, databases(kind) as env:
-            found["databases"][kind] = asyncio.run(_held(Path(name), members, sessions, env))
-        print(as_table(found), flush=True)
-    return found
+            results["databases"][kind] = asyncio.run(
+                _run_sessions(Path(name), members, sessions, env)
+            )
+        print(as_table(results), flush=True)
+    return results
 
 
-async def _held(folder: Path, members: int, sessions: int, env: Mapping[str, str]) -> list[Any]:
+async def _run_sessions(
+    folder: Path, members: int, sessions: int, env: Mapping[str, str]
+) -> list[Any]:
     async with large_cell(folder, members, **env) as cell:
         return [
             asdict(await cell.hold(folder, lambda voters: cast_all(voters, {}, BALLOTS)))
@@ -34,12 +38,12 @@ async def _held(folder: Path, members: int, sessions: int, env: Mapping[str, str
         ]
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = [
         "| database | members | sessions | log entries | close to receipt, seconds |",
         "|---|---|---|---|---|",
     ]
-    for kind, held in found["databases"].items():
-        length, took = min(one["lines"] for one in held), spread([one["receipt"] for one in held])
-        lines.append(f"| {kind} | {found['members']} | {len(held)} | {length} | {took} |")
+    for kind, runs in results["databases"].items():
+        length, took = min(run["lines"] for run in runs), spread([run["receipt"] for run in runs])
+        lines.append(f"| {kind} | {results['members']} | {len(runs)} | {length} | {took} |")
     return "\n".join(lines)

@@ -1,4 +1,4 @@
-"""The recorder in the media benches: a real process, and an application that takes its word."""
+"""A real recorder process with a fake application, for the media benchmarks."""
 
 import itertools
 import json
@@ -16,16 +16,16 @@ FRESH_WITHIN = 60.0  # seconds; a guard against waiting forever
 
 
 class Record:
-    """What a recorder process has written of the room so far."""
+    """A running recorder process and its recording of the room."""
 
-    def __init__(self, process: Process, told: Application, folder: Path) -> None:
+    def __init__(self, process: Process, app: Application, folder: Path) -> None:
         assert process.child is not None
         self.pid = process.child.pid
-        self._process, self._told, self._since_ms = process, told, 0
+        self._process, self._told, self._since_ms = process, app, 0
         self.folder = folder / "recordings" / SESSION
 
     def wait_for(self, tracks: int) -> None:
-        """Until the recorder vouches for so many tracks. Gaps before do not count."""
+        """Waits until the recorder reports `tracks` fresh tracks; earlier gaps are ignored."""
         deadline = time.monotonic() + FRESH_WITHIN
         for number in itertools.count():
             answer = self._told.ask(f"fresh-{tracks}-{number}")
@@ -38,10 +38,12 @@ class Record:
         self._told.jobs[0]["large_cameras"] = people
 
     def end(self) -> dict[str, Any]:
-        """Ends the recorder politely and checks everything it wrote."""
+        """Stops the recorder gracefully, verifies the recording and returns its statistics."""
         self._process.terminate()
         lines = [json.loads(line) for line in (self.folder / "manifest.jsonl").open("rb")]
-        holes = [one for one in lines if one["type"] == "gap" and one["from_ms"] > self._since_ms]
+        holes = [
+            line for line in lines if line["type"] == "gap" and line["from_ms"] > self._since_ms
+        ]
         gaps = [(hole["to_ms"] - hole["from_ms"]) / 1000 for hole in holes]
         segments = [line for line in lines if line["type"] == "segment"]
         return {
@@ -57,8 +59,8 @@ class Record:
 
 @contextmanager
 def recording(folder: Path, engine: Process, captions: bool = False) -> Iterator[Record]:
-    with application() as told:
-        told.add(SESSION, engine)
-        told.jobs[0]["captions"] = captions
-        with running(recorder(folder, told.url)) as process:
-            yield Record(process, told, folder)
+    with application() as app:
+        app.add(SESSION, engine)
+        app.jobs[0]["captions"] = captions
+        with running(recorder(folder, app.url)) as process:
+            yield Record(process, app, folder)

@@ -1,4 +1,4 @@
-"""Keeps what was measured, with where and when, and shows medians with their spread."""
+"""Stores benchmark results with their environment, and computes summary statistics."""
 
 import json
 import math
@@ -17,24 +17,24 @@ ROOT = Path(__file__).parents[2]
 RESULTS = ROOT / "bench/results"
 
 
-def keep(name: str, found: Mapping[str, Any]) -> Path:
-    """Writes bench/results/<name>.json; a folder elsewhere by CHIBO_BENCH_RESULTS."""
+def keep(name: str, results: Mapping[str, Any]) -> Path:
+    """Writes <name>.json to bench/results, or to the folder in CHIBO_BENCH_RESULTS."""
     folder = Path(os.environ.get("CHIBO_BENCH_RESULTS") or RESULTS)
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f"{name}.json"
-    text = json.dumps({"measured": circumstances(), **found}, ensure_ascii=False, indent=1)
+    text = json.dumps({"measured": circumstances(), **results}, ensure_ascii=False, indent=1)
     path.write_text(text + "\n", "utf-8")
     return path
 
 
 def kept(name: str) -> dict[str, Any]:
-    found = json.loads((RESULTS / f"{name}.json").read_text("utf-8"))
-    assert isinstance(found, dict)
-    return found
+    results = json.loads((RESULTS / f"{name}.json").read_text("utf-8"))
+    assert isinstance(results, dict)
+    return results
 
 
 def circumstances() -> dict[str, Any]:
-    """What the figures depend on, besides the code."""
+    """Returns the time, version and machine details to store with a measurement."""
     return {
         "at": datetime.now(UTC).isoformat(timespec="seconds"),
         "version": VERSION,
@@ -48,7 +48,7 @@ def circumstances() -> dict[str, Any]:
 
 
 def describe_circumstances(measured: Mapping[str, Any]) -> str:
-    """The circumstances as a sentence."""
+    """Returns a sentence that says when and on which machine a result was measured."""
     return (
         f"Measured {measured['at'][:10]} on {measured['cores']} cores ({measured['machine']}), "
         f"Python {measured['python']}, load average {measured['load_of_5_minutes']}. "
@@ -57,7 +57,7 @@ def describe_circumstances(measured: Mapping[str, Any]) -> str:
 
 
 def spread(values: Sequence[float], form: str = ".2f") -> str:
-    """Median (least to most); only the median if all are written alike."""
+    """Formats values as "median (min to max)", or only the median if they print the same."""
     if not values:
         return ""
     middle, least, most = (format(of(values), form) for of in (statistics.median, min, max))
@@ -65,13 +65,13 @@ def spread(values: Sequence[float], form: str = ".2f") -> str:
 
 
 def percentile(values: Sequence[float], part: float) -> float:
-    """The least value that `part` of all do not exceed."""
+    """Returns the nearest-rank percentile; `part` is a fraction such as 0.99."""
     ordered = sorted(values)
     return ordered[max(0, -(-int(part * 100) * len(ordered) // 100) - 1)]
 
 
 def slope(x: Sequence[float], y: Sequence[float]) -> float:
-    """Of the line nearest to the points, by least squares; 0 for a single one."""
+    """Returns the slope of the least-squares line, or 0 for a single point."""
     middle_x, middle_y = math.fsum(x) / len(x), math.fsum(y) / len(y)
     squares = math.fsum((a - middle_x) ** 2 for a in x)
     common = math.fsum((a - middle_x) * (b - middle_y) for a, b in zip(x, y, strict=True))
@@ -79,14 +79,14 @@ def slope(x: Sequence[float], y: Sequence[float]) -> float:
 
 
 def _commit() -> str:
-    said = subprocess.run(
+    process = subprocess.run(
         ["git", "rev-parse", "--short=10", "HEAD"],
         cwd=ROOT,
         capture_output=True,
         text=True,
         check=False,
     )
-    return said.stdout.strip() or "unknown"
+    return process.stdout.strip() or "unknown"
 
 
 def _processor() -> str:

@@ -1,5 +1,4 @@
-"""Pictures and sound for compiled publishers: real VP8 in the three layers that our web sends,
-and Opus, encoded once a run, so that what arrives can be decoded and recorded."""
+"""Real VP8 layers and Opus for the load generator, so its media can be decoded and recorded."""
 
 import shutil
 import subprocess
@@ -22,7 +21,7 @@ LAYERS = ((160, 90, 12, 60_000), (320, 180, 20, 160_000), (640, 360, 24, 450_000
 
 @dataclass(frozen=True, slots=True)
 class Scenery:
-    """Files for the load's plan, pictures from small to large."""
+    """The load generator's media files, with the video layers from small to large."""
 
     pictures: tuple[Path, ...]
     sound: Path
@@ -33,7 +32,7 @@ class Scenery:
 
 
 def painted(folder: Path) -> Scenery:
-    """Encodes everything; a second or two of processor time."""
+    """Encodes the test video layers and audio into the folder, which takes a second or two."""
     pictures = []
     for width, height, rate, bits in LAYERS:
         path = folder / f"{height}.media"
@@ -75,7 +74,7 @@ def _encoded(width: int, height: int, rate: int, bits: int) -> Asset:
 
 
 def _picture(width: int, height: int, seconds: float) -> av.VideoFrame:
-    """Soft waves that wander, with grain as of a camera in a dim room."""
+    """Returns a frame of moving waves, with noise like that of a camera in a dim room."""
     grain = np.random.default_rng(int(seconds * 1000))
     y, x = np.mgrid[0:height, 0:width] / height
     wave = np.sin(9 * x + 2 * seconds) + np.sin(7 * y - 3 * seconds + 4 * x * y)

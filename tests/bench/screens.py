@@ -1,4 +1,4 @@
-"""R2: how many bytes the live socket takes to tell a screen what happened, in a cell of thirty."""
+"""Benchmark R2: the size of WebSocket view updates in a cell of thirty members."""
 
 import json
 import zlib
@@ -15,14 +15,14 @@ WINDOW, MEMORY = 12, 5  # as uvicorn sets permessage-deflate
 
 
 class Wire:
-    """One reader's socket: what each message is, plain and as compressed after those before."""
+    """One member's simulated WebSocket, which measures plain and compressed message sizes."""
 
     def __init__(self, person: str) -> None:
         self.reader = Reader(person)
         self._deflate = zlib.compressobj(wbits=-WINDOW, memLevel=MEMORY)
 
     def follow(self, showing: Showing) -> tuple[int, int]:
-        """Bytes of the message: as text, and compressed without the frame's few."""
+        """Receives the next update and returns its plain and compressed size in bytes."""
         self.reader.follow(showing.edition(), showing.meeting)
         text = self.reader.heard[-1].encode()
         packed = self._deflate.compress(text) + self._deflate.flush(zlib.Z_SYNC_FLUSH)
@@ -30,24 +30,24 @@ class Wire:
 
 
 def measure(members: int = MEMBERS) -> dict[str, Any]:
-    """Another member's screen and the chair's, while one person does one thing."""
+    """Measures the bytes sent to the chair and to another member after each kind of action."""
     m = meeting(official=members).gather().open()
-    showing, found = Showing(m), {}
+    showing, by_action = Showing(m), {}
     wires = {"chair": Wire("p01"), "member": Wire("p20")}
     for name, act in _acts(m).items():
         act()
         sizes = {who: wire.follow(showing) for who, wire in wires.items()}
-        found[name] = {
+        by_action[name] = {
             who: {"text": size[0], "wire": size[1], "people": _whole(wires[who])}
             for who, size in sizes.items()
         }
-    told = {"members": members, "acts": found}
-    print(as_table(told), flush=True)
-    return told
+    results = {"members": members, "acts": by_action}
+    print(as_table(results), flush=True)
+    return results
 
 
 def _whole(wire: Wire) -> int:
-    """What the list of people alone would take, if it were sent whole."""
+    """Returns the size in bytes of the view's full list of people."""
     text = json.dumps(wire.reader.view["people"], ensure_ascii=False, separators=(",", ":"))
     return len(text.encode())
 
@@ -74,16 +74,16 @@ def _acts(m: Meeting) -> dict[str, Callable[[], Any]]:
     }
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown; bytes."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats the results as a Markdown table, in bytes."""
     lines = [
-        f"| in a cell of {found['members']} | to another member: JSON | compressed "
+        f"| in a cell of {results['members']} | to another member: JSON | compressed "
         "| to the chair: JSON | compressed | at 64 kbit/s |",
         "|---|---|---|---|---|---|",
     ]
-    for name, told in found["acts"].items():
-        numbers = [told[who][form] for who in ("member", "chair") for form in ("text", "wire")]
-        seconds = f"{max(told['chair']['wire'], told['member']['wire']) / LINE:.2f} s"
+    for name, sizes in results["acts"].items():
+        numbers = [sizes[who][form] for who in ("member", "chair") for form in ("text", "wire")]
+        seconds = f"{max(sizes['chair']['wire'], sizes['member']['wire']) / LINE:.2f} s"
         cells = [f"{number:,}" for number in numbers]
         lines.append(f"| {name} | {' | '.join(cells)} | {seconds} |")
     return "\n".join(lines)

@@ -1,5 +1,4 @@
-"""The scribe in the media benches: its own loops and priority, in a process of its own. As for the
-recorder there, no application stands behind it."""
+"""Runs the transcription service in its own process, without an application, for benchmarks."""
 
 import json
 import os
@@ -24,7 +23,7 @@ from tests.server.recordings.transcription.notebook import Notebook
 
 @contextmanager
 def scribing(recording: Path) -> Iterator[Callable[[], dict[str, Any]]]:
-    """Gives what ends it and tells what it did."""
+    """Starts transcription and yields a function that stops it and returns its statistics."""
     command = [sys.executable, "-m", __name__, str(recording)]
     with subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE
@@ -40,13 +39,13 @@ def main(recording: Path) -> None:
     )
     threading.Thread(target=scribe.serve, daemon=True).start()
     sys.stdin.read()
-    found = {
+    results = {
         "core": round(100 * time.process_time() / (time.monotonic() - begun), 1),
         "memory": round(memory_megabytes(os.getpid())),
         "captions": len(book.shown),
         "utterances": len(book.said),
     }
-    print(json.dumps(found), flush=True)
+    print(json.dumps(results), flush=True)
     os._exit(0)  # its threads are in the middle of the model
 
 

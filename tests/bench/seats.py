@@ -1,4 +1,4 @@
-"""Devices of members that cost the load's side little, and a session held with them."""
+"""Lightweight simulated member devices, and a session that is held with them."""
 
 import asyncio
 import json
@@ -22,7 +22,7 @@ CHOICES = ("approve", "approve", "disapprove", "abstain")
 
 
 class Seat(Listener):
-    """A live socket that is only counted, and signed acts over one kept connection."""
+    """A simulated member: counts WebSocket messages and sends commands over one connection."""
 
     def __init__(self, commune: Commune, person: Device) -> None:
         super().__init__(commune.port, person)
@@ -71,7 +71,7 @@ class Seat(Listener):
         await self.give("check-in", **self.person.check_in())
 
     async def vote(self, head: dict[str, Any], motion: dict[str, Any], choice: str) -> float:
-        """Returns after how many seconds it was acknowledged."""
+        """Casts a ballot and returns the seconds until it was acknowledged."""
         self.person.seen = (head["seq"], head["hash"])
         body, begun = self.person.ballot(motion, choice), time.monotonic()
         ack = await self.give("cast-ballot", **body)
@@ -85,7 +85,7 @@ class Seat(Listener):
 
 
 class Gate:
-    """All sessions wait here for each other; one that has ended is not waited for."""
+    """Named barriers at which all sessions that are still running wait for each other."""
 
     def __init__(self, names: list[str]) -> None:
         self._living = set(names)
@@ -93,7 +93,7 @@ class Gate:
         self._open: dict[str, asyncio.Event] = defaultdict(asyncio.Event)
 
     async def opened(self, place: str) -> None:
-        """Until all have come there."""
+        """Waits until all sessions have reached the barrier `place`."""
         await self._open[place].wait()
 
     async def arrive(self, place: str, name: str) -> None:
@@ -112,7 +112,7 @@ class Gate:
 
 
 class Sitting:
-    """One cell's session, the chair a full headless member who checks the log."""
+    """One cell's simulated session, chaired by a full headless client that checks the log."""
 
     def __init__(self, commune: Commune, number: int, gate: Gate) -> None:
         self.id, self._gate = f"session{number}", gate
@@ -146,9 +146,9 @@ class Sitting:
         await asyncio.gather(*(seat.certify() for seat in self.seats))
 
     async def media_tokens(self) -> list[str]:
-        mine = await self._account.post(f"/api/sessions/{self.id}/media-token")
+        chair_grant = await self._account.post(f"/api/sessions/{self.id}/media-token")
         others = await asyncio.gather(*(seat.ask("media-token") for seat in self.seats))
-        return [one["token"] for one in (mine, *others)]
+        return [grant["token"] for grant in (chair_grant, *others)]
 
     @property
     def silent(self) -> bool:
@@ -158,7 +158,7 @@ class Sitting:
         return self.chair.view["stage"] in RUNNING and code.startswith("recorder")
 
     async def hold(self, steady: float) -> None:
-        """To its close, in step with the others; talk lasts `steady` seconds."""
+        """Runs the session in step with the others; the discussion lasts `steady` seconds."""
         try:
             await self._hold(steady)
         except Exception as error:

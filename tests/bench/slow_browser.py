@@ -18,16 +18,16 @@ COMPUTE = """() => {
 
 
 async def computing_time(page: Page) -> float:
-    """Milliseconds for a fixed piece of arithmetic. It shows how much slower the page is."""
+    """Times a fixed computation in milliseconds, to show how much the page is slowed."""
     return float(await page.evaluate(COMPUTE))
 
 
 @asynccontextmanager
 async def slowed(browser: Browser, factor: int) -> AsyncIterator[None]:
-    """Stops the browser's page processes for all but one part in `factor` of the time."""
+    """Slows the browser's pages by `factor` by repeatedly pausing their processes."""
     session = await browser.new_browser_cdp_session()
     processes = (await session.send("SystemInfo.getProcessInfo"))["processInfo"]
-    pages = [one["id"] for one in processes if one["type"] == "renderer"]
+    pages = [process["id"] for process in processes if process["type"] == "renderer"]
     ended = threading.Event()
 
     def throttle() -> None:

@@ -1,5 +1,4 @@
-"""A room of twenty-five for as long as one likes: does every picture keep moving, and does
-memory stay where it is, while people leave and come back and the recorder records?"""
+"""Soak test: video freezes and memory growth in a recorded room of 25 while people rejoin."""
 
 import asyncio
 import tempfile
@@ -40,7 +39,7 @@ SEEN_BY = {
 
 @dataclass(frozen=True, slots=True)
 class Sample:
-    """Ten seconds. Silences are the longest of any stream, in seconds; memory is in megabytes."""
+    """Measurements over ten seconds: the longest stalls in seconds and memory in megabytes."""
 
     at: float
     engine_memory: float
@@ -52,7 +51,7 @@ class Sample:
 
 @dataclass(slots=True)
 class Room:
-    """Everybody in it, and who is measured."""
+    """The processes, participants and counters of a soak run."""
 
     engine: Process
     people: Crowd
@@ -67,23 +66,23 @@ class Room:
 
 
 def measure(minutes: float = MINUTES, seed: int = 1, browser: bool = True) -> dict[str, Any]:
-    """Raises AssertionError if anybody is cut off or cannot join."""
+    """Runs the soak test; raises AssertionError if anybody is cut off or cannot join."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="chibo-soak-")))
         process = own_engine(folder)
         process.environment["CHIBO_MEDIA_WORKERS"] = "1"
         engine = stack.enter_context(running(process))
         people = stack.enter_context(crowd(engine.url, LOW, painted(folder)))
-        for name, does in _cast():
-            people.join(name, **does)
+        for name, flags in _cast():
+            people.join(name, **flags)
         record = stack.enter_context(recording(folder, engine))
-        found = asyncio.run(_hold(engine, people, record, minutes * 60, seed, browser))
-        print(as_table(found), flush=True)
-        return found
+        results = asyncio.run(_hold(engine, people, record, minutes * 60, seed, browser))
+        print(as_table(results), flush=True)
+        return results
 
 
 def _cast() -> list[tuple[str, dict[str, bool]]]:
-    """The compiled members; those who wander are the last of each kind."""
+    """Lists the generated participants with their flags; the last of each kind will rejoin."""
     cameras = [
         (f"camera{n}", {"video": True, "audio": n < MICROPHONES, "subscribe": True, "whole": True})
         for n in range(CAMERAS)
@@ -175,7 +174,7 @@ def _seen(
     packets, lost = (room.last[name] - before[name] for name in ("packets", "lost"))
     checked = sum(verifier.packets for verifier in room.verifiers)
     holes = sum(verifier.holes for verifier in room.verifiers)
-    found: dict[str, Any] = {
+    by_observer: dict[str, Any] = {
         "compiled": {
             "streams": room.last["flowing"],
             "freezes": room.last["freezes"] - before["freezes"],
@@ -191,28 +190,30 @@ def _seen(
     }
     if watched is not None:
         freezes = watched["freezes"] - frozen
-        found["chromium"] = {"streams": watched["streams"], "freezes": freezes}
-    for name, figures in found.items():
+        by_observer["chromium"] = {"streams": watched["streams"], "freezes": freezes}
+    for name, figures in by_observer.items():
         figures["longest"] = round(max(getattr(sample, name) for sample in samples), 2)
-    return found
+    return by_observer
 
 
 def _memory(samples: Sequence[Sample]) -> dict[str, dict[str, float]]:
-    """After the warm-up (of a short run: its first third): first, last, and the slope by least
-    squares in megabytes an hour."""
+    """Returns first, last and peak memory after the warm-up, and growth in MB per hour.
+
+    In a short run, the warm-up is the first third.
+    """
     after = min(WARM_UP, samples[-1].at / 3)
-    kept = [sample for sample in samples if sample.at > after]
-    found = {}
+    settled = [sample for sample in samples if sample.at > after]
+    by_process = {}
     for name in ("engine", "recorder"):
-        values = [getattr(sample, f"{name}_memory") for sample in kept]
-        grown = slope([sample.at for sample in kept], values)
-        found[name] = {
+        values = [getattr(sample, f"{name}_memory") for sample in settled]
+        grown = slope([sample.at for sample in settled], values)
+        by_process[name] = {
             "first": round(values[0], 1),
             "last": round(values[-1], 1),
             "most": round(max(values), 1),
             "slope": round(grown * 3600, 2),
         }
-    return found
+    return by_process
 
 
 async def _listen(room: Room) -> None:
@@ -222,7 +223,7 @@ async def _listen(room: Room) -> None:
 
 
 async def _wander(room: Room) -> None:
-    """Somebody leaves, and is back a moment later; drawn from the seed."""
+    """Makes randomly chosen participants leave and rejoin, until cancelled."""
     guest = room.guest()
     await guest.start()
     cast = dict(_cast())
@@ -261,13 +262,13 @@ def _headless(guest: HeadlessClient) -> Callable[[float], Awaitable[None]]:
     return turn
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = [
         "| seen by | streams | longest stall, s | stalls over 1 s | lost, % |",
         "|---|---|---|---|---|",
     ]
     for name, label in SEEN_BY.items():
-        if figures := found["seen"].get(name):
+        if figures := results["seen"].get(name):
             lines.append(
                 f"| {label} | {figures['streams']} | {figures['longest']:.2f} "
                 f"| {figures['freezes']} | {figures.get('lost', '')} |"
@@ -277,20 +278,20 @@ def as_table(found: Mapping[str, Any]) -> str:
         "| process | memory at the start, MB | at the end | peak | slope, MB per hour | core, % |",
         "|---|---|---|---|---|---|",
     ]
-    for name, memory in found["memory"].items():
+    for name, memory in results["memory"].items():
         lines.append(
             f"| {name} | {memory['first']} | {memory['last']} | {memory['most']} "
-            f"| {memory['slope']} | {found['core'][name]} |"
+            f"| {memory['slope']} | {results['core'][name]} |"
         )
-    recorded = found["recorded"]
+    recorded = results["recorded"]
     lines += [
         "",
-        f"{found['minutes']:g} minutes on the engine's {found['path']} path, "
-        f"{found['members']} members, "
-        f"{found['joins']} rejoins (seed {found['seed']}). Recorded: {recorded['segments']} "
+        f"{results['minutes']:g} minutes on the engine's {results['path']} path, "
+        f"{results['members']} members, "
+        f"{results['joins']} rejoins (seed {results['seed']}). Recorded: {recorded['segments']} "
         f"segments, {recorded['megabytes']:g} MB, {recorded['gaps']} gaps, the longest "
         f"{recorded['longest_gap']:g} s; verification found "
         f"{recorded['fault'] or 'no fault'}. Headless clients disconnected: "
-        f"{found.get('cut_off', 0)}.",
+        f"{results.get('cut_off', 0)}.",
     ]
     return "\n".join(lines)

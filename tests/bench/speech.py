@@ -38,38 +38,38 @@ def make(path: Path) -> Signal:
     for rate, where, form in ((48_000, str(path), "wav"), (RATE, "pipe:1", "s16le")):
         options = f"-v error -y -i pipe:0 -ac 1 -ar {rate} -c:a pcm_s16le -f {form} -af"
         command = ["ffmpeg", *options.split(), tidy, where]
-        made = subprocess.run(command, input=spoken, check=True, capture_output=True).stdout
-    return from_pcm(made)
+        pcm = subprocess.run(command, input=spoken, check=True, capture_output=True).stdout
+    return from_pcm(pcm)
 
 
 def from_pcm(data: bytes) -> Signal:
-    """Samples of 16 bits, little endian."""
+    """Converts 16-bit little-endian PCM to floating-point samples."""
     return np.frombuffer(data, "<i2").astype(np.float64) / 32768
 
 
 def understood(sent: Signal, heard: Signal) -> float | None:
-    """Median STOI over windows of what was heard, each laid on the place of the loop it fits best.
+    """Returns the median STOI over windows of `heard`, each aligned with the looped `sent`.
 
-    None if less than a window was heard.
+    Returns None if `heard` is shorter than one window.
     """
     loop = np.concatenate([sent, sent])
-    found = []
+    scores = []
     for at in range(0, len(heard) - WINDOW + 1, STEP):
         window = heard[at : at + WINDOW]
         place = _place(loop, len(sent), window)
-        found.append(stoi(np.resize(loop[place:], WINDOW), window))
-    return float(np.median(found)) if found else None
+        scores.append(stoi(np.resize(loop[place:], WINDOW), window))
+    return float(np.median(scores)) if scores else None
 
 
 def _place(loop: Signal, period: int, window: Signal) -> int:
-    """Where in the loop the window began, by cross-correlation."""
+    """Finds the window's offset in the loop by cross-correlation."""
     size = 1 << (len(loop) + len(window)).bit_length()
     spectrum = np.fft.rfft(loop, size) * np.conj(np.fft.rfft(window, size))
     return int(np.argmax(np.fft.irfft(spectrum, size)[:period]))
 
 
 def stoi(sent: Signal, heard: Signal) -> float:
-    """Short-time objective intelligibility, about 0 to 1, of two aligned signals at RATE.
+    """Returns short-time objective intelligibility (about 0 to 1) of aligned signals at RATE.
 
     Taal, Hendriks, Heusdens, Jensen: An Algorithm for Intelligibility Prediction of
     Time-Frequency Weighted Noisy Speech, IEEE TASLP 19(7), 2011, §II.
@@ -88,18 +88,18 @@ def stoi(sent: Signal, heard: Signal) -> float:
 
 
 def _frames(signal: Signal) -> Signal:
-    """Overlapping frames under a Hann window, one a row."""
+    """Splits a signal into overlapping Hann-windowed frames, one per row."""
     window = np.hanning(FRAME + 2)[1:-1]
     starts = range(0, len(signal) - FRAME, HOP)
     return np.array([signal[at : at + FRAME] * window for at in starts]).reshape(-1, FRAME)
 
 
 def _voiced(sent: Signal, heard: Signal) -> tuple[Signal, Signal]:
-    """Both signals without the places where nothing was said, put together again."""
+    """Returns both signals without the frames in which `sent` is silent."""
     clean, noisy = _frames(sent), _frames(heard)
     loud = 20 * np.log10(np.linalg.norm(clean, axis=1) + 1e-12)
-    said = loud > loud.max(initial=-np.inf) - SILENT
-    return _joined(clean[said]), _joined(noisy[said])
+    voiced = loud > loud.max(initial=-np.inf) - SILENT
+    return _joined(clean[voiced]), _joined(noisy[voiced])
 
 
 def _joined(frames: Signal) -> Signal:
@@ -110,7 +110,7 @@ def _joined(frames: Signal) -> Signal:
 
 
 def _bands(signal: Signal) -> Signal:
-    """Amplitude in each third octave (rows) of each frame (columns)."""
+    """Returns the amplitude in each third octave (rows) of each frame (columns)."""
     power = np.abs(np.fft.rfft(_frames(signal), BINS, axis=1)) ** 2
     middle = LOWEST * 2 ** (np.arange(BANDS) / 3)
     edges = np.rint(np.outer((2 ** (-1 / 6), 2 ** (1 / 6)), middle) * BINS / RATE).astype(int)
@@ -118,7 +118,7 @@ def _bands(signal: Signal) -> Signal:
 
 
 def _correlation(a: Signal, b: Signal) -> Signal:
-    """Of each row with the other's."""
+    """Returns the correlation of each row of `a` with the same row of `b`."""
     a, b = a - a.mean(axis=1, keepdims=True), b - b.mean(axis=1, keepdims=True)
     size = np.linalg.norm(a, axis=1) * np.linalg.norm(b, axis=1)
     correlation: Signal = (a * b).sum(axis=1) / np.maximum(size, 1e-12)

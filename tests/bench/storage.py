@@ -30,9 +30,11 @@ Segments = Sequence[Mapping[str, Any]]
 
 
 def measure(engines: Sequence[str], runs: int) -> dict[str, Any]:
-    found = {"runs": [{"engine": one, **record(one, CAMERAS, PHASE)} for one in [*engines] * runs]}
-    print(as_table(found), flush=True)
-    return found
+    results = {
+        "runs": [{"engine": name, **record(name, CAMERAS, PHASE)} for name in [*engines] * runs]
+    }
+    print(as_table(results), flush=True)
+    return results
 
 
 def record(engine: str, cameras: int, phase: float) -> dict[str, Any]:
@@ -53,7 +55,7 @@ def record(engine: str, cameras: int, phase: float) -> dict[str, Any]:
             recorder.keep_large(large)
             time.sleep(phase)
         ended = recorder.end()
-        segments = [one for one in manifest.read(recorder.folder)[0] if one["type"] == "segment"]
+        segments = [line for line in manifest.read(recorder.folder)[0] if line["type"] == "segment"]
     vote, discussion = (_at(segments, start + 750 * phase) for start in starts[1:])
     return {
         "vote": _summary(vote),
@@ -69,23 +71,31 @@ def _end(segment: Mapping[str, Any]) -> int:
 
 
 def _at(segments: Segments, ms: float) -> Segments:
-    """Each track's segment at that time."""
-    return list({one["track"]: one for one in segments if one["start_utc_ms"] <= ms}.values())
+    """Returns each track's latest segment that starts by `ms`."""
+    return list(
+        {
+            segment["track"]: segment for segment in segments if segment["start_utc_ms"] <= ms
+        }.values()
+    )
 
 
 def _summary(segments: Segments) -> dict[str, Any]:
     return {
-        "gigabytes": round(sum(one["bytes"] / one["duration_ms"] for one in segments) * 3.6e-3, 3),
-        "large": sorted(one["participant"] for one in segments if one.get("width") == LARGE),
-        "small": sum(one.get("width") == SMALL for one in segments),
+        "gigabytes": round(
+            sum(segment["bytes"] / segment["duration_ms"] for segment in segments) * 3.6e-3, 3
+        ),
+        "large": sorted(
+            segment["participant"] for segment in segments if segment.get("width") == LARGE
+        ),
+        "small": sum(segment.get("width") == SMALL for segment in segments),
     }
 
 
 def _switches(segments: Segments, vote_ms: int) -> dict[str, float]:
-    """Seconds until the last camera was large, and the longest hole between two sizes."""
+    """Returns the seconds until all cameras were large, and the longest gap at a switch."""
     tracks = defaultdict[str, list[Mapping[str, Any]]](list)
-    for one in segments:
-        tracks[one["track"]].append(one)
+    for segment in segments:
+        tracks[segment["track"]].append(segment)
     switches = [
         (old, new)
         for track in tracks.values()
@@ -97,14 +107,14 @@ def _switches(segments: Segments, vote_ms: int) -> dict[str, float]:
     return {"large_after": (enlarged - vote_ms) / 1000, "hole": max(0, hole) / 1000}
 
 
-def as_table(found: Mapping[str, Any]) -> str:
+def as_table(results: Mapping[str, Any]) -> str:
     lines = [
         "| engine | all large, GB/h | discussion, GB/h | typical session, GB/h | of all large, % "
         "| all large again after, s | gaps | longest hole at a switch, s |",
         "|---" * 8 + "|",
     ]
-    for engine in dict.fromkeys(run["engine"] for run in found["runs"]):
-        runs = [_figures(run) for run in found["runs"] if run["engine"] == engine]
+    for engine in dict.fromkeys(run["engine"] for run in results["runs"]):
+        runs = [_figures(run) for run in results["runs"] if run["engine"] == engine]
         cells = [spread(column, "g") for column in zip(*runs, strict=True)]
         lines.append(f"| {engine} | {' | '.join(cells)} |")
     return "\n".join(lines)

@@ -1,4 +1,4 @@
-"""A subscriber that checks what it gets: no number twice, none missing, pictures in order."""
+"""A subscriber that checks for duplicate packets, missing packets and frame order."""
 
 from dataclasses import dataclass, field
 
@@ -12,7 +12,7 @@ FREEZE_NS = 1_000_000_000
 
 @dataclass(slots=True)
 class _Stream:
-    """One track's numbers since the window began."""
+    """The sequence numbers received on one track since the measurement began."""
 
     numbers: Unwrapper = field(default_factory=lambda: Unwrapper(16))
     seen: set[int] = field(default_factory=set)
@@ -27,7 +27,7 @@ class _Stream:
         return self.highest - self.lowest + 1 - self.came
 
     def note(self, number: int) -> bool:
-        """Whether it is new."""
+        """Records a sequence number and returns whether it is new."""
         if number in self.seen:
             return False
         self.seen.add(number)
@@ -40,13 +40,13 @@ class _Stream:
 
 
 class Verifier(QuietHandler):
-    """A ClientHandler that checks from `begin` on; before, streams settle."""
+    """A client handler that counts loss, duplicates and stalls since the last `begin`."""
 
     def __init__(self) -> None:
         self.begin()
 
     def begin(self) -> None:
-        self.cut_off: list[str] = []  # why, each time; it came back by itself
+        self.cut_off: list[str] = []  # the reason for each disconnection
         self.packets = 0
         self.torn = 0  # pictures out of order
         self.twice = 0  # packets that came again
@@ -57,7 +57,7 @@ class Verifier(QuietHandler):
 
     @property
     def holes(self) -> int:
-        """Numbers that never came between the first and the last of each stream."""
+        """The number of packets missing between the first and last of each stream."""
         return self._ended_holes + sum(stream.holes for stream in self._streams.values())
 
     @property
@@ -65,13 +65,12 @@ class Verifier(QuietHandler):
         return len(self._streams)
 
     def take_gap(self) -> float:
-        """The longest silence of a stream since the last call, in seconds; of one that is still
-        silent too."""
+        """Returns the longest stall since the last call in seconds, including one in progress."""
         now = now_ns()
         silent = ((now - s.arrived_ns) / 1e9 for s in self._streams.values() if s.arrived_ns)
-        found = max([self.longest_gap, *silent])
+        longest = max([self.longest_gap, *silent])
         self.longest_gap = 0.0
-        return found
+        return longest
 
     def on_rtp(self, track: RemoteTrack, packet: bytes, arrival_ns: int) -> None:
         stream = self._streams.setdefault(track.sid, _Stream())
@@ -93,7 +92,7 @@ class Verifier(QuietHandler):
             self._ended_holes += stream.holes
 
     def _follow(self, stream: _Stream, packet: bytes) -> None:
-        """The 15-bit picture number of RFC 7741 §4.2 stays or grows by one."""
+        """Counts a torn frame unless the picture id (RFC 7741 §4.2) stays or grows by one."""
         header = 12 + (4 + 4 * int.from_bytes(packet[14:16], "big") if packet[0] & 0x10 else 0)
         picture = int.from_bytes(packet[header + 2 : header + 4], "big") & 0x7FFF
         if stream.picture >= 0 and picture - stream.picture & 0x7FFF > 1:

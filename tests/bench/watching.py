@@ -1,4 +1,4 @@
-"""A viewer in Chromium whose line changes, and what is noticed there."""
+"""Measures video and audio quality at a Chromium viewer while its network changes."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ PLAIN_SOUND = {"echoCancellation": False, "noiseSuppression": False, "autoGainCo
 
 @dataclass(frozen=True, slots=True)
 class Phase:
-    """Some seconds of one kind of line; `loss` and `delay` both ways, `rate` to the viewer.
+    """A period of fixed network conditions; `loss` and `delay` apply in both directions.
 
-    `returns`: how long it takes until all is well again is of interest.
+    `rate` limits the downlink. With `returns`, the recovery time is measured.
     """
 
     name: str
@@ -56,7 +56,7 @@ class Phase:
 async def joined(
     browser: Browser, page_url: str, url: str, name: str, port: int = 0, tcp: bool = False
 ) -> Page:
-    """A page in the room, over the relay at `port`; with `tcp` that way is open beside it."""
+    """Returns a page that joined the room through the relay at `port`; `tcp` also allows TCP."""
     page = await (await browser.new_context()).new_page()
     await page.goto(page_url)
     await page.evaluate("([p, t]) => { relayPort = p; keepTcp = t }", [port, tcp])
@@ -69,7 +69,7 @@ async def joined(
 
 
 async def until_full(viewer: Page, seconds: float = 30) -> float:
-    """Seconds until the full picture is there."""
+    """Waits for full-size video and returns the seconds that took."""
     loop = asyncio.get_running_loop()
     began = loop.time()
     while loop.time() - began < seconds:
@@ -82,11 +82,11 @@ async def until_full(viewer: Page, seconds: float = 30) -> float:
 async def watch(
     viewer: Page, line: Relay, phases: Sequence[Phase], spoken: speech.Signal | None = None
 ) -> list[dict[str, Any]]:
-    """What was noticed in each phase: frames, picture width and share of sound made up, over time.
+    """Applies each phase and samples frame rate, video width and concealed audio.
 
-    With `spoken`, which is what the speaker says over and over, also how much was understood.
+    With `spoken`, the speaker's looped speech, it also measures intelligibility.
     """
-    found, ends = [], [0]
+    outcomes, ends = [], [0]
     if spoken is not None:
         await viewer.evaluate("a => listen(...a)", [SPEAKER, speech.RATE])
     before = await viewer.evaluate("who => noticed(who)", SPEAKER)
@@ -103,14 +103,14 @@ async def watch(
             outcome["returned"] = returned(samples)
         if spoken is not None:
             ends.append(await viewer.evaluate("heard.length"))
-        found.append(outcome)
+        outcomes.append(outcome)
     if spoken is not None:
         # Not between phases: the relay runs on this loop, and would stand still meanwhile.
         heard = speech.from_pcm(bytes.fromhex(await viewer.evaluate("takeHeard()")))
-        for outcome, (begin, end) in zip(found, pairwise(ends), strict=True):
+        for outcome, (begin, end) in zip(outcomes, pairwise(ends), strict=True):
             understood = await asyncio.to_thread(speech.understood, spoken, heard[begin:end])
             outcome["stoi"] = None if understood is None else round(understood, 3)
-    return found
+    return outcomes
 
 
 def _difference(before: Mapping[str, float], now: Mapping[str, float]) -> dict[str, Any]:
@@ -127,7 +127,7 @@ def _difference(before: Mapping[str, float], now: Mapping[str, float]) -> dict[s
 
 
 def returned(samples: Sequence[Mapping[str, Any]]) -> float | None:
-    """Seconds until the full picture moves again and goes on to; None if it never did."""
+    """Returns the seconds until full-size video played steadily again, or None if never."""
     at = 0.0
     for sample, following in pairwise(samples):
         if all(s["width"] >= WIDE and s["frames"] >= FLUENT for s in (sample, following)):

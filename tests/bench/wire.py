@@ -1,4 +1,4 @@
-"""Connections that cost the load's side little: bare HTTP posts, and live sockets only counted."""
+"""Minimal HTTP and WebSocket clients that generate load cheaply."""
 
 import asyncio
 import base64
@@ -17,7 +17,7 @@ TEXT, CLOSE, PING, PONG = 1, 8, 9, 10  # RFC 6455, section 5.2
 
 
 class Statements:
-    """A member's ballots, each naming the one before it."""
+    """Signs a member's successive ballots, each linked to the previous one."""
 
     def __init__(self, person: Person, motion: Any) -> None:
         self.person, self.motion = person, motion
@@ -41,7 +41,7 @@ class Statement:
 
 @dataclass
 class Ballot:
-    """A signed ballot, and the open connection that it will take."""
+    """A signed ballot request and the open connection on which it will be sent."""
 
     member: str
     choice: str
@@ -50,18 +50,18 @@ class Ballot:
     line: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None
 
     @classmethod
-    async def ready(cls, port: int, said: Statement) -> "Ballot":
+    async def ready(cls, port: int, statement: Statement) -> "Ballot":
         head = [f"POST /api/sessions/{SESSION}/commands/cast-ballot HTTP/1.1"]
         head += [f"Host: 127.0.0.1:{port}", "Content-Type: application/json", "Connection: close"]
-        head += [f"{name}: {value}" for name, value in said.person.headers.items()]
-        head += [f"Content-Length: {len(said.body)}", "", ""]
-        request = "\r\n".join(head).encode() + said.body
+        head += [f"{name}: {value}" for name, value in statement.person.headers.items()]
+        head += [f"Content-Length: {len(statement.body)}", "", ""]
+        request = "\r\n".join(head).encode() + statement.body
         line = await asyncio.open_connection("127.0.0.1", port)
-        return cls(said.person.id, said.choice, request, said.subject, line)
+        return cls(statement.person.id, statement.choice, request, statement.subject, line)
 
 
 async def post(port: int, ballot: Ballot) -> dict[str, Any]:
-    """The acknowledgement. Sends the same again, on a new connection, until there is one."""
+    """Sends a ballot and returns its acknowledgement, retrying on new connections."""
     async with asyncio.timeout(60):
         while True:
             try:
@@ -83,7 +83,7 @@ async def post(port: int, ballot: Ballot) -> dict[str, Any]:
 
 
 class Listener(asyncio.Protocol):
-    """A live socket that beats, answers pings, and counts what it is told."""
+    """A WebSocket client that sends heartbeats, answers pings and counts messages."""
 
     def __init__(self, port: int, person: Device) -> None:
         self.port, self.person = port, person
@@ -153,7 +153,7 @@ class Listener(asyncio.Protocol):
             del self._buffer[:length]
 
     def _frame(self) -> int | None:
-        """Takes note of the first frame in the buffer; its length, None while it is not whole."""
+        """Handles the first buffered frame and returns its length, or None if incomplete."""
         buffer = self._buffer
         if len(buffer) < 4:
             return None if len(buffer) < 2 or buffer[1] else self._note(buffer[0] & 15, 2, 0)
@@ -173,6 +173,6 @@ class Listener(asyncio.Protocol):
         return head + size
 
     def _send(self, kind: int, payload: bytes) -> None:
-        """Under the mask of zeros, which is one as good as any for what is no secret."""
+        """Sends a WebSocket frame with an all-zero mask, which suffices for a benchmark."""
         if self._transport:
             self._transport.write(bytes((0x80 | kind, 0x80 | len(payload), 0, 0, 0, 0)) + payload)

@@ -1,4 +1,4 @@
-"""How well, how fast and in how much memory the scribe hears a folder of speech.
+"""Benchmark of speech recognition: accuracy, speed and memory on a folder of clips.
 
 The folder has files of sound and `eval.tsv`, with the columns `file` and `text`.
 """
@@ -38,14 +38,14 @@ Clip = tuple[Samples, str]
 
 
 def measure(folder: Path) -> dict[str, Any]:
-    """In a process of its own, for the memory's sake; with the recogniser that settings name."""
+    """Measures the configured recogniser, in a separate process to isolate its memory."""
     from tests.bench import captions  # its browsers are none of that process's memory
 
-    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as apart:
-        found = apart.submit(_measure, folder).result()
-    found["captions"] |= asyncio.run(captions.measure([sound for sound, _ in _clips(folder)]))
-    print(as_table(found), flush=True)
-    return found
+    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
+        results = pool.submit(_measure, folder).result()
+    results["captions"] |= asyncio.run(captions.measure([sound for sound, _ in _clips(folder)]))
+    print(as_table(results), flush=True)
+    return results
 
 
 def _clips(folder: Path) -> list[Clip]:
@@ -56,12 +56,14 @@ def _clips(folder: Path) -> list[Clip]:
 def _measure(folder: Path) -> dict[str, Any]:
     clips = _clips(folder)
     read = settings_reader(os.environ)
-    ears = ModelLoader(TranscriptionSettings.read(read))
+    loader = ModelLoader(TranscriptionSettings.read(read))
     assert not read.problems, read.problems
-    recogniser, rates, spent = ears.configured_recogniser(), {}, 0.0
+    recogniser, rates, spent = loader.configured_recogniser(), {}, 0.0
     for name, impair in IMPAIRMENTS.items():
         sounds, begun = [impair(sound) for sound, _ in clips], time.process_time()
-        heard = [" ".join(one.text for one in recogniser.recognise(sound, ())) for sound in sounds]
+        heard = [
+            " ".join(part.text for part in recogniser.recognise(sound, ())) for sound in sounds
+        ]
         spent += time.process_time() - begun
         rates[name] = error_rate(clips, heard)
     seconds = sum(len(sound) for sound, _ in clips) / RATE
@@ -72,13 +74,13 @@ def _measure(folder: Path) -> dict[str, Any]:
         "errors": rates,
         "real_time": round(spent / seconds / len(rates), 3),
         "memory": round(memory_megabytes(os.getpid())),
-        "captions": _captions(clips, ears),
-        "session": _session(clips, ears),
+        "captions": _captions(clips, loader),
+        "session": _session(clips, loader),
     }
 
 
 def _noisy(sound: Samples, decibels: float) -> Samples:
-    """Pink noise, so far below the speech."""
+    """Adds pink noise `decibels` below the level of the speech."""
     white = np.fft.rfft(np.random.default_rng(1).normal(size=len(sound)))
     pink = np.fft.irfft(
         white / np.sqrt(np.maximum(np.fft.rfftfreq(len(sound), 1 / RATE), 20)), len(sound)
@@ -87,7 +89,7 @@ def _noisy(sound: Samples, decibels: float) -> Samples:
 
 
 def _echoing(sound: Samples) -> Samples:
-    """A room that dies away in half a second, as loud as the direct sound."""
+    """Adds half a second of reverberation, as loud as the direct sound."""
     tail = np.random.default_rng(1).normal(size=RATE // 2) * np.logspace(0, -3, RATE // 2)
     room, length = np.r_[1, tail / np.linalg.norm(tail)], len(sound) + len(tail)
     return np.fft.irfft(np.fft.rfft(sound, length) * np.fft.rfft(room, length)) / 2
@@ -107,8 +109,8 @@ IMPAIRMENTS: dict[str, Callable[[Samples], Samples]] = {
 }
 
 
-def _session(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, Any]:
-    """Open microphones, one of them noisy; speakers follow and overlap each other."""
+def _session(clips: Sequence[Clip], loader: ModelLoader) -> dict[str, Any]:
+    """Measures transcription of a session with overlapping speakers and one noisy microphone."""
     chance, turns, at = np.random.default_rng(1), [], 1.0
     for n, which in enumerate(chance.permutation(ROUNDS * len(clips))):
         clip = clips[which % len(clips)]
@@ -123,36 +125,38 @@ def _session(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, Any]:
                 sound[round(start * RATE) :][: len(spoken)] += spoken
             speak(disk, person, sound, BEGIN_MS)
         book, begun = Notebook(disk.directory, finished=True), time.process_time()
-        scribe = TranscriptionService(Path(folder), book, ears, lambda: False)
+        scribe = TranscriptionService(Path(folder), book, loader, lambda: False)
         scribe.poll_jobs()
         while scribe.transcribe() == 0:
             pass
         spent = time.process_time() - begun
-    said = [(who, ((u.from_ms + u.to_ms) / 2 - BEGIN_MS) / 1000, u.text) for who, u in book.said]
+    utterances = [
+        (who, ((u.from_ms + u.to_ms) / 2 - BEGIN_MS) / 1000, u.text) for who, u in book.said
+    ]
     heard = [
-        [text for who, middle, text in said if who == person and start < middle < end]
+        [text for who, middle, text in utterances if who == person and start < middle < end]
         for person, start, end, _ in turns
     ]
     return {
         "minutes": round(at / 60, 1),
         "utterances": len(turns),
         "lost": heard.count([]),
-        "misplaced": len(said) - sum(map(len, heard)),
-        "errors": error_rate([turn[3] for turn in turns], [" ".join(one) for one in heard]),
+        "misplaced": len(utterances) - sum(map(len, heard)),
+        "errors": error_rate([turn[3] for turn in turns], [" ".join(texts) for texts in heard]),
         "real_time": round(spent / at, 3),
     }
 
 
-def _captions(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, float]:
+def _captions(clips: Sequence[Clip], loader: ModelLoader) -> dict[str, float]:
     heard = []
     for sound, _ in clips:
         with tempfile.TemporaryDirectory() as folder:
             disk = _disk(folder)
-            captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
+            captioning = LiveCaptioner(disk.directory, loader.local_recogniser)
             for now in speaking(disk, "p0", np.r_[silence(1), sound, silence(3)], BEGIN_MS):
                 captioning.process_new_audio(now * 10**6)
             captioning.close()
-        heard.append(" ".join(one.text for one in captioning.lines.values()))
+        heard.append(" ".join(line.text for line in captioning.lines.values()))
     return {"errors": error_rate(clips, heard)}
 
 
@@ -163,33 +167,33 @@ def _disk(folder: str) -> SessionDisk:
 
 
 def _read(text: str) -> tuple[str, ...]:
-    return syllables(" ".join(READ_AS.get(one, one) for one in syllables(text)))
+    return syllables(" ".join(READ_AS.get(syllable, syllable) for syllable in syllables(text)))
 
 
 def error_rate(clips: Sequence[Clip], heard: Sequence[str]) -> float:
-    """Syllables changed, left out or put in, per hundred said."""
+    """Returns the syllables substituted, deleted or inserted per hundred spoken."""
     wrong = 0
-    for (_, text), made in zip(clips, map(_read, heard), strict=True):
-        row = list(range(len(made) + 1))
-        for said in _read(text):
+    for (_, text), recognised in zip(clips, map(_read, heard), strict=True):
+        row = list(range(len(recognised) + 1))
+        for expected in _read(text):
             above, row = row, [row[0] + 1]
-            for n, one in enumerate(made):
-                row.append(min(row[n] + 1, above[n + 1] + 1, above[n] + (one != said)))
+            for n, actual in enumerate(recognised):
+                row.append(min(row[n] + 1, above[n + 1] + 1, above[n] + (actual != expected)))
         wrong += row[-1]
     return round(100 * wrong / sum(len(_read(text)) for _, text in clips), 1)
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    errors, session, captions = found["errors"], found["session"], found["captions"]
+def as_table(results: Mapping[str, Any]) -> str:
+    errors, session, captions = results["errors"], results["session"], results["captions"]
     return "\n".join(
         [
-            f"| {found['recogniser']} | {' | '.join(errors)} | whole session | captions |",
+            f"| {results['recogniser']} | {' | '.join(errors)} | whole session | captions |",
             "|---" * (len(errors) + 3) + "|",
             f"| syllable errors, % | {' | '.join(map(str, errors.values()))} "
             f"| {session['errors']} | {captions['errors']} |",
             "",
-            f"{found['clips']} clips, {found['syllables']} syllables. A second of speech takes "
-            f"{found['real_time']} s of one core; the process holds {found['memory']} MB. "
+            f"{results['clips']} clips, {results['syllables']} syllables. A second of speech takes "
+            f"{results['real_time']} s of one core; the process holds {results['memory']} MB. "
             f"The session: {session['minutes']} minutes, {session['utterances']} utterances, "
             f"{session['lost']} lost, {session['misplaced']} with the wrong speaker or "
             f"time, {session['real_time']} s of a core for each second.",

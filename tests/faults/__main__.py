@@ -1,4 +1,4 @@
-"""`make faults`: kills each process in a running session, and prints how soon all was back."""
+"""`make faults`: kills each process in a running session and prints recovery times."""
 
 import argparse
 import asyncio
@@ -36,16 +36,16 @@ def main() -> int:
             seed = options.seed + len(results)
             results.append(hold(Path(folder) / str(seed), seed))
             print(as_table({"runs": [as_json(results[-1])]}), flush=True)
-    found = {"runs": [as_json(result) for result in results]}
+    report = {"runs": [as_json(result) for result in results]}
     if end is None:
-        keep(NAME, found)
+        keep(NAME, report)
         write_document()
-    print(as_table(found))
+    print(as_table(report))
     return 0
 
 
 def hold(folder: Path, seed: int) -> Result:
-    """One session of a new demo, each process killed once in an order of its own."""
+    """Runs a session on a new demo and kills each process once, in a seeded order."""
     stack = Stack(folder / "data")
     roles = Random(seed).sample(ROLES, len(ROLES))
     stack.start()

@@ -1,4 +1,4 @@
-"""One `kill -9` in a running session, and how long until each thing was back."""
+"""Kills one process during a session and measures how long recovery takes."""
 
 import asyncio
 import json
@@ -25,7 +25,7 @@ GAP = "recording-gap"
 
 @dataclass(slots=True)
 class Outcome:
-    """Seconds from the kill; None where the killed process has nothing to do with it."""
+    """Recovery times in seconds after a kill; None where they do not apply to the process."""
 
     role: str
     during: str  # the step that the chair had before them
@@ -40,7 +40,7 @@ class Outcome:
 
 
 async def kill_and_watch(meeting: Meeting, role: str, during: str) -> Outcome:
-    """Kills the process that plays `role` while everybody acts; returns when all is back."""
+    """Kills the process of `role` while members are active, and times the recovery."""
     async with meeting.busy():
         await asyncio.sleep(meeting.chance.uniform(0.3, 1.5))
         outcome = Outcome(role, during, int(meeting.view["head"]["seq"]))
@@ -92,7 +92,7 @@ def _acknowledged(meeting: Meeting) -> int:
 
 
 def _answers(stack: Stack, role: str, logged: int) -> Callable[[], object]:
-    """Whether the new process of this role can be reached, as its users would find out."""
+    """Returns a check for whether the restarted process of `role` is reachable."""
     match role:
         case "app":
             return lambda: _healthy(stack.url)
@@ -124,7 +124,7 @@ def _written(stack: Stack, since: int) -> bytes:
 
 
 def _gap_told(meeting: Meeting, outcome: Outcome) -> Callable[[], bool]:
-    """The recorder is in the room again, and the log has the gap that it states."""
+    """Returns a check that recording has resumed and its gap has been logged."""
 
     def holds() -> bool:
         new = (h for h in meeting.chair.headers if h["seq"] > outcome.after_seq)
@@ -135,16 +135,16 @@ def _gap_told(meeting: Meeting, outcome: Outcome) -> Callable[[], bool]:
 
 
 def _leases(stack: Stack) -> dict[str, str]:
-    """Holder by name of lease, straight from the cell's database."""
+    """Reads the holder of each job lease from the cell's database."""
 
-    def held(conn: Connection) -> dict[str, str]:
+    def read_holders(conn: Connection) -> dict[str, str]:
         return {row.name: row.holder for row in conn.execute(select(job_lease))}
 
     config = make_plans(stack.data, stack.env, None)[0].config
     database = Database(config.database_url)
     try:
         with database.engine.connect() as conn:
-            return held(conn)
+            return read_holders(conn)
     finally:
         database.close()
 
@@ -158,10 +158,10 @@ def _leader(stack: Stack) -> str:
 
 
 def stated_gap(outcome: Outcome, log: list[dict[str, Any]], last_seq: int) -> float | None:
-    """Seconds that the recorder declared lost after this kill: its longest gap in the log."""
-    told = [
+    """Returns the longest recording gap logged after this kill, in seconds, or None."""
+    gaps = [
         json.loads(line["body"])["data"]
         for line in log
         if line["type"] == GAP and outcome.after_seq < line["seq"] <= last_seq
     ]
-    return max(((gap["to_ms"] - gap["from_ms"]) / 1000 for gap in told), default=None)
+    return max(((gap["to_ms"] - gap["from_ms"]) / 1000 for gap in gaps), default=None)

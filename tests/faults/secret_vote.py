@@ -1,4 +1,4 @@
-"""A secret vote in which the real processes of both servers are killed; as a program, always."""
+"""A secret vote in which server processes are killed; as a program, before every step."""
 
 import asyncio
 import os
@@ -22,7 +22,7 @@ ROLES = ("app", "worker", "upper app")
 
 @dataclass
 class Processes(Installation):
-    """Application and, at a cell, worker as processes. `services` only read and prepare."""
+    """An installation run as real processes; `services` is only for setup and reading."""
 
     running: dict[str, asyncio.subprocess.Process] = field(default_factory=dict)
 
@@ -38,7 +38,7 @@ class Processes(Installation):
             self.services.database.close()
 
     async def restart(self, role: str) -> None:
-        """With the seat that the supervisor would give it, so that a worker leads at once."""
+        """Restarts a process with the supervisor's CHIBO_SEAT, so a worker leads at once."""
         await self._kill(role)
         env = os.environ | self.env | {"CHIBO_SEAT": role}
         with self.config.data_dir.with_suffix(".log").open("ab") as log:
@@ -61,16 +61,19 @@ class Processes(Installation):
 
 
 async def vote_with_kills(folder: Path, kills: Mapping[str, Collection[str]]) -> None:
-    """`kills` names the roles that die before each step, while the worker may be in mid-step."""
+    """Holds a secret vote, killing before each step the processes that `kills` lists for it.
+
+    The worker may be in the middle of a step when it is killed.
+    """
     async with voting_cell(folder, kind=Processes) as cell:
-        ours, theirs = cell.cell, cell.committee
-        assert isinstance(ours, Processes)
-        assert isinstance(theirs, Processes)
+        cell_site, committee = cell.cell, cell.committee
+        assert isinstance(cell_site, Processes)
+        assert isinstance(committee, Processes)
 
         async def interrupt(step: str) -> None:
             await asyncio.gather(
                 *(
-                    theirs.restart("app") if role == "upper app" else ours.restart(role)
+                    committee.restart("app") if role == "upper app" else cell_site.restart(role)
                     for role in kills.get(step, ())
                 )
             )
