@@ -101,7 +101,7 @@ async def test_supervisor_restarts_hung_child(
 
 
 @pytest.mark.parametrize(
-    ("said", "hangs"),
+    ("readiness", "hangs"),
     [
         ({"checks": {"database": "ok", "worker": "away"}}, True),
         ({"checks": {"database": "ok", "worker": "idle"}}, False),
@@ -110,9 +110,9 @@ async def test_supervisor_restarts_hung_child(
     ],
 )
 async def test_missing_heartbeat_means_hung_only_if_database_is_healthy(
-    said: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
+    readiness: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout, query: said)
+    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout, query: readiness)
     assert await launch.missing_heartbeat_probe("", "worker")() == hangs
 
 

@@ -220,7 +220,7 @@ def test_csv_parser_survives_arbitrary_text(text: str) -> None:
 
 
 @given(st.text(), st.text(";,\t\n\"' 0123456789chínhtứdụ"))
-def test_csv_parser_survives_arbitrary_rows_after_valid_header(one: str, other: str) -> None:
-    for line in parse(f"{HEADER}\n{one}\n{other}"):
+def test_csv_parser_survives_arbitrary_rows_after_valid_header(first: str, second: str) -> None:
+    for line in parse(f"{HEADER}\n{first}\n{second}"):
         assert (line.member is None) == bool(line.errors)
         assert line.line >= 1

@@ -247,7 +247,7 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
 
 
 @pytest.mark.parametrize(
-    ("source", "told"),
+    ("source", "message"),
     [
         (written(form()).replace("ư", "?").replace("ọ", "?"), "Chữ có dấu đã mất"),
         (written(form()).encode().decode("cp1252", "replace"), "Chữ có dấu đã mất"),
@@ -256,16 +256,16 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
         (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
     ],
 )
-def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, told: str) -> None:
+def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, message: str) -> None:
     began = time.monotonic()
     (line,) = read(source).lines
     (error,) = line.errors
-    assert told in error
+    assert message in error
     assert time.monotonic() - began < 20
 
 
 @pytest.mark.parametrize(
-    ("cell", "phone", "said"),
+    ("cell", "phone", "message"),
     [
         ("9,00E+08", None, "định dạng “Text”"),
         ("0900000405 - 0900000415", "0900000405", "bỏ 0900000415"),
@@ -275,11 +275,11 @@ def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, told:
     ],
 )
 def test_mangled_spreadsheet_phones_are_repaired_or_reported(
-    cell: str, phone: str | None, said: str
+    cell: str, phone: str | None, message: str
 ) -> None:
     (line,) = read(written([FORM, ["Lò Văn An", cell, "ct"]])).lines
     assert (line.member.phone if line.member else None) == phone
-    assert said in " ".join((*line.errors, *line.notes))
+    assert message in " ".join((*line.errors, *line.notes))
 
 
 def test_old_admission_without_official_date_is_import_error() -> None:

@@ -86,7 +86,7 @@ def test_decomposed_unicode_name_matches_composed_name() -> None:
 
 
 @pytest.mark.parametrize(
-    ("one", "other"),
+    ("name", "other"),
     [
         ("Lường Văn Hòa", "Lường Văn Hoà"),
         ("Cà Thị Thúy", "CÀ THỊ THUÝ"),
@@ -95,17 +95,17 @@ def test_decomposed_unicode_name_matches_composed_name() -> None:
         ("Lường Văn Hòa", "Hòa Lường Văn"),
     ],
 )
-def test_spelling_variants_match_same_name(one: str, other: str) -> None:
-    assert same_name(one, other)
-    assert same_name(other, one)
+def test_spelling_variants_match_same_name(name: str, other: str) -> None:
+    assert same_name(name, other)
+    assert same_name(other, name)
 
 
 @pytest.mark.parametrize(
-    ("one", "other"),
+    ("name", "other"),
     [("Lò Văn Hòa", "Lò Văn Hoa"), ("Lò Văn Hóa", "Lò Văn Hòa"), ("Lò Thị Ân", "Lò Thị Ăn")],
 )
-def test_names_with_different_diacritics_do_not_match(one: str, other: str) -> None:
-    assert not same_name(one, other)
+def test_names_with_different_diacritics_do_not_match(name: str, other: str) -> None:
+    assert not same_name(name, other)
 
 
 def test_icelandic_eth_is_normalised_to_vietnamese_d() -> None:

@@ -11,7 +11,7 @@ def block(text: str, **more) -> TextBlock:
 
 
 @pytest.mark.parametrize(
-    ("written", "said"),
+    ("written", "expected"),
     [
         ("Đ/c Bí thư báo cáo UBND xã", "đồng chí Bí thư báo cáo ủy ban nhân dân xã"),
         ("Chỉ thị 05-CT/TW", "Chỉ thị 05 chỉ thị Trung ương"),
@@ -25,8 +25,8 @@ def block(text: str, **more) -> TextBlock:
         ("xem [[điểm 2]]", "xem điểm 2"),
     ],
 )
-def test_abbreviations_dates_and_numerals_are_expanded_for_speech(written, said):
-    assert spoken(written).strip() == said
+def test_abbreviations_dates_and_numerals_are_expanded_for_speech(written, expected):
+    assert spoken(written).strip() == expected
 
 
 def test_read_aloud_text_skips_letterhead_and_ornaments():

@@ -109,15 +109,15 @@ async def test_open_tasks_carry_over_to_later_sessions(cell: Cell) -> None:
 
 
 @pytest.mark.parametrize(
-    ("now", "said"),
+    ("now", "text"),
     [
         (datetime(2027, 8, 20, tzinfo=UTC), "ngày nghỉ lễ (Quốc khánh)"),  # a Friday
         (datetime(2028, 1, 2, tzinfo=UTC), "Tết Dương lịch (nghỉ bù)"),  # a Monday
         (datetime(2030, 1, 20, tzinfo=UTC), "Mùng hai Tết"),  # in China it is the first day
     ],
 )
-def test_calendar_names_public_holiday_on_regular_session_day(now: datetime, said: str) -> None:
-    assert any(said in sentence for _, sentence in told("month", now))
+def test_calendar_names_public_holiday_on_regular_session_day(now: datetime, text: str) -> None:
+    assert any(text in sentence for _, sentence in told("month", now))
 
 
 def test_session_moved_for_ruled_day_off_needs_no_reason() -> None:

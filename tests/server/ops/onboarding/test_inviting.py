@@ -50,7 +50,7 @@ class TestOnBothDatabases:
         assert await invite(province, "email") == {"invited": 3, "more": False}
         await send_all(province)
         assert await stages(province) == {"in": 1, "sent": 2, "failed": 1, "uninvited": 6}
-        assert [one["n"] for one in (await progress(province))["failures"]] == [1]
+        assert [row["n"] for row in (await progress(province))["failures"]] == [1]
         token = token_for(office, "cuc")
         assert not is_stored(token, tmp_path)
 
@@ -95,7 +95,7 @@ class TestBySms:
         province.clock.forward(days=9, hours=10)
         for _ in range(2):
             await send_due(province.services, "sms")
-        texts = {one["to"]: one["text"] for one in gateway.taken}
+        texts = {sms["to"]: sms["text"] for sms in gateway.taken}
         assert len(gateway.taken) == len(texts) == 6
         assert all(text.isascii() and len(text) <= 160 for text in texts.values())
         assert await use(province, texts[CUC].rpartition("#")[2]) == "ok"

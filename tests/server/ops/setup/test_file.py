@@ -69,7 +69,7 @@ def test_setting_values_are_unquoted_like_systemd(tmp_path: Path, text: str, val
 
 
 @pytest.mark.parametrize(
-    ("line", "said"),
+    ("line", "message"),
     [
         ("CHIBO_PORT 443", "không phải một thiết đặt"),
         ("set CHIBO_PORT=443", "không phải một thiết đặt"),
@@ -83,12 +83,12 @@ def test_setting_values_are_unquoted_like_systemd(tmp_path: Path, text: str, val
     ],
 )
 def test_malformed_setting_is_refused_with_line_number(
-    tmp_path: Path, line: str, said: str
+    tmp_path: Path, line: str, message: str
 ) -> None:
     file = saved(tmp_path, GOOD + line + "\n")
     with pytest.raises(BadSettings, match="dòng 7") as caught:
         read(file)
-    assert said in str(caught.value)
+    assert message in str(caught.value)
 
 
 def test_settings_file_in_legacy_encoding_is_refused(tmp_path: Path) -> None:

@@ -78,7 +78,7 @@ async def test_audio_echo_test_succeeds_over_public_url(engine: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("host", "secret", "code", "said"),
+    ("host", "secret", "code", "message"),
     [
         ("khong-co.example.vn", "", "no_name", "DNS"),
         ("khac.example.vn", "", "other_name", "không phải cấp cho tên khac.example.vn"),
@@ -91,9 +91,9 @@ async def test_audio_echo_test_succeeds_over_public_url(engine: int) -> None:
     ],
 )
 async def test_audio_echo_test_explains_dns_certificate_and_secret_failures(
-    engine: int, host: str, secret: str, code: str, said: str
+    engine: int, host: str, secret: str, code: str, message: str
 ) -> None:
-    with pytest.raises(Unreachable, match=said) as caught:
+    with pytest.raises(Unreachable, match=message) as caught:
         await run_echo_test(config(secret or media_engine.SECRET), f"wss://{host}:{engine}")
     assert caught.value.code == code
 

@@ -1,4 +1,4 @@
-"""The manual documents exactly the settings that the source code reads."""
+"""The source code reads only declared settings, and a mistyped name gets a suggestion."""
 
 import ast
 import re

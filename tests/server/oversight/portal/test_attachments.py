@@ -134,13 +134,13 @@ async def test_verdict_recovers_when_missing_recording_file_returns(pair: Pair):
     assert verdict["intact"], sentences(verdict)
 
 
-@pytest.mark.parametrize("said", ["Nhất trí.", "Tập trung thực hiện nghị quyết."])
-def test_conclusion_missing_from_minutes_read_aloud_is_flagged(said: str) -> None:
+@pytest.mark.parametrize("text", ["Nhất trí.", "Tập trung thực hiện nghị quyết."])
+def test_conclusion_missing_from_minutes_read_aloud_is_flagged(text: str) -> None:
     """The whole log is rewritten, except for the minutes as they were read aloud."""
 
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type in ("item-finished", "concluded"):
-            data.update({key: "Giao đất." for key, value in data.items() if value == said})
+            data.update({key: "Giao đất." for key, value in data.items() if value == text})
         return True
 
     package = build_signed_report(
