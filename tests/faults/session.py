@@ -1,4 +1,4 @@
-"""A whole session with kills at drawn moments; it must come to its close and receipt."""
+"""A whole session with processes killed at random steps; it must still get its receipt."""
 
 import time
 from collections import defaultdict
@@ -36,7 +36,7 @@ class Result:
 
 
 def drawn(roles: Sequence[str], chance: Random) -> dict[str, list[list[str]]]:
-    """Which processes die at which passing of which moment. The application dies in a vote."""
+    """Assigns each process a random step before which it is killed; the app dies in a vote."""
     plan: dict[str, list[list[str]]] = {moment: [[], []] for moment in MOMENTS}
     for role in roles:
         moment = MID_VOTE if role == "app" else chance.choice(MOMENTS)
@@ -46,7 +46,10 @@ def drawn(roles: Sequence[str], chance: Random) -> dict[str, list[list[str]]]:
 
 
 async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Result:
-    """Raises Lost, TimeoutError or ServerRefused when something did not survive."""
+    """Runs a session while killing the processes in `roles`, and verifies its record.
+
+    Raises Lost, TimeoutError or ServerRefused if something did not survive.
+    """
     begun, chance = time.monotonic(), Random(seed)
     async with gathered(stack, folder, chance) as meeting:
         outcomes: list[Outcome] = []
@@ -63,7 +66,7 @@ async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Re
         total = check_acknowledged(meeting.everybody, log)
         await check_verified(export)
     verdict, _ = await audited_at_committee(stack, folder, meeting.chair.session_id)
-    names = [one["name"] for one in meeting.view["people"]]
+    names = [person["name"] for person in meeting.view["people"]]
     causes = {role: "gián đoạn" for role in roles if role in ("media", "recorder")}
     alarms = false_alarms(verdict, names, causes)
     assert not alarms, alarms
@@ -73,7 +76,7 @@ async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Re
 async def _through(
     meeting: Meeting, plan: dict[str, list[list[str]]], outcomes: list[Outcome]
 ) -> float:
-    """Walks the session; the monotonic time at which the chair pressed the close."""
+    """Runs the session with the planned kills; returns the monotonic time of its closing."""
     passed: dict[str, int] = defaultdict(int)
     closing = [0.0]
 

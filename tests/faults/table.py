@@ -31,10 +31,10 @@ def as_json(result: Result) -> dict[str, Any]:
     return rounded
 
 
-def as_table(found: Mapping[str, Any]) -> str:
-    """Markdown. Seconds from `kill -9`: median (least to most)."""
+def as_table(results: Mapping[str, Any]) -> str:
+    """Formats recovery times as a Markdown table: seconds after the kill, median and range."""
     of_role: dict[str, list[dict[str, Any]]] = defaultdict(list)
-    for run in found["runs"]:
+    for run in results["runs"]:
         for outcome in run["outcomes"]:
             of_role[outcome["role"]].append(outcome)
     lines = [
@@ -45,7 +45,7 @@ def as_table(found: Mapping[str, Any]) -> str:
         if outcomes := of_role[role]:
             cells = [spread([o[name] for o in outcomes if o[name] is not None]) for name in SHOWN]
             lines.append(f"| {role} | {len(outcomes)} | {' | '.join(cells)} |")
-    runs = found["runs"]
+    runs = results["runs"]
     receipts = spread([run["close_to_receipt"] for run in runs])
     acknowledged = sum(run["acknowledged"] for run in runs)
     lines += [

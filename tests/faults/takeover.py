@@ -24,7 +24,7 @@ PATIENCE = 120.0  # seconds
 
 
 def another_recorder(stack: Stack) -> subprocess.Popen[bytes]:
-    """With the settings of the supervisor's, and nobody who starts it again."""
+    """Starts a second, unsupervised recorder with the settings of the first."""
     lines = Path(f"/proc/{stack.pid('recorder')}/environ").read_text().split("\0")
     env = dict(line.split("=", 1) for line in lines if "=" in line) | {"CHIBO_SEAT": ""}
     with stack.log.open("ab") as log:
@@ -33,7 +33,7 @@ def another_recorder(stack: Stack) -> subprocess.Popen[bytes]:
 
 
 async def held(stack: Stack, folder: Path, doomed: subprocess.Popen[bytes]) -> str:
-    """The session's id, once it is reported."""
+    """Runs a session in which the `doomed` recorder is killed; returns its id once reported."""
     stack.hold("recorder")  # so that the session falls to the other
     async with gathered(stack, folder, Random(1)) as meeting:
         session_id = meeting.chair.session_id
@@ -57,10 +57,10 @@ async def held(stack: Stack, folder: Path, doomed: subprocess.Popen[bytes]) -> s
 
 async def audited(stack: Stack, folder: Path, session_id: str) -> None:
     verdict, export = await audited_at_committee(stack, folder, session_id)
-    told = [one["sentence"] for one in verdict["checks"] if not one["ok"]]
-    print(*told, sep="\n")
+    findings = [check["sentence"] for check in verdict["checks"] if not check["ok"]]
+    print(*findings, sep="\n")
     assert verdict["intact"]
-    assert any("gián đoạn 1 lần" in sentence for sentence in told)
+    assert any("gián đoạn 1 lần" in sentence for sentence in findings)
     assert "gián đoạn 1 lần" in await check_verified(export)
 
 

@@ -1,4 +1,4 @@
-"""Whether the engine or the recorder cannot keep up: a camera is recorded smaller, and whole."""
+"""An overloaded engine or recorder records cameras at a smaller size, without gaps."""
 
 import asyncio
 from itertools import pairwise
@@ -16,18 +16,18 @@ from tests.support.waiting import until_blocking
 
 
 async def recorded_in(record: Record, width: int) -> None:
-    def so() -> bool:
+    def has_width() -> bool:
         try:
-            found = [journal.read(path) for path in (record.folder / "open").iterdir()]
+            journals = [journal.read(path) for path in (record.folder / "open").iterdir()]
         except FileNotFoundError:  # closed meanwhile
             return False
-        return any(one and one.head.width == width for one in found)
+        return any(segment and segment.head.width == width for segment in journals)
 
-    await asyncio.to_thread(until_blocking, so, otherwise=f"no picture is {width} wide")
+    await asyncio.to_thread(until_blocking, has_width, otherwise=f"no picture is {width} wide")
 
 
 @pytest.mark.parametrize("slow", ["engine", "recorder"])
-async def test_a_camera_is_recorded_small_and_then_large_again(slow: str, tmp_path: Path) -> None:
+async def test_overload_shrinks_recorded_video_until_it_ends(slow: str, tmp_path: Path) -> None:
     engine = own_engine(tmp_path)
     engine.environment["CHIBO_MEDIA_WORKERS"] = "1"
     with (
@@ -41,9 +41,13 @@ async def test_a_camera_is_recorded_small_and_then_large_again(slow: str, tmp_pa
         async with starved(*((engine.child.pid, 0.6) if slow == "engine" else (record.pid, 1.2))):
             await recorded_in(record, 160)
         await recorded_in(record, 640)
-        found = record.end()
-    assert (found["gaps"], found["fault"]) == (0, "")
-    segments = [one for one in manifest.read(record.folder)[0] if one.get("kind") == "video"]
-    for one, following in pairwise(segments):
-        assert_decodes_fully(record.folder / one["file"])
-        assert abs(one["start_utc_ms"] + one["duration_ms"] - following["start_utc_ms"]) < 200
+        summary = record.end()
+    assert (summary["gaps"], summary["fault"]) == (0, "")
+    segments = [
+        segment for segment in manifest.read(record.folder)[0] if segment.get("kind") == "video"
+    ]
+    for segment, following in pairwise(segments):
+        assert_decodes_fully(record.folder / segment["file"])
+        assert (
+            abs(segment["start_utc_ms"] + segment["duration_ms"] - following["start_utc_ms"]) < 200
+        )

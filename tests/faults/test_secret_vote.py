@@ -5,6 +5,6 @@ from pathlib import Path
 from tests.faults.secret_vote import ROLES, vote_with_kills
 
 
-async def test_a_secret_vote_ends_in_its_result_when_the_servers_are_killed(tmp_path: Path) -> None:
+async def test_secret_vote_completes_despite_killed_servers(tmp_path: Path) -> None:
     kills = {"signature": ("worker", "upper app"), "last ballots": ("app",), "count": ROLES}
     await vote_with_kills(tmp_path, kills)

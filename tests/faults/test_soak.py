@@ -1,4 +1,4 @@
-"""Half a minute of what `make soak` does for thirty: pictures move, memory stays."""
+"""A half-minute version of `make soak`: video keeps playing and memory stays bounded."""
 
 import pytest
 
@@ -10,21 +10,21 @@ GROWTH = 16.0  # megabytes in which caches and rings may settle
 
 
 @pytest.mark.timeout(400)
-def test_pictures_move_and_memory_stays_while_people_come_and_go(
+def test_video_flows_and_memory_is_stable_while_members_rejoin(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(soak, "STAYS", (0.5, 1.5))
     monkeypatch.setattr(soak, "AWAY", (0.3, 1.5))
-    found = soak.measure(minutes=0.5, seed=1, browser=False)
-    assert found["joins"] >= 5, "hardly anybody left and came back"
-    assert found["cut_off"] == 0
-    for name, seen in found["seen"].items():
+    results = soak.measure(minutes=0.5, seed=1, browser=False)
+    assert results["joins"] >= 5, "hardly anybody left and came back"
+    assert results["cut_off"] == 0
+    for name, seen in results["seen"].items():
         assert seen["longest"] < FROZEN, f"{name}: {seen}"
         assert seen["lost"] < LOST, f"{name}: {seen}"
         assert seen["streams"] > 0, f"{name}: nothing was watched"
-    for name, memory in found["memory"].items():
+    for name, memory in results["memory"].items():
         assert memory["most"] - memory["first"] < GROWTH, f"{name}: {memory}"
-    recorded = found["recorded"]
+    recorded = results["recorded"]
     assert recorded["fault"] == ""
     assert recorded["longest_gap"] < FROZEN, recorded
     assert recorded["segments"] > soak.CAMERAS, recorded

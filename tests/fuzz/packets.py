@@ -21,7 +21,7 @@ def split(data: bytes) -> list[bytes]:
 
 
 def video_streams() -> list[list[bytes]]:
-    """Two simulcast layers, for each form of the VP8 descriptor."""
+    """Returns a packet stream of two simulcast layers for each VP8 descriptor form."""
     streams = []
     for form in ("long", "short", "bare", "temporal"):
         packets: list[bytes] = []
@@ -43,7 +43,7 @@ def audio_stream(redundant: bool) -> list[bytes]:
 
 
 def feedback(ssrc: int) -> list[bytes]:
-    """One RTCP packet of each kind."""
+    """Returns one RTCP packet of each kind."""
     arrivals = Arrivals()
     for number in range(4):
         arrivals.add(number, 10 + number / 100)

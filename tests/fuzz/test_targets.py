@@ -10,7 +10,7 @@ from tests.fuzz.targets import NAMES
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_a_target_accepts_its_seeds_and_refuses_nonsense(
+def test_fuzz_target_accepts_its_seeds_and_refuses_garbage(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if name == "native" and native.load() is None:

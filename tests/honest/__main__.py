@@ -1,4 +1,4 @@
-"""Holds honest sessions with mishaps, and prints each verdict that wrongs one."""
+"""Runs honest sessions with random mishaps and prints the verifier's false alarms."""
 
 import argparse
 import asyncio

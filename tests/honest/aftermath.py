@@ -1,4 +1,4 @@
-"""What goes wrong after an honest session was delivered. Each returns the words of its note."""
+"""Mishaps after a report's delivery; each returns text that the verdict must contain."""
 
 import shutil
 from collections.abc import Awaitable, Callable
@@ -14,21 +14,21 @@ Mishap = Callable[[World], Awaitable[str]]
 
 
 async def damaged_at_committee(world: World) -> str:
-    """And the cell has no copy from which to repair it."""
+    """Truncates a recording file at the committee and deletes the cell's copy."""
     folder = world.committee.config.data_dir / "blobs/recording"
-    path = world.chance.choice(sorted(one for one in folder.rglob("*") if one.is_file()))
+    path = world.chance.choice(sorted(file for file in folder.rglob("*") if file.is_file()))
     path.write_bytes(path.read_bytes()[:-1])
     shutil.rmtree(world.cell.config.recording_dir / SESSION, ignore_errors=True)
     return "bị hỏng trong kho của máy này"
 
 
 async def restored_backup(world: World) -> str:
-    """From before the session: the cell has lost the recording, and declares its restore."""
+    """Simulates a cell that restores an older backup, loses the recording and declares it."""
     shutil.rmtree(world.cell.config.recording_dir / SESSION, ignore_errors=True)
     keys, backup = world.cell.services.keys, from_text(world.m.entries[0].time) - timedelta(days=1)
-    said = SignedRestore(backup=to_text(backup), restored=to_text(utc_now()), signature="")
-    signature = keys.seal.sign(said.statement(keys.installation_id))
-    body = Restores(restores=[said.model_copy(update={"signature": signature})])
+    restore = SignedRestore(backup=to_text(backup), restored=to_text(utc_now()), signature="")
+    signature = keys.seal.sign(restore.statement(keys.installation_id))
+    body = Restores(restores=[restore.model_copy(update={"signature": signature})])
     data = body.model_dump_json().encode()
     ok(await signed_post(world.cell, world.committee, "/api/peer/restores", data))
     return "đã khôi phục từ bản sao lưu"

@@ -13,7 +13,7 @@ make_plans = run.make_plans
 
 
 def faked_clock(file: Path) -> dict[str, str]:
-    """The environment of a process whose clock is off by the seconds written in `file`."""
+    """Returns environment variables that offset a process's clock by the seconds in `file`."""
     library = next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"), None)
     if library is None:
         raise SystemExit("libfaketime is missing: apt install faketime")

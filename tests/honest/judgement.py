@@ -9,31 +9,33 @@ Verdict = Mapping[str, Any]
 def false_alarms(
     verdict: Verdict, names: Collection[str], causes: Mapping[str, str], interrupted: bool = False
 ) -> list[str]:
-    """Each way in which the verdict wrongs an honest session.
+    """Lists the false alarms and missing explanations in an honest session's verdict.
 
     `causes` has, for each mishap, words that a note must contain. `interrupted`: the committee
     was running but could not follow part of the session, which it may leave unchecked.
     """
-    found = []
+    alarms = []
     for check in verdict["checks"]:
         level, sentence = check["level"], check["sentence"]
         if level in ("broken", "erased") or (level == "unchecked" and not interrupted):
-            found.append(f"{level}: {sentence}")
+            alarms.append(f"{level}: {sentence}")
     for question in ("lawful", "intact"):
         answer = verdict["answers"][question]
         if answer["tone"] in ("bad", "doubt"):
-            found.append(f"{question} is {answer['tone']}: {answer['sentence']}")
+            alarms.append(f"{question} is {answer['tone']}: {answer['sentence']}")
     remarks = list(_remarks(verdict))
-    found += [f"names a member: {one}" for one in remarks if any(name in one for name in names)]
+    alarms += [
+        f"names a member: {remark}" for remark in remarks if any(name in remark for name in names)
+    ]
     for mishap, words in causes.items():
-        if not any(words in one for one in remarks):
-            found.append(f"no note on {mishap}: “{words}”")
-    return list(dict.fromkeys(found))
+        if not any(words in remark for remark in remarks):
+            alarms.append(f"no note on {mishap}: “{words}”")
+    return list(dict.fromkeys(alarms))
 
 
 def _remarks(verdict: Verdict) -> Iterator[str]:
-    """All that is not a tick, in the checks and under the first two answers."""
-    yield from (one["sentence"] for one in verdict["checks"] if one["level"] != "ok")
+    """Yields the sentence of each non-passing check, and of each such ground of two answers."""
+    yield from (check["sentence"] for check in verdict["checks"] if check["level"] != "ok")
     for question in ("lawful", "intact"):
         grounds = verdict["answers"][question]["grounds"]
-        yield from (one["sentence"] for one in grounds if one["tone"] != "good")
+        yield from (ground["sentence"] for ground in grounds if ground["tone"] != "good")

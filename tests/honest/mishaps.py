@@ -1,4 +1,4 @@
-"""What goes wrong in honest sessions. Each returns words that the verdict's note must contain."""
+"""Mishaps in honest sessions; each returns text that the verdict's note must contain."""
 
 from collections.abc import Awaitable, Callable
 from datetime import timedelta
@@ -21,7 +21,7 @@ async def reconnect(world: World) -> str:
 
 
 async def reload(world: World) -> str:
-    """The first packets of the new connection are late, and date their segment too late."""
+    """Simulates a page reload whose delayed first packets give a segment a late timestamp."""
     await reconnect(world)
     world.recorder.tracks[MEMBER].misdated = timedelta(seconds=world.chance.uniform(3, 8))
     await world.passes(10)
@@ -30,7 +30,7 @@ async def reload(world: World) -> str:
 
 
 async def page_without_connection(world: World) -> str:
-    """The page loses its socket while picture and sound go on."""
+    """Simulates a page that loses its WebSocket while its media keeps flowing."""
     world.m.drop(MEMBER)
     await world.passes(world.chance.uniform(100, 150))
     world.m.connect(MEMBER)
@@ -43,7 +43,7 @@ async def second_device(world: World) -> str:
 
 
 async def overload(world: World) -> str:
-    """The worker gets no turn, while the session goes on."""
+    """Simulates an overloaded worker that sends nothing while the session continues."""
     return await _without_messages(world, world.chance.uniform(140, 200), "quá tải")
 
 
@@ -60,7 +60,10 @@ async def _without_messages(world: World, seconds: float, words: str) -> str:
 
 
 def of_delay(world: World, words: str) -> str:
-    """While the log's time stands still, nothing tells a delay from the clock's step."""
+    """Returns the expected note for a delay: `words`, or CLOCK if the clock was set back.
+
+    While the log's time stands still, a delay cannot be told from the clock's step.
+    """
     return CLOCK if world.m.clock < world.m.now else words
 
 

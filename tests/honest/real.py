@@ -39,7 +39,7 @@ Mishap = Callable[[Scene], Awaitable[str]]  # returns words of its note; none if
 
 
 async def reconnect(scene: Scene) -> str:
-    """A member on camera loses both connections, twice."""
+    """Disconnects and reconnects a member's media and WebSocket, twice."""
     member, chance = scene.meeting.others[ON_CAMERA], scene.meeting.chance
     for _ in range(2):
         url = (await member.account.post(f"{member.path}/media-token"))["url"]
@@ -61,7 +61,7 @@ async def second_device(scene: Scene) -> str:
 
 
 async def browsers_reload(scene: Scene) -> str:
-    """Two members also join with a browser and its camera, and reload the page three times."""
+    """Has two members join from a browser with a camera and reload the page three times."""
     async with AsyncExitStack() as leaving:
         browser = await leaving.enter_async_context(chromium())
         screens = []
@@ -71,7 +71,7 @@ async def browsers_reload(scene: Scene) -> str:
             await screen.enter_as_member()
         leaving.enter_context(_busy_machine(2 * (os.cpu_count() or 1) if scene.starve else 0))
         await asyncio.gather(
-            *(_reload(one, Random(scene.meeting.chance.random())) for one in screens)
+            *(_reload(screen, Random(scene.meeting.chance.random())) for screen in screens)
         )
     return "dùng hai máy"
 
@@ -109,7 +109,7 @@ def killed(role: str, words: str = "") -> Mishap:
 
 
 async def committee_off(scene: Scene) -> str:
-    """Each application that the supervisor starts in that time is stopped before it serves."""
+    """Keeps the committee down for a while by pausing each app that the supervisor starts."""
     stack, until = scene.meeting.stack, time.monotonic() + SHORTEST.total_seconds() + 1
     while time.monotonic() < until:
         with suppress(LookupError, ProcessLookupError):
@@ -162,7 +162,7 @@ def draw(seed: int, starve: bool) -> Plan:
     drawn = chance.sample(OTHER_MISHAPS, 2)
     if seed % BROWSERS_EVERY == 0:
         drawn[0] = browsers_reload
-    plan = [(chance.choice(MOMENTS), one) for one in drawn]
+    plan = [(chance.choice(MOMENTS), mishap) for mishap in drawn]
     if seed % 2:
         plan.append((MOMENTS[-1], OF_CLOCKS[seed // 2 % len(OF_CLOCKS)]))
     return Plan(seed, tuple(plan), starve)
@@ -197,7 +197,7 @@ async def _hold(stack: Stack, folder: Path, plan: Plan) -> list[str]:
 
         def before(moment: str) -> Hook:
             async def hook(_chair: HeadlessMember) -> None:
-                for due in [one for one in waiting if one[0] == moment]:
+                for due in [planned for planned in waiting if planned[0] == moment]:
                     waiting.remove(due)
                     causes[due[1].__name__] = await due[1](scene)
                     for stream in meeting.watcher.last.keys() - steady:  # it will not be back
@@ -209,7 +209,7 @@ async def _hold(stack: Stack, folder: Path, plan: Plan) -> list[str]:
         await run_session(chair, meeting.secretary, list(meeting.members), hooks)
         assert not waiting, waiting
         await chair.until(lambda view: view["delivery"]["state"] == "acknowledged", 2 * BOUND)
-        names = [one["name"] for one in chair.view["people"]]
+        names = [person["name"] for person in chair.view["people"]]
         # The officer's code comes from the cell's start page, so the clocks must agree again.
         await asyncio.sleep(5)
         _set_clock(stack, "committee", int((stack.data / "clock-cell").read_text()))

@@ -43,7 +43,7 @@ class Plan:
 
     def __str__(self) -> str:
         during = [f"{mishap.__name__} {moment}" for moment, mishap in self.mishaps]
-        return ", ".join([*during, self.ending, *(one.__name__ for one in self.afterwards)])
+        return ", ".join([*during, self.ending, *(mishap.__name__ for mishap in self.afterwards)])
 
 
 def draw(seed: int) -> Plan:
@@ -51,10 +51,12 @@ def draw(seed: int) -> Plan:
     ending = chance.choices(list(ENDINGS), list(ENDINGS.values()))[0]
     possible = [*mishaps.OF_DEVICES, *mishaps.OF_PROCESSES]
     possible += mishaps.OF_THE_CONNECTION if ending != "off_throughout" else ()
-    drawn = [(chance.choice(MOMENTS), one) for one in chance.sample(possible, chance.randint(1, 4))]
+    drawn = [
+        (chance.choice(MOMENTS), mishap) for mishap in chance.sample(possible, chance.randint(1, 4))
+    ]
     if chance.random() < 0.5:  # one: two would add up to more than peers tolerate
         drawn.append((chance.choice([BEFORE, BEFORE, *MOMENTS]), chance.choice(mishaps.OF_CLOCKS)))
-    afterwards = tuple(one for one in aftermath.ALL if chance.random() < 0.2)
+    afterwards = tuple(mishap for mishap in aftermath.ALL if chance.random() < 0.2)
     return Plan(seed, tuple(drawn), ending, afterwards)
 
 
@@ -79,15 +81,15 @@ async def _installations(folder: Path) -> AsyncIterator[tuple[Installation, Inst
     cell = Installation.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = Installation.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
     async with AsyncExitStack() as leaving:
-        for one in (cell, committee):
-            await one.start()
-            leaving.push_async_callback(one.stop)
+        for site in (cell, committee):
+            await site.start()
+            leaving.push_async_callback(site.stop)
         await introduce(cell, committee)
         yield cell, committee
 
 
 async def _hold(world: World, plan: Plan) -> dict[str, str]:
-    """Returns the words that the notes must contain, by mishap."""
+    """Runs the session and returns, by mishap, the text that the verdict must contain."""
     m, causes = world.m, {}
 
     async def moment(name: str) -> None:
@@ -128,7 +130,7 @@ async def _close(world: World, ending: Ending) -> dict[str, str]:
     if ending == "off_at_close":
         world.stop_committee()
     world.messages_pass = ending not in ("cut_off_at_close", "busy_at_close")
-    busy, cut_off = (mishaps.of_delay(world, one) for one in ("quá tải", mishaps.CUT_OFF))
+    busy, cut_off = (mishaps.of_delay(world, note) for note in ("quá tải", mishaps.CUT_OFF))
     world.m.to_agreement()
     await world.passes(10)
     world.m.give("p01", "close")
@@ -153,7 +155,7 @@ async def _close(world: World, ending: Ending) -> dict[str, str]:
 
 
 async def deliver(world: World) -> None:
-    """The last entries, the report and the recording."""
+    """Delivers the last log entries, the report and the recording to the committee."""
     m, cell, committee = world.m, world.cell.services, world.committee.services
     numbers = tuple((kind, 1) for kind in kinds_of(m.state))
     m.append([e.DocumentsNumbered(m.now.year, numbers)], e.SYSTEM)
@@ -174,13 +176,15 @@ async def deliver(world: World) -> None:
 
 
 def _false_ticks(world: World, verdict: Verdict) -> list[str]:
-    """No more entries may be ticked as received during the session than were."""
+    """Lists checks that overstate how many entries arrived during the session."""
     truly = sum(at <= world.closed_at for at in world.arrived.values())
     ticks = [
-        one["sentence"] for one in verdict["checks"] if "ngay trong lúc họp" in one["sentence"]
+        check["sentence"]
+        for check in verdict["checks"]
+        if "ngay trong lúc họp" in check["sentence"]
     ]
     return [
-        f"only {truly} came in time: {one}"
-        for one in ticks
-        if (count := re.search(r"\d+", one)) and int(count[0]) > truly
+        f"only {truly} came in time: {tick}"
+        for tick in ticks
+        if (count := re.search(r"\d+", tick)) and int(count[0]) > truly
     ]

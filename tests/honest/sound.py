@@ -1,4 +1,4 @@
-"""Short segments of sound, no two alike."""
+"""Generates short audio segments that all differ."""
 
 import math
 from array import array
@@ -11,7 +11,7 @@ RATE = 8000
 
 
 def voice(chance: Random) -> bytes:
-    """A second of syllables of changing pitch and loudness, as WebM."""
+    """Returns one second of random speech-like tones as WebM."""
     samples = array("h")
     while len(samples) < RATE:
         pitch, loudness = chance.uniform(110, 260), chance.uniform(2000, 9000)

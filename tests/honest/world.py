@@ -32,8 +32,10 @@ SPEAKERS = ("p01", "p04")
 
 
 class Session(Meeting):
-    """`time` is the true time. `now` is the log's, which follows the cell's clock but never goes
-    back."""
+    """A simulated meeting whose cell's clock may be wrong.
+
+    `time` is the true time. `now` is the log's, which follows that clock but never goes back.
+    """
 
     def __init__(self, first: e.Convened) -> None:
         super().__init__(first)
@@ -72,7 +74,7 @@ class Track:
 
 
 class Recorder:
-    """Its clock is the cell's at the start of its process, and never steps."""
+    """A simulated recorder; it takes the cell's clock offset at start and never steps."""
 
     def __init__(self, cell: Installation, m: Session, chance: Random) -> None:
         self.m, self.chance, self.offset = m, chance, m.offset
@@ -138,8 +140,8 @@ class Recorder:
             bytes=disk.size,
         )
         assert m.recording
-        said = replace(m.recording, at=m.clock)
-        m.append(statement_events(m.state, said, "", point, self.gaps), e.RECORDER)
+        status = replace(m.recording, at=m.clock)
+        m.append(statement_events(m.state, status, "", point, self.gaps), e.RECORDER)
 
     def finish(self) -> None:
         for person in list(self.tracks):

@@ -1,4 +1,4 @@
-"""A certificate authority of the tests' own, and certificates as administrators come by them."""
+"""A certificate authority that issues TLS certificates for tests."""
 
 import base64
 import hashlib
@@ -16,7 +16,7 @@ PEM = serialization.Encoding.PEM
 
 @dataclass
 class Authority:
-    """A root and an intermediate, as public authorities have them. `root` is what one trusts."""
+    """A test CA with a root and an intermediate; `root` is the certificate file to trust."""
 
     folder: Path
     root: Path = field(init=False)
@@ -31,19 +31,19 @@ class Authority:
     def issue(
         self, *names: str, file: str = "cert", days: int = 90, begins: int = -1, chain: bool = True
     ) -> tuple[Path, Path]:
-        """A certificate for these names that holds from `begins` to `days` from today."""
+        """Writes a certificate and key for `names`, valid from `begins` to `days` days from now."""
         key = ec.generate_private_key(ec.SECP256R1())
-        own = _sign(names[0], "Test CA", key, self._key, names=names, begins=begins, days=days)
+        leaf = _sign(names[0], "Test CA", key, self._key, names=names, begins=begins, days=days)
         files = self.folder / f"{file}.pem", self.folder / f"{file}.key"
-        sent = [own, self._intermediate] if chain else [own]
-        files[0].write_bytes(b"".join(each.public_bytes(PEM) for each in sent))
+        sent = [leaf, self._intermediate] if chain else [leaf]
+        files[0].write_bytes(b"".join(certificate.public_bytes(PEM) for certificate in sent))
         private, plain = serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
         files[1].write_bytes(key.private_bytes(PEM, private, plain))
         return files
 
 
 def pinned(certificate: Path) -> str:
-    """Its key as Chromium's --ignore-certificate-errors-spki-list names it: SHA-256 of the SPKI."""
+    """Returns the certificate's SPKI hash for Chromium's --ignore-certificate-errors-spki-list."""
     key = x509.load_pem_x509_certificate(certificate.read_bytes()).public_key()
     spki = key.public_bytes(
         serialization.Encoding.DER, serialization.PublicFormat.SubjectPublicKeyInfo
@@ -55,7 +55,7 @@ def _sign(
     subject: str,
     issuer: str,
     key: ec.EllipticCurvePrivateKey,
-    by: ec.EllipticCurvePrivateKey,
+    issuer_key: ec.EllipticCurvePrivateKey,
     *,
     names: tuple[str, ...] = (),
     ca: bool = False,
@@ -63,7 +63,7 @@ def _sign(
     days: int = 90,
 ) -> x509.Certificate:
     now = datetime.now(UTC)
-    identifier = x509.SubjectKeyIdentifier.from_public_key(by.public_key())
+    identifier = x509.SubjectKeyIdentifier.from_public_key(issuer_key.public_key())
     builder = (
         x509.CertificateBuilder()
         .subject_name(_name(subject))
@@ -95,9 +95,9 @@ def _sign(
             critical=True,
         )
     if names:
-        found = x509.SubjectAlternativeName(list(map(_alternative_name, names)))
-        builder = builder.add_extension(found, critical=False)
-    return builder.sign(by, hashes.SHA256())
+        extension = x509.SubjectAlternativeName(list(map(_alternative_name, names)))
+        builder = builder.add_extension(extension, critical=False)
+    return builder.sign(issuer_key, hashes.SHA256())
 
 
 def _alternative_name(name: str) -> x509.GeneralName:

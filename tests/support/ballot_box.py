@@ -31,7 +31,7 @@ RULING: dict[str, RuleValue] = {
 
 @dataclass(frozen=True)
 class Key:
-    """A box's key, with the secret part of every trustee."""
+    """A ballot box's public key, with every trustee's secret."""
 
     public: belenios.Box
     secrets: dict[str, str]
@@ -59,12 +59,12 @@ class BoxHall(Hall):
         return servers.get(trustee) or self.keys[trustee]
 
     def report(self, event: e.Event) -> "BoxHall":
-        """As the cell's job does. Raises Unlawful."""
+        """Appends a system event as the cell's worker does; may raise Unlawful."""
         self.wait(1).append(system.system_events(self.state, event, self.now), e.SYSTEM)
         return self
 
     def made_key(self) -> e.BoxKeyed:
-        """All rounds of the requested key, not yet logged."""
+        """Runs all rounds of key generation and returns the event, without logging it."""
         motion, box, rand = self.motion, self.box, self.random
         (cell, cell_text), (upper, upper_text) = belenios.make_key(rand), belenios.make_key(rand)
         seeds = [belenios.make_seed(rand) for _ in box.board]
@@ -75,7 +75,9 @@ class BoxHall(Hall):
         trustees = belenios.make_trustees(cell_text, upper_text, certs, polynomials, texts)
         about = belenios.description("installation1", "s1", motion.id, motion.hash)
         election = belenios.make_election(box.id, about, box.slip, trustees)
-        secrets = zip(box.all_trustees, [cell, upper, *(one for one, _ in parts)], strict=True)
+        secrets = zip(
+            box.all_trustees, [cell, upper, *(secret for secret, _ in parts)], strict=True
+        )
         public = belenios.read_box(box.id, about, box.slip, election, trustees)
         self.box_keys[box.id] = Key(public, dict(secrets))
         address, signatures = box_entries.address_of(self.state, motion, box), []
@@ -89,7 +91,7 @@ class BoxHall(Hall):
         return self.report(self.made_key())
 
     def opened(self) -> "BoxHall":
-        """From the elected board to the open vote."""
+        """Generates the ballot box's key and opens the vote, once the board is elected."""
         if self.motion.box is None:
             self.give("p01", "request-box", motion=self.motion.id)
         if self.keyed().state.pending is None:
@@ -101,7 +103,7 @@ class BoxHall(Hall):
         return belenios.make_ballot(self.key.public, marks, credential, self.random)
 
     def send(self, person: str, ballot: str, **change: Any) -> "BoxHall":
-        """As the ballots route does. Raises Unlawful."""
+        """Casts an encrypted ballot as the ballots route does; may raise Unlawful."""
         signed = self.ballot(person, text_digest(ballot), self.motion.id, **change)
         sent = (signed["ballot"], signed["signature"], belenios.credential_of(ballot))
         self.wait(1).append(box_entries.ballot_events(self.state, person, *sent, self.now), person)
@@ -114,22 +116,24 @@ class BoxHall(Hall):
         return self
 
     def marked(self, *marks: Marks) -> "BoxHall":
-        """The first so many voters vote."""
+        """Casts one ballot for each set of marks, taking the voters in order."""
         voters = voters_now(self.state, self.motion)[: len(marks)]
         for person, own in zip(voters, marks, strict=True):
             self.mark(person, own)
         return self
 
     def sum(self) -> str:
-        return belenios.add_up(self.key.public, [self.stored[one] for _, one in self.box.counted])
+        return belenios.add_up(
+            self.key.public, [self.stored[digest] for _, digest in self.box.counted]
+        )
 
     def share_of(self, trustee: str, tally: str | None = None) -> e.BoxShare:
         tally, key = tally or self.sum(), self.signer(trustee)
         share = belenios.make_share(self.key.public, tally, self.key.secrets[trustee], self.random)
         address = box_entries.address_of(self.state, self.motion, self.box)
         statement = address.share_statement(text_digest(tally), share, trustee, key.key_id)
-        given = (trustee, key.key_id, text_digest(tally), share, key.sign(statement))
-        return e.BoxShare(self.motion.id, self.box.id, *given)
+        fields = (trustee, key.key_id, text_digest(tally), share, key.sign(statement))
+        return e.BoxShare(self.motion.id, self.box.id, *fields)
 
     def shared(self, *trustees: str) -> "BoxHall":
         tally = self.sum()
@@ -140,24 +144,27 @@ class BoxHall(Hall):
 
     def count_of(self) -> e.BoxCounted:
         motion, box, tally = self.motion, self.box, self.sum()
-        shares = {box.all_trustees.index(who) + 1: one.share for who, one in box.shares.items()}
+        shares = {
+            box.all_trustees.index(trustee) + 1: event.share
+            for trustee, event in box.shares.items()
+        }
         result = belenios.result(self.key.public, tally, shares, len(box.ballots))
         sheet = belenios.sheet(box.slip, result, len(motion.counting.voters), len(box.ballots))
         return e.BoxCounted(motion.id, box.id, tally, result, sheet)
 
     def counted(self) -> "BoxHall":
-        """From the closed box to its figures."""
+        """Logs the decryption shares and the count of the closed ballot box."""
         self.shared(e.CELL_TRUSTEE, *self.box.board[: self.box.threshold], e.COMMITTEE_TRUSTEE)
         return self.report(self.count_of())
 
     def on_devices(self, *marks: Marks) -> Any:
-        """The result of the next motion, from its key to its announcement."""
+        """Runs the next motion's encrypted vote through to its announcement; returns the result."""
         motion = self.opened().marked(*marks).press().motion
         return self.counted().press().state.motions[motion.id].result
 
 
 def online(decision: str, official: int = 9, **settings: Any) -> BoxHall:
-    """At the only item of an online session, or one of that `mode`, under the ruling."""
+    """Returns a session that allows secret online ballots, at its only agenda item."""
     seal = settings.pop("seal", None) or PrivateKey.generate()
     settings = {"mode": "online", **settings, "rules": RULING | settings.get("rules", {})}
     m = hall(decision, official, seal=seal, of=BoxHall, **settings)
@@ -167,7 +174,7 @@ def online(decision: str, official: int = 9, **settings: Any) -> BoxHall:
 
 
 def disciplined(**settings: Any) -> BoxHall:
-    """Five voters; a reprimand of p02 waits for the key that p03, p04 and p05 are to hold."""
+    """Returns a session of five with a proposed reprimand of p02 and p03 to p05 as the board."""
     m = online("discipline", 5, **settings)
     m.propose("reprimand", "p02").board("p03", "p04", "p05")
     return m

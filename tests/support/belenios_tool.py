@@ -18,7 +18,7 @@ PROGRAM = Path(__file__).parents[2] / "build" / "belenios-tool"
 
 
 class Refused(AssertionError):
-    """The message starts with the step that failed."""
+    """A belenios-tool check failed; the message starts with the failed step."""
 
 
 def run(folder: Path, *arguments: object, given: str = "") -> str:
@@ -45,7 +45,7 @@ class Archive:
                     self._ends[self.events[-1]["type"]] = end + -end % tarfile.BLOCKSIZE
                 else:
                     self.data[member.name.removesuffix(".data.json")] = text
-        self.setup = {name: self.data[one] for name, one in self.objects("Setup")[0].items()}
+        self.setup = {name: self.data[digest] for name, digest in self.objects("Setup")[0].items()}
         self.uuid = json.loads(self.setup["election"])["uuid"]
 
     def payloads(self, kind: str) -> list[str]:
@@ -56,7 +56,7 @@ class Archive:
 
     @contextmanager
     def folder(self, until: str | None = None) -> Iterator[Path]:
-        """A folder with the archive, cut after the last event of a type if one is given."""
+        """Yields a folder with the archive, cut after the last event of type `until` if given."""
         with tempfile.TemporaryDirectory(prefix="chibo-belenios-") as name:
             end = self._ends[until] if until else None
             Path(name, f"{self.uuid}.bel").write_bytes(self.content[:end])
@@ -64,7 +64,7 @@ class Archive:
 
 
 def check(content: bytes) -> list[list[int]]:
-    """The sums for each question, with a blank flag first, if the tool accepts everything."""
+    """Verifies an archive with the tool; returns each question's totals, blank votes first."""
     archive = Archive(content)
     ballots = archive.payloads("Ballot")
     with archive.folder(until="Setup") as folder:

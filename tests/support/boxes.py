@@ -1,4 +1,4 @@
-"""A box whose trustees are all played here, from a seed."""
+"""Encrypted ballot boxes whose trustees are all simulated from a seed."""
 
 import random
 from collections.abc import Iterable, Sequence
@@ -49,7 +49,10 @@ def chance(seed: object) -> Random:
 
 @dataclass(frozen=True)
 class Keyed:
-    """`secrets` is by trustee's number; `keys` are the two that the servers published."""
+    """A ballot box with all its key material.
+
+    `secrets` is keyed by trustee number; `keys` are the two that the servers published.
+    """
 
     box: Box
     secrets: dict[int, str]
@@ -67,7 +70,7 @@ class Keyed:
         return [self.ballot(marks, voter) for voter, marks in enumerate(votes)]
 
     def shares(self, tally: str, owners: Sequence[int] = ()) -> dict[int, str]:
-        """By default those of the servers and of just enough of the board."""
+        """Returns decryption shares, by default from both servers and just enough of the board."""
         return {
             owner: belenios.make_share(self.box, tally, self.secrets[owner], chance((owner, tally)))
             for owner in owners or range(1, BOARD + self.box.threshold)
@@ -84,9 +87,11 @@ def keyed(slip: Slip, board: int = 3, seed: int = 1) -> Keyed:
     draw = chance(seed)
     servers = [belenios.make_key(draw) for _ in range(2)]
     seeds = tuple(belenios.make_seed(draw) for _ in range(board))
-    certs = tuple(belenios.make_cert(one, n, board, draw) for n, one in enumerate(seeds))
-    polynomials = tuple(belenios.make_polynomial(one, certs, draw) for one in seeds)
-    members = [belenios.make_verification_key(one, certs, polynomials, draw) for one in seeds]
+    certs = tuple(belenios.make_cert(own_seed, n, board, draw) for n, own_seed in enumerate(seeds))
+    polynomials = tuple(belenios.make_polynomial(own_seed, certs, draw) for own_seed in seeds)
+    members = [
+        belenios.make_verification_key(own_seed, certs, polynomials, draw) for own_seed in seeds
+    ]
     secrets, keys = zip(*servers, *members, strict=True)
     trustees = belenios.make_trustees(keys[0], keys[1], certs, polynomials, keys[2:])
     box_id = belenios.box_id("installation", "session", "motion", seed)

@@ -1,4 +1,4 @@
-"""What every Chromium of the tests is started with."""
+"""Command-line flags for every Chromium that the tests start."""
 
 _OFF = (
     # Each new window draws its address bar as two pages: two thirds of what a visitor costs.

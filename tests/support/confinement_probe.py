@@ -54,7 +54,7 @@ POSSIBLE = ["read input", "write output", "start thread"]
 
 
 async def probe(root: Path) -> list[str]:
-    """The attempts that worked."""
+    """Runs the probe in the sandbox and returns the names of the attempts that succeeded."""
     (folder := root / "inside").mkdir()
     (folder / "input").write_text("paper")
     (outside := root / "private").write_text("private")

@@ -27,7 +27,7 @@ class Cell:
     members: list[Any] = field(default_factory=list)
 
     def become(self, n: int) -> Principal:
-        """The desk's next calls come from member n: 0 the secretary, 1 the deputy."""
+        """Makes later calls come from member n: 0 is the secretary and 1 the deputy."""
         m = self.members[n]
         roles = frozenset((r, self.id) for r in m.roles)
         principal = Principal(
@@ -114,34 +114,34 @@ def draft_body(**more: Any) -> dict[str, Any]:
 
 @pytest.fixture
 async def cell(desk: Desk, cell_id: str, member: Callable[..., dict[str, Any]]) -> Cell:
-    made = Cell(desk, cell_id)
+    new_cell = Cell(desk, cell_id)
     for n in range(7):
         away = "work_far_from_home" if n >= 3 else "none"
         kind = "probationary" if n == 6 else "official"
         body = member(n, circumstance=away, kind=kind)
-        made.members.append(
+        new_cell.members.append(
             await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
         )
     for n, role in enumerate(("secretary", "deputy")):
-        made.members[n] = await desk(
+        new_cell.members[n] = await desk(
             "PUT",
             "/api/members/{member_id}/roles",
             {"roles": [role]},
-            member_id=made.members[n].id,
+            member_id=new_cell.members[n].id,
         )
-    made.become(0)
-    return made
+    new_cell.become(0)
+    return new_cell
 
 
 @pytest.fixture(scope="session")
 def pdf(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., bytes]:
-    """Real PDFs of as many pages as asked."""
+    """A function that generates a real PDF with the given number of pages."""
     folder = tmp_path_factory.mktemp("pdf")
 
     def make(pages: int = 3, words: int = 300) -> bytes:
         page = f"= Dự thảo nghị quyết chi bộ\n#lorem({words})"
         (folder / "a.typ").write_text(f"#for n in range({pages}) [{page} #pagebreak(weak: true)]")
-        made: bytes = typst.compile(str(folder / "a.typ"))
-        return made
+        content: bytes = typst.compile(str(folder / "a.typ"))
+        return content
 
     return make

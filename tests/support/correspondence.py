@@ -19,7 +19,7 @@ CELL = "/api/officer/cells/installation1/cell1"
 
 @pytest.fixture
 async def reported(pair: Pair) -> Meeting:
-    """Four of six came, one of them spoke."""
+    """A session delivered to the committee, which four of six attended and one spoke at."""
     m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.give("p03", "note", text=OPINION, person="p02", item="i2")
     m.give("p03", "petition", text="Xin hỗ trợ xi măng")
@@ -31,18 +31,23 @@ async def reported(pair: Pair) -> Meeting:
 
 
 async def of_cell(side: Installation, office: str, person: str = "") -> httpx.AsyncClient:
-    """A member signed in; `person` if summoned to the session."""
+    """Returns a client signed in as a cell member, summoned to the session as `person` if set."""
     client, now = await side.officer(office), datetime.now(UTC)
 
     def write(conn: Connection) -> None:
-        held = conn.execute(role.select().filter_by(role=office, cell_id=None)).one()
-        conn.execute(role.update().filter_by(id=held.id).values(cell_id="cell1"))
-        named = f"member{int(person[1:])}" if person else held.id
-        who = {"id": named, "account_id": held.account_id, "phone": held.id, "kind": "official"}
-        conn.execute(member.insert().values(**who, cell_id="cell1", created_at=now))
+        grant = conn.execute(role.select().filter_by(role=office, cell_id=None)).one()
+        conn.execute(role.update().filter_by(id=grant.id).values(cell_id="cell1"))
+        member_id = f"member{int(person[1:])}" if person else grant.id
+        values = {
+            "id": member_id,
+            "account_id": grant.account_id,
+            "phone": grant.id,
+            "kind": "official",
+        }
+        conn.execute(member.insert().values(**values, cell_id="cell1", created_at=now))
         if person:
-            called = {"session_id": SESSION, "member_id": named, "person": person}
-            conn.execute(summons.insert().values(**called, sent_at=now))
+            summoned = {"session_id": SESSION, "member_id": member_id, "person": person}
+            conn.execute(summons.insert().values(**summoned, sent_at=now))
 
     await side.services.database.write(write)
     return client

@@ -1,4 +1,4 @@
-"""SQLite databases with today's schema, copied from one that is made once: migrating takes long."""
+"""SQLite databases with the current schema, copied from a template as migrating is slow."""
 
 import atexit
 import shutil
@@ -28,7 +28,7 @@ COMPILED = CompiledStatements(3000)
 
 
 def engine_with_shared_cache(url: str) -> Engine:
-    """The product's SQLite engine. Each test has new ones, which would compile all SQL again."""
+    """Returns the product's SQLite engine with a compiled-SQL cache shared between tests."""
     engine = sqlite_engine(url)
     engine.update_execution_options(compiled_cache=COMPILED)
     return engine
@@ -47,7 +47,7 @@ def empty_database() -> Path:
 
 
 def with_schema(url: str) -> str:
-    """The address, where there is a database with today's schema from now on."""
+    """Gives the database at `url` the current schema and returns the URL."""
     file = make_url(url).database or ""
     if url.startswith("sqlite:") and not Path(file).exists():
         Path(file).parent.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -18,7 +18,7 @@ NOW = datetime(2026, 11, 2, 1, 30, tzinfo=UTC)
 
 @dataclass
 class Desk:
-    """Calls a handler by method and path pattern, as somebody, at a time."""
+    """Calls route handlers directly, with a chosen principal and time."""
 
     services: Services
     now: datetime = NOW
@@ -39,7 +39,7 @@ class Desk:
         return answer
 
     async def administer(self) -> None:
-        """From now on as an administrator, whom the database knows."""
+        """Creates an administrator's account and makes later calls come from it."""
         role = {"id": "role", "account_id": "boss", "role": "administrator", "cell_id": None}
 
         def enter(conn: Connection) -> None:

@@ -1,4 +1,4 @@
-"""File systems with room for little."""
+"""Small file systems for tests of a full disk."""
 
 import subprocess
 from collections.abc import Iterator

@@ -20,7 +20,7 @@ from tests.fuzz import packets
 
 @cache
 def _recording() -> tuple[TemporaryDirectory[str], Path, bytes]:
-    """A temporary folder, a recording inside it, and that recording's manifest."""
+    """Creates a recording; returns its temporary folder, its directory and its manifest."""
     root = TemporaryDirectory()
     disk = SessionDisk(Path(root.name), "session", "room")
     disk.open()

@@ -73,7 +73,10 @@ def _play(path: str, redundant: bool, steps: list[tuple[int, bytes]]) -> Engine:
 
 
 def _parse_exact_buffers(engine: Engine, inputs: list[bytes]) -> None:
-    """The engine copies a packet into a larger buffer, where a read past its end goes unnoticed."""
+    """Runs the native parsers on exact-size buffers, so that overreads are detected.
+
+    The engine copies each packet into a larger buffer, which would hide them.
+    """
     assert engine.native is not None
     feedback = NativeFeedback(engine.native.media, engine.logs[3], engine.native)
     feedback.gather(1.0, None)
