@@ -31,7 +31,7 @@ def circulated(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
 
 
 def at_draft(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
-    """Everybody here, item 2 current, version 1 of its draft."""
+    """Returns a session with everybody present, at item 2 and version 1 of its draft."""
     return circulated(text, **settings).gather().open().roll_call().to_items().to_vote()
 
 
@@ -40,22 +40,22 @@ def current(m: Meeting) -> ResolutionText:
 
 
 def words(m: Meeting, part: str) -> str | None:
-    found = current(m).part(part)
-    return found and found.text
+    point = current(m).part(part)
+    return point and point.text
 
 
 def holds(m: Meeting) -> None:
-    """Verifier, replay and naive count all find the log as it was written."""
+    """Asserts that the verifier, a replay and the independent count all accept the log."""
     Hall.holds(m)
 
 
 def seen(m: Meeting) -> dict[str, Any]:
-    """What a command says of the version on the sender's screen."""
+    """Returns the command fields that name the draft's item and current version."""
     return {"item": "i2", "version": m.state.drafts["i2"].current.number}
 
 
 def edited(m: Meeting, part: str, words: str) -> dict[str, Any]:
-    """The body of `edit-draft` that gives one point these words."""
+    """Returns the arguments of an `edit-draft` command that sets one point's text."""
     return {**seen(m), "text": asdict(with_part(current(m), Part(part, "point", words)))}
 
 
@@ -69,7 +69,7 @@ def amend(m: Meeting, person: str = "p04", part: str = "levy", text: str = LABOU
 
 
 def decide(m: Meeting, passes: bool) -> Meeting:
-    """The open vote gets three of five ballots or none, and is announced."""
+    """Casts three ballots for or against the open motion, closes the vote and announces it."""
     assert m.state.pending
     motion = m.state.pending.id
     for person in ("p01", "p02", "p03"):
@@ -82,7 +82,7 @@ def adopt(m: Meeting) -> Meeting:
 
 
 def debated() -> Meeting:
-    """Every kind of entry about a draft, up to its adoption as version 6."""
+    """Returns a session whose log has every kind of draft event, up to adopting version 6."""
     m = circulated()
     m.append(circulate(m.state, "p01", "i1", replace(TEXT, title="Gửi nhầm")), "p01")
     m.append(circulate(m.state, "p01", "i1", None), "p01")

@@ -21,7 +21,7 @@ RECORDER_BEHIND = {
 
 
 async def join_headless(stack: Stack, name: str, leaving: AsyncExitStack) -> HeadlessMember:
-    """Somebody enters the demo's session without a screen, and stays until `leaving` closes."""
+    """Joins the demo's session as a headless member, who stays until `leaving` closes."""
     account = await stack.account(name)
     leaving.push_async_callback(account.close)
     member = HeadlessMember(account, (await account.get("/api/sessions"))["sessions"][0]["id"])
@@ -31,7 +31,7 @@ async def join_headless(stack: Stack, name: str, leaving: AsyncExitStack) -> Hea
 
 
 def step(member: HeadlessMember) -> dict[str, Any]:
-    """The act on the member's next-step bar, {} while there is none or it is locked."""
+    """Returns the member's next-step action, or {} if there is none or it is blocked."""
     following = member.view["next"]
     if following.get("blocked"):
         return {}
@@ -71,7 +71,7 @@ async def give(member: HeadlessMember, command: str, /, **body: Any) -> None:
 
 
 async def convene_online(secretary: Account, **session: Any) -> str:
-    """Cancels the demo's own session and convenes this one; its id."""
+    """Cancels the demo's session, convenes an online one and returns its id."""
     (own,) = (await secretary.get("/api/sessions"))["sessions"]
     await secretary.post(f"/api/sessions/{own['id']}/cancel", reason="Họp trực tuyến")
     draft = await secretary.post(
@@ -101,11 +101,11 @@ async def answer(member: HeadlessMember, choice: str = "approve") -> None:
 async def everyone(members: list[HeadlessMember], code: str, choice: str = "approve") -> None:
     """Waits until each member is asked for `code`, and lets each answer."""
 
-    async def one(member: HeadlessMember) -> None:
+    async def respond(member: HeadlessMember) -> None:
         await member.until(lambda _: step(member).get("code") == code, PATIENCE)
         await answer(member, choice)
 
-    await asyncio.gather(*(one(member) for member in members))
+    await asyncio.gather(*(respond(member) for member in members))
 
 
 async def run_session(
@@ -114,8 +114,11 @@ async def run_session(
     members: list[HeadlessMember],
     at: dict[str, Hook] | None = None,
 ) -> list[str]:
-    """From opening to close. `at[code]` runs just before the chair presses that step; the codes
-    pressed are returned. `members` includes the secretary, not the chair."""
+    """Runs a session from opening to close and returns the codes of the chair's steps.
+
+    The hook `at[code]` runs just before that step. `members` includes the secretary but not the
+    chair.
+    """
     hooks, pressed = at or {}, []
     while chair.view["stage"] != "closed":
         await chair.until(lambda _: bool(chair.view["next"].get("act")), PATIENCE)
@@ -142,11 +145,11 @@ async def run_session(
 
 def checked_in(member: HeadlessMember) -> bool:
     me = member.view["me"]
-    return any(each["id"] == me and each["checked_in"] for each in member.view["people"])
+    return any(person["id"] == me and person["checked_in"] for person in member.view["people"])
 
 
 async def refused(act: Awaitable[Any]) -> ServerRefused:
-    """The refusal that `act` must meet."""
+    """Awaits an action that must be refused and returns the refusal."""
     try:
         await act
     except ServerRefused as error:

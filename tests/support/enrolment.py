@@ -46,7 +46,7 @@ class Committee(Site):
 
     async def listed(self, n: int) -> dict[str, Any]:
         members = (await self.officer.ok("GET", f"{CELL}/enrolments"))["members"]
-        return next(one for one in members if one["member_id"] == f"m{n}")
+        return next(member for member in members if member["member_id"] == f"m{n}")
 
     async def on_device(self, n: int, act: str, body: Any = None) -> None:
         device = (await self.listed(n))["devices"][-1]
@@ -70,7 +70,7 @@ class Committee(Site):
 
 
 class MemberPhone:
-    """A browser with its one key."""
+    """A member's simulated phone: an HTTP client and a device key."""
 
     def __init__(self, site: Site, address: str = "10.0.0.1") -> None:
         self.browser, self.key = site.browser(address), PrivateKey.generate()

@@ -1,4 +1,4 @@
-"""A log as evidence: its lines, forgeries of it, and what the verifier finds in it."""
+"""Helpers to export a session log, forge it and list the verifier's findings."""
 
 import json
 from collections.abc import Callable
@@ -18,17 +18,17 @@ def lines(entries: list[Entry]) -> bytes:
 
 
 def forged(entries: list[Entry], change: Callable[[Entry, dict[str, Any]], bool]) -> list[Entry]:
-    """The log with changed payloads and the whole chain computed anew, as an operator could."""
-    made: list[Entry] = []
+    """Returns the log edited by `change` and rehashed, as a dishonest operator could do."""
+    rewritten: list[Entry] = []
     for old in entries:
         payload = json.loads(old.body)
         if not change(old, payload["data"]):
             continue
-        made.append(
+        rewritten.append(
             make_entry(
                 "s1",
-                len(made) + 1,
-                made[-1].hash if made else "0" * 64,
+                len(rewritten) + 1,
+                rewritten[-1].hash if rewritten else "0" * 64,
                 old.time,
                 old.actor,
                 e.from_data(old.type, payload["data"]),
@@ -36,7 +36,7 @@ def forged(entries: list[Entry], change: Callable[[Entry, dict[str, Any]], bool]
                 bytes.fromhex(old.salt),
             )
         )
-    return made
+    return rewritten
 
 
 def faults(entries: list[Entry]) -> list[str]:
@@ -44,4 +44,4 @@ def faults(entries: list[Entry]) -> list[str]:
     log = read_log(lines(entries).split(b"\n")[:-1], findings)
     assert findings.first_break is None, "the chain itself must hold"
     read_session(log, findings)
-    return [one.sentence for one in findings.found if one.level == "broken"]
+    return [finding.sentence for finding in findings.found if finding.level == "broken"]

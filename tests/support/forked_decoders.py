@@ -33,12 +33,12 @@ _idle: dict[str, list[socket.socket]] = defaultdict(list)
 
 
 def start(job: runner.Job, env: dict[str, str]):
-    """Stands for `runner._start`."""
+    """Replaces `runner._start`: forks Python decoders and starts other programs normally."""
     return (_Forked if job.command[0].startswith("server.") else start_anew)(job, env)
 
 
 class _Forked:
-    """As much of `subprocess.Popen` as the runner uses."""
+    """A forked decoder process, with the subset of `subprocess.Popen` that the runner uses."""
 
     def __init__(self, job: runner.Job, env: dict[str, str]) -> None:
         self._module, self.returncode = job.command[0], None
@@ -47,10 +47,10 @@ class _Forked:
         except IndexError:
             self._parent = _start_parent(self._module, env)
         stdin, stdout, stderr = os.pipe(), os.pipe(), os.pipe()
-        theirs = [stdin[0], stdout[1], stderr[1]]
+        child_ends = [stdin[0], stdout[1], stderr[1]]
         message = json.dumps([os.path.abspath(job.folder or "/"), env]).encode()
-        socket.send_fds(self._parent, [message], theirs)
-        for pipe in theirs:
+        socket.send_fds(self._parent, [message], child_ends)
+        for pipe in child_ends:
             os.close(pipe)
         self.stdin = os.fdopen(stdin[1], "wb")
         self.stdout, self.stderr = os.fdopen(stdout[0], "rb"), os.fdopen(stderr[0], "rb")
@@ -78,13 +78,13 @@ class _Forked:
 
 
 def _start_parent(module: str, env: dict[str, str]) -> socket.socket:
-    ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
-    with theirs:
+    own_end, parent_end = socket.socketpair(type=socket.SOCK_SEQPACKET)
+    with parent_end:
         command = [sys.executable, "-m", __name__, module]
-        pipes = {"stdin": theirs, "stdout": theirs}
+        pipes = {"stdin": parent_end, "stdout": parent_end}
         atexit.register(subprocess.Popen(command, cwd=ROOT, env=env, **pipes).wait)
-    atexit.register(ours.close)
-    return ours
+    atexit.register(own_end.close)
+    return own_end
 
 
 def _serve(module: str) -> None:

@@ -1,4 +1,4 @@
-"""A meeting with a room, a counting board and paper.
+"""An in-memory meeting that votes by paper ballot, with a counting board.
 
 m = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
 m.on_paper([9], [8], [6], [4])
@@ -31,14 +31,14 @@ def people(first: int, last: int) -> list[str]:
 
 
 def photo(number: int = 0, form: str = "JPEG") -> str:
-    """Another picture for each number."""
+    """Returns a base64-encoded image that differs for each `number`."""
     file = io.BytesIO()
     Image.new("L", (200 + number, 200), "white").save(file, form)
     return base64.b64encode(file.getvalue()).decode()
 
 
 def confirmation(m: Meeting, person: str, **change: Any) -> dict[str, Any]:
-    """As that member's device would sign it now."""
+    """Returns the member's signed confirmation of the pending paper count."""
     motion = m.state.pending
     assert motion
     assert motion.slip
@@ -62,19 +62,22 @@ def confirmation(m: Meeting, person: str, **change: Any) -> dict[str, Any]:
 
 
 def recounted(m: Meeting) -> list[bool]:
-    return [one.agrees for one in recount(read_log(lines(m.entries).splitlines(), Findings()))]
+    return [
+        comparison.agrees
+        for comparison in recount(read_log(lines(m.entries).splitlines(), Findings()))
+    ]
 
 
 class Hall(Meeting):
     @property
     def motion(self) -> Motion:
-        """The one that is being voted on, or comes next."""
-        found = self.state.pending or next_to_put(self.state)
-        assert found
-        return found
+        """The motion that is being voted on, or else the next one."""
+        motion = self.state.pending or next_to_put(self.state)
+        assert motion
+        return motion
 
     def press(self) -> Self:
-        """The chair's one button."""
+        """Performs the next step that is offered to the chair."""
         step = next_step(CommandContext(self.state, None, "p01", self.now, self.facts())).act
         assert step
         self.give("p01", step.command, **step.body)
@@ -92,7 +95,7 @@ class Hall(Meeting):
         return self.refused("p01", "open-vote", motion=self.motion.id, **body)
 
     def openly(self, approve: int | None = None) -> Motion:
-        """The next motion, approved by so many, or by all."""
+        """Holds an open vote on the next motion, which `approve` voters (or all) approve."""
         motion = self.press().motion
         for person in voters_now(self.state, motion)[:approve]:
             self.cast(person, "approve", motion.id)
@@ -106,8 +109,13 @@ class Hall(Meeting):
         return self.press().press()
 
     def sheet(self, *marks: list[int], invalid: int = 0, **change: Any) -> dict[str, Any]:
-        given = len(self.motion.counting.voters)
-        papers = {"issued": given, "returned": given, "valid": given - invalid, "invalid": invalid}
+        issued = len(self.motion.counting.voters)
+        papers = {
+            "issued": issued,
+            "returned": issued,
+            "valid": issued - invalid,
+            "invalid": invalid,
+        }
         return {"motion": self.motion.id, "sheet": {**papers, "marks": marks, **change}}
 
     def entered(self, *marks: list[int], **change: Any) -> Self:
@@ -122,7 +130,7 @@ class Hall(Meeting):
         return self
 
     def on_paper(self, *marks: list[int], **change: Any) -> Any:
-        """The result of the next motion, from giving out the papers to its announcement."""
+        """Runs the next motion's paper vote through to its announcement; returns the result."""
         motion = self.collected().motion
         return self.entered(*marks, **change).confirm().press().state.motions[motion.id].result
 
@@ -133,7 +141,7 @@ class Hall(Meeting):
         return self
 
     def holds(self) -> None:
-        """Verifier, law and naive counting all find the log as it was written."""
+        """Asserts that the verifier, a replay and the independent count all accept the log."""
         assert faults(self.entries) == []
         assert list(find_breaches("s1", [line.logged() for line in self.entries])) == []
         assert all(recounted(self))
@@ -150,7 +158,7 @@ def hall(
     of: type[Hall] = Hall,
     **settings: Any,
 ) -> Hall:
-    """At the only item; everybody is in the room with a device, but those named."""
+    """Returns a session at its only item, with all in the room unless listed as away."""
     item = e.AgendaLine(
         id="i1",
         number=1,

@@ -30,7 +30,7 @@ async def reported(
     *more: tuple[str, int, str, str, float],
     seal: Callable[[bytes], bytes] | None = None,
 ) -> None:
-    """The committee has the report, and the recorder has told the cell that it finished."""
+    """Sets up a session whose report is delivered and whose recording is finished."""
     cell_side, committee = pair
     m = await delivered(pair, recorded(cell_side, *more, seal=seal))
     await cell_side.hold(m)
@@ -47,7 +47,7 @@ async def reported(
 
 
 class Line(httpx.AsyncBaseTransport):
-    """To the committee, over a line that breaks at one request: before, within or after it."""
+    """An HTTP transport that fails before, during or after request number `breaks_at`."""
 
     def __init__(self, breaks_at: int = -1, how: str = "") -> None:
         self.real, self.breaks_at, self.how = httpx.AsyncHTTPTransport(), breaks_at, how
@@ -77,7 +77,7 @@ class Torn(httpx.AsyncByteStream):
 
 
 def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> Outbox:
-    """As it begins anew, so many hours from now."""
+    """Returns a new outbox for sending recordings, with its clock `later` hours ahead."""
     services = cell_side.services
     client = PeerClient(services.keys, services.clock)
     client.http = httpx.AsyncClient(transport=line or Line(), timeout=TIMEOUT)
@@ -103,7 +103,7 @@ async def handed_over(pair: Pair, line: Line | None = None) -> None:
 
 
 def stored(committee: Installation) -> Counter[bytes]:
-    """What lies in the committee's store of this recording, half files too."""
+    """Counts the contents of the committee's recording files, including partial ones."""
     folder = committee.config.data_dir / "blobs/recording"
     return Counter(path.read_bytes() for path in folder.rglob("*") if path.is_file())
 

@@ -1,4 +1,4 @@
-"""A session with headless people who keep what the server promised them, to hold it to that."""
+"""A session of headless members who keep their acknowledgements for later checking."""
 
 import asyncio
 import contextlib
@@ -30,7 +30,7 @@ CHOICES = ("approve", "approve", "approve", "disapprove", "abstain")
 
 
 class Keeper(HeadlessMember):
-    """Keeps every acknowledgement, and when the live socket began anew."""
+    """A headless member that records acknowledgements, latencies and snapshot times."""
 
     def __init__(self, account: Account, session_id: str) -> None:
         super().__init__(account, session_id)
@@ -55,7 +55,7 @@ class Keeper(HeadlessMember):
 
 
 class Watcher(QuietHandler):
-    """A subscriber that only notes when each sender's packets came. A client's handler."""
+    """A media client handler that tracks when each sender's packets last arrived."""
 
     def __init__(self) -> None:
         self.last: dict[tuple[str, str], float] = {}  # (identity, kind): monotonic seconds
@@ -65,7 +65,7 @@ class Watcher(QuietHandler):
         self.silence = dict.fromkeys(self.last, 0.0)
 
     def longest(self) -> float:
-        """Seconds that some stream was silent, counting one that still is."""
+        """Returns the longest stall of any stream in seconds, including one in progress."""
         now = time.monotonic()
         return max(max(self.silence[key], now - self.last[key]) for key in self.silence)
 
@@ -103,8 +103,10 @@ class Meeting:
 
     @asynccontextmanager
     async def busy(self) -> AsyncIterator[None]:
-        """Until the block ends, everybody acts: changes a ballot while a vote is open, else
-        writes to the others. What is under way at the end is waited for."""
+        """Keeps all members voting, or else chatting, while the context is active.
+
+        On exit it waits for the commands in flight.
+        """
         ended = asyncio.Event()
         async with asyncio.TaskGroup() as group:
             for member in self.everybody:
@@ -133,7 +135,7 @@ class Meeting:
 
 @asynccontextmanager
 async def gathered(stack: Stack, folder: Path, chance: Random) -> AsyncIterator[Meeting]:
-    """Everybody is signed in, connected and, the first of the others, on camera with sound."""
+    """Yields a meeting with everybody connected and a few members sending video and audio."""
     async with AsyncExitStack() as leaving:
         people = [await _enter(stack, name, leaving) for name in (CHAIR, SECRETARY, *OTHERS)]
         chair, secretary, *others = people

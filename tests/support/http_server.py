@@ -12,7 +12,7 @@ class HttpServer(uvicorn.Server):
     """Stops as soon as its requests have ended; uvicorn sleeps up to 0.2 seconds before that."""
 
     async def start(self) -> int:
-        """Returns the port."""
+        """Starts the server and returns its port."""
         self._stopping = asyncio.Event()
         self._serving = asyncio.create_task(self.serve())
         await until(lambda: self.started or self._serving.done())

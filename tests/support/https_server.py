@@ -18,7 +18,7 @@ class _NotFound(BaseHTTPRequestHandler):
 
 @contextmanager
 def https_server(cert: Path, key: Path) -> Iterator[str]:
-    """Yields its URL."""
+    """Runs an HTTPS server with the certificate and yields its URL."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(cert, key)
     with HTTPServer(("127.0.0.1", 0), _NotFound) as server:

@@ -99,7 +99,7 @@ class Installation:
         await self._server.stop()
 
     async def officer(self, name: str = "officer") -> httpx.AsyncClient:
-        """A client signed in as somebody with that role, second factor just given."""
+        """Returns an HTTP client signed in with the role `name` and a fresh second factor."""
         assert self.services
         token, now = secrets.token_urlsafe(32), datetime.now(UTC)
         ids = {"account": new_id(), "sign_in": new_id()}
@@ -122,7 +122,7 @@ class Installation:
         )
 
     async def hold(self, meeting: Meeting) -> None:
-        """Puts the log of a meeting, as far as it has come, into the database."""
+        """Stores an in-memory meeting's new log entries in the installation's database."""
         assert self.services
         known = await self.services.database.read(event_store.head, meeting.session_id)
         lines = meeting.entries[known[0] if known else 0 :]
@@ -131,9 +131,13 @@ class Installation:
         def write(conn: Connection) -> None:
             if known is None:
                 when = from_text(state.convened.starts_at)
-                named = {"id": state.convened.cell_id, "name": state.convened.cell_name}
-                insert_if_absent(conn, cell, {**named, "created_at": when})
-                row = {"id": state.session, "cell_id": named["id"], "title": state.convened.title}
+                cell_row = {"id": state.convened.cell_id, "name": state.convened.cell_name}
+                insert_if_absent(conn, cell, {**cell_row, "created_at": when})
+                row = {
+                    "id": state.session,
+                    "cell_id": cell_row["id"],
+                    "title": state.convened.title,
+                }
                 more = {"starts_at": when, "mode": "hybrid", "stage": "convened"}
                 conn.execute(session.insert().values(**row, **more, created_at=when))
             stage = state.stage.value
@@ -142,7 +146,7 @@ class Installation:
         await self.services.database.write(write)
 
     async def events(self, kind: str) -> list[Any]:
-        """Events of that type in the session's log, as logged."""
+        """Returns the session's logged events of the given type."""
         assert self.services
         lines = await self.services.database.read(event_store.entries_after, SESSION, 0)
         return [line.logged() for line in lines if line.type == kind]
@@ -158,44 +162,44 @@ Pair = tuple[Installation, Installation]  # a cell and its committee
 
 
 def meeting_of(cell_side: Installation, **more: Any) -> Meeting:
-    """A meeting convened by that installation for an hour ago, with its seal."""
+    """Returns an in-memory meeting with the installation's seal, due to start an hour ago."""
     keys = Keyring.open(cell_side.config.keys_dir)
     return Meeting(convened(seal=keys.seal, starts_at=AN_HOUR_AGO, **more))
 
 
-async def introduce(one: Installation, other: Installation) -> None:
-    """The same end as `enrol`, written straight into both databases."""
-    for here, there in ((one, other), (other, one)):
-        assert here.services
-        key = Keyring.open(there.config.keys_dir)
+async def introduce(first: Installation, second: Installation) -> None:
+    """Pairs two installations by writing directly to both databases."""
+    for site, peer in ((first, second), (second, first)):
+        assert site.services
+        key = Keyring.open(peer.config.keys_dir)
         values = {
             "id": key.installation_id,
-            "name": there.config.name,
-            "kind": there.config.installation_kind,
-            "url": there.url,
+            "name": peer.config.name,
+            "kind": peer.config.installation_kind,
+            "url": peer.url,
             "spki": to_base64url(key.seal.public.spki),
             "key_id": key.seal.key_id,
             "enrolled_at": datetime.now(UTC),
             "confirmed_at": datetime.now(UTC),
         }
-        await here.services.database.write(store.put_peer, values)
+        await site.services.database.write(store.put_peer, values)
 
 
-async def enrol(one: Installation, other: Installation) -> None:
-    """Both administrators: code, address, fingerprints compared, confirmed."""
-    here, there = await one.officer("administrator"), await other.officer("administrator")
+async def enrol(first: Installation, second: Installation) -> None:
+    """Pairs two installations through the API, as their administrators would."""
+    here, there = await first.officer("administrator"), await second.officer("administrator")
     async with here, there:
         code = ok(await there.post("/api/admin/peers/code"))["code"]
-        peer = ok(await here.post("/api/admin/peers", json={"url": other.url, "code": code}))
-        theirs = ok(await there.get("/api/admin/peers"))
-        assert peer["fingerprint"] == theirs["ours"]
-        assert theirs["peers"][0]["fingerprint"] == ok(await here.get("/api/admin/peers"))["ours"]
+        peer = ok(await here.post("/api/admin/peers", json={"url": second.url, "code": code}))
+        listing = ok(await there.get("/api/admin/peers"))
+        assert peer["fingerprint"] == listing["ours"]
+        assert listing["peers"][0]["fingerprint"] == ok(await here.get("/api/admin/peers"))["ours"]
         ok(await confirm(here, peer))
-        ok(await confirm(there, theirs["peers"][0]))
+        ok(await confirm(there, listing["peers"][0]))
 
 
 async def pair_committees(lower: Installation, upper: Installation, body_id: str = "") -> str:
-    """`lower` reports to `upper` for that body, or for a new one. Returns the body's id."""
+    """Pairs `lower` under `upper` as the given Party body or a new one; returns its id."""
     here, there = await lower.officer("administrator"), await upper.officer("administrator")
     async with here, there:
         code = ok(await there.post("/api/admin/peers/code", params={"body": body_id}))["code"]
@@ -206,26 +210,26 @@ async def pair_committees(lower: Installation, upper: Installation, body_id: str
 
 
 def pair_for(conn: Connection, route: Route) -> None:
-    """Makes every peer one of the kind that may call this route."""
+    """Sets every peer's kind to one that may call the route."""
     kinds = {Who.LOWER_COMMITTEE: "lower_committee", Who.WITNESS: "committee"}
     conn.execute(peer_table.update().values(kind=kinds.get(route.who, "cell")))
 
 
 async def confirm(administrator: httpx.AsyncClient, peer: Any) -> httpx.Response:
-    """They have compared the fingerprint that they see."""
+    """Confirms a peer's fingerprint as an administrator."""
     path = f"/api/admin/peers/{peer['id']}/confirm"
     return await administrator.post(path, json={"fingerprint": peer["fingerprint"]})
 
 
 async def review(officer: httpx.AsyncClient, accept: bool, note: str = "") -> httpx.Response:
-    """An officer opens the dossier, and decides about the report that they see."""
+    """Accepts or returns the session's current report as an officer."""
     path = f"/api/officer/sessions/{SESSION}"
     body = {"sha256": ok(await officer.get(path))["sha256"], "accept": accept, "note": note}
     return await officer.post(f"{path}/review", json=body)
 
 
 async def as_it_ran(committee: Installation, m: Meeting) -> None:
-    """The committee's own account, as if its clock had run with the meeting's."""
+    """Backdates the committee's receipt times to the times of the meeting's log entries."""
 
     def write(conn: Connection) -> None:
         for line in m.entries:
@@ -249,7 +253,7 @@ def ok(answer: httpx.Response) -> Any:
 async def signed_post(
     sender: Installation, receiver: Installation, path: str, body: bytes, **change: str
 ) -> httpx.Response:
-    """A signed request as the sender's worker makes it, with headers changed as told."""
+    """Posts a request signed as the sender's worker would; `change` overrides headers."""
     keys = Keyring.open(sender.config.keys_dir)
     to = Keyring.open(receiver.config.keys_dir).installation_id
     headers = signed_headers(keys, to, "POST", path, body, datetime.now(UTC)) | change
@@ -259,16 +263,16 @@ async def signed_post(
 
 @asynccontextmanager
 async def outbox_of(services: CoreServices, *names: str) -> AsyncIterator[Outbox]:
-    """A new worker's outbox with the kinds that have these names; without names, with all."""
+    """Yields a new outbox for the named message kinds, or for all if none is named."""
     app = AppClient(services.config, services.keys)
     async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client:
-        every = {one.name: one for lane in lanes(services, client, app).values() for one in lane}
-        yield Outbox(services, client, lambda: 0.0, [every[name] for name in names or every])
+        kinds = {kind.name: kind for lane in lanes(services, client, app).values() for kind in lane}
+        yield Outbox(services, client, lambda: 0.0, [kinds[name] for name in names or kinds])
     await app.close()
 
 
 async def send_once(services: CoreServices, *names: str) -> None:
-    """One pass over these kinds.
+    """Runs one sending pass of the outbox for the named message kinds.
 
     Replicas are compared first, and again for what the pass has changed, such as receipts.
     """
@@ -291,7 +295,7 @@ async def report_delivered(cell_side: Installation) -> None:
 
 
 async def officers_board(services: Services) -> CellBoard:
-    """As a new officer of the installation's own body sees it."""
+    """Returns the overview of cells as a newly created officer of this installation sees it."""
     account_id, now = new_id(), datetime.now(UTC)
 
     def write(conn: Connection) -> None:

@@ -1,4 +1,4 @@
-"""Makes the confined runner meet another kernel than this machine's."""
+"""Makes the sandbox runner behave as it would on an older kernel."""
 
 from pathlib import Path
 
@@ -9,7 +9,7 @@ from tests.support.forked_decoders import start_anew
 
 
 def older_kernel(abi: int, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The kernel enforces only the rights that the process asks for, so it acts as an older one."""
+    """Simulates an older Landlock ABI; the kernel enforces only the rights that are requested."""
     change = f"import landlock.plumbing as p; p.landlock_abi_version = lambda: {abi}"
     _before_confinement(change, folder, monkeypatch)
 

@@ -40,7 +40,7 @@ GIVE_UP = 3.0  # seconds without a decodable picture until browsers ask for a ke
 
 
 class World:
-    """Events in order of their time; nothing here reads a clock."""
+    """A discrete-event scheduler that runs actions in virtual time."""
 
     now: float
 
@@ -69,7 +69,7 @@ class World:
 
 
 class Clock(Protocol):
-    """Virtual here, real in the relay."""
+    """A time source and scheduler: virtual in the simulator, real in the relay."""
 
     @property
     def now(self) -> float: ...
@@ -78,7 +78,10 @@ class Clock(Protocol):
 
 @dataclass
 class Link:
-    """One direction. `rate` in bit/s (None: wide), `depth` seconds of queue before it drops."""
+    """One direction of a simulated network link.
+
+    `rate` is in bit/s (None: unlimited). It drops packets beyond `depth` seconds of queue.
+    """
 
     world: Clock
     chance: random.Random
@@ -117,7 +120,7 @@ class Link:
         self.world.at(arrives, action)
 
     def _lost(self) -> bool:
-        """Gilbert's model: `loss` of all packets, `burst` of them in a row."""
+        """Decides whether to drop a packet, by Gilbert's model with `loss` and mean `burst`."""
         if self._losing:
             self._losing = self.chance.random() >= 1 / self.burst
         else:
@@ -127,7 +130,7 @@ class Link:
 
 
 class Camera:
-    """Three simulcast layers, or fewer; `silent` ones send nothing."""
+    """A simulated camera with three simulcast layers; those in `silent` send nothing."""
 
     def __init__(self, world: World, chance: random.Random, sid: str = "TR_v") -> None:
         self.world, self.chance = world, chance
@@ -195,7 +198,7 @@ class Camera:
 
 
 class Microphone:
-    """Its frames of `size` bytes are numbered from `first` on; `level` is in -dBov."""
+    """A simulated microphone that sends numbered frames of `size` bytes; `level` is in -dBov."""
 
     def __init__(self, world: World, sid: str = "TR_a", first: int = 0) -> None:
         self.world = world
@@ -219,14 +222,14 @@ class Microphone:
 
 
 def frame_numbers(payload: bytes) -> list[int]:
-    """Of a Microphone's frames in one Opus packet."""
+    """Returns the numbers of the Microphone frames in one Opus packet."""
     starts = range(payload[1] % 64 + 1, len(payload), payload[2]) if payload[0] & 3 else (1,)
     return [int.from_bytes(payload[at : at + 4], "big") for at in starts]
 
 
 @dataclass
 class _Frame:
-    """A picture being put together. `parts` are extended sequence numbers."""
+    """A video frame being reassembled; `parts` are extended sequence numbers."""
 
     level: int
     tl0: int
@@ -321,7 +324,7 @@ class Picture:
 
 
 class Viewer:
-    """A client: feedback every 100 ms, NACK with retries, reports every second."""
+    """A simulated subscriber that sends feedback, NACKs and receiver reports."""
 
     def __init__(self, world: World, answer: Callable[[bytes], None], feedback: bool) -> None:
         self.world = world
@@ -363,8 +366,8 @@ class Viewer:
             return
         if packet.payload_type == 111:
             self._hear(packet.payload)
-        elif packet.payload_type == 63 and (found := red.unpack(packet.payload)):
-            self._hear(found[1], *(block.data for block in found[0]))
+        elif packet.payload_type == 63 and (unpacked := red.unpack(packet.payload)):
+            self._hear(unpacked[1], *(block.data for block in unpacked[0]))
         else:
             self.pictures[packet.ssrc].add(seq, packet)
 
@@ -401,7 +404,7 @@ class Viewer:
 
 
 class Call:
-    """Cameras and a microphone, our Downlink, two lines and a viewer."""
+    """A simulated call: cameras and a microphone sent through our Downlink to one viewer."""
 
     def __init__(
         self, seed: int = 1, cameras: int = 1, feedback: bool = True, rtx: bool = False
@@ -473,12 +476,12 @@ class Call:
         return self.viewer.pictures[self.ssrcs[camera]]
 
     def frames(self, first: float, last: float, camera: int = 0) -> float:
-        """Frames a second shown between two whole seconds of the call."""
+        """Returns the mean frame rate shown between two whole seconds of the call."""
         shown = self.picture(camera).shown
         return sum(shown[second] for second in range(int(first), int(last))) / (last - first)
 
     def freeze(self, first: float, last: float, camera: int = 0) -> int:
-        """Whole seconds without any frame."""
+        """Counts the whole seconds in the interval in which no frame was shown."""
         shown = self.picture(camera).shown
         return sum(not shown[second] for second in range(int(first), int(last)))
 
@@ -490,7 +493,7 @@ class Call:
         return sum(first <= at < last for at, _ in self.picture(camera).layers)
 
     def reached(self, layer: int, after: float, camera: int = 0) -> float:
-        """Seconds from `after` until the layer was seen; infinity if never."""
+        """Returns the seconds from `after` until the layer was shown, or infinity if never."""
         seen = -1
         for at, index in self.picture(camera).layers:
             if at <= after:
@@ -500,7 +503,7 @@ class Call:
         return 0.0 if seen >= layer else float("inf")
 
     def sound_lost(self, first: float, last: float) -> float:
-        """The part of the sound that never came, or too late for the jitter buffer."""
+        """Returns the fraction of audio frames that were lost or too late for the jitter buffer."""
         begin, end = self.start + first, self.start + last
         sent = {n: at for n, at in self.microphone.sent.items() if begin <= at < end}
         quickest = min(
@@ -515,6 +518,6 @@ class Call:
 
 
 def timeline(call: Call, seconds: Iterable[int]) -> str:
-    """Frames in each second, for a person who wants to know what happened."""
+    """Formats the number of frames shown in each second, for failure messages."""
     shown = call.picture().shown
     return " ".join(f"{second}:{shown[second]}" for second in seconds)

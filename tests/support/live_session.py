@@ -29,14 +29,14 @@ from voting.signing import PrivateKey, statement_hash, to_base64url
 SESSION = "session1"
 
 
-async def settle(config: Config, people: int = 6, **told: Any) -> dict[str, str]:
-    """Schema, people and a convened session; returns each person's sign-in token."""
+async def settle(config: Config, people: int = 6, **convening: Any) -> dict[str, str]:
+    """Creates the schema, members and a convened session; returns their sign-in tokens."""
     with_schema(config.database_url)
     services = build_services(config)
     tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, people + 1)}
     now = datetime.now(UTC)
     await services.database.write(enter, tokens, now)
-    first = convened(official=people - 1, probationary=1, seal=services.keys.seal, **told)
+    first = convened(official=people - 1, probationary=1, seal=services.keys.seal, **convening)
     today = now.date()
     first = replace(
         first,
@@ -59,8 +59,10 @@ def enter(
     first: int = 1,
     probationary: int = 1,
 ) -> None:
-    """A cell with these people signed in, as `convened` lists them, the last ones probationary, and
-    a draft of its session. Its people are numbered from `first` on."""
+    """Inserts a cell, its signed-in members and a draft session.
+
+    Members are numbered from `first`, as `convened` lists them; the last ones are probationary.
+    """
     conn.execute(
         cell.insert().values(id=f"cell{number}", name="Chi bộ", committee="Đảng ủy", created_at=now)
     )
@@ -102,7 +104,7 @@ def enter(
 
 @contextlib.asynccontextmanager
 async def application(config: Config, port: int = 0) -> AsyncIterator[str]:
-    """The application as `chibo app` serves it; gives its address host:port."""
+    """Serves the application as `chibo app` does and yields its host:port."""
     app = create_app(config)
     server = HttpServer(uvicorn_config(app, replace(config, port=port)))
     port = await server.start()
@@ -114,7 +116,7 @@ async def application(config: Config, port: int = 0) -> AsyncIterator[str]:
 
 @dataclass(kw_only=True)
 class Device:
-    """What a member has signed in with: its key, and what it has seen of the log."""
+    """A member's signed-in device, with its key and the last log head that it has seen."""
 
     id: str  # the member's, in the session
     token: str
@@ -168,7 +170,7 @@ class Device:
 
 @dataclass(kw_only=True)
 class Person(Device):
-    """A member who asks the application."""
+    """A member's device with an HTTP client for the session API."""
 
     n: int
     seal: str  # SPKI of the installation's key
@@ -179,7 +181,7 @@ class Person(Device):
         return await self.http.post(url, json=body, headers=self.headers)
 
     async def give(self, command: str, **body: Any) -> dict[str, Any]:
-        """A command that must be acknowledged."""
+        """Sends a command, asserts that it succeeds and returns the acknowledgement."""
         body.setdefault("command_id", secrets.token_hex(8))
         response = await self.post(f"commands/{command}", body)
         assert response.status_code == 200, response.text
@@ -216,14 +218,14 @@ class Person(Device):
         assert response.status_code == 200, response.text
 
     async def attend(self) -> None:
-        """Checks in, on a device that is certified and has seen the log."""
+        """Certifies the device, fetches the view and checks in."""
         await self.certify()
         await self.view()
         await self.give("check-in", **self.check_in())
 
 
 async def heard(socket: ClientConnection, kind: str, patience: float = 40) -> dict[str, Any]:
-    """The next message of that kind."""
+    """Waits for the next WebSocket message of the given kind and returns it."""
     async with asyncio.timeout(patience):
         while True:
             message: dict[str, Any] = json.loads(await socket.recv())
@@ -259,7 +261,7 @@ def _persons(
 
 @contextlib.asynccontextmanager
 async def inhabited(config: Config) -> AsyncIterator[tuple[dict[str, Person], Services]]:
-    """The application on a new installation, and a device for each of its people."""
+    """Runs the application on a new installation; yields its members and services."""
     tokens = await settle(config)
     services = build_services(config)
     async with application(config) as address, persons(services, tokens, address) as people:
@@ -269,13 +271,13 @@ async def inhabited(config: Config) -> AsyncIterator[tuple[dict[str, Person], Se
 
 @contextlib.contextmanager
 def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
-    """Statements of a recorder that has everything on disk, each second."""
+    """Simulates a healthy recorder by reporting a checkpoint every second."""
 
-    async def speak() -> None:
+    async def report_checkpoints() -> None:
         seq = 0
         while True:
             seq += 1
-            said = Checkpoint(
+            checkpoint = Checkpoint(
                 session_id=SESSION,
                 seq=seq,
                 head="0" * 64,
@@ -289,10 +291,10 @@ def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
                 checkpoint_nonce="",
                 time_ms=0,
             )
-            await services.session.record_checkpoint(SESSION, said, "key", datetime.now(UTC))
+            await services.session.record_checkpoint(SESSION, checkpoint, "key", datetime.now(UTC))
             await asyncio.sleep(1)
 
-    task = asyncio.create_task(speak())
+    task = asyncio.create_task(report_checkpoints())
     try:
         yield task
     finally:

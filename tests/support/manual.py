@@ -1,4 +1,4 @@
-"""The operating manual, for the tests that hold it to the program."""
+"""Reads the operating manual for tests that compare it with the program."""
 
 import re
 from pathlib import Path
@@ -15,7 +15,7 @@ def page(language: str, name: str) -> str:
 
 
 def install_commands() -> list[str]:
-    """The commands that install a server, without their `sudo`."""
+    """Returns the manual's commands for installing a server, without `sudo`."""
     section = page("en", "install.md").partition("\n## Install on a server\n")[2]
     return [line.removeprefix("sudo ") for line in CODE_BLOCK.findall(section)[0].splitlines()]
 

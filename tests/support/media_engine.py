@@ -15,8 +15,10 @@ COMMAND = (
 
 
 def settings(port: int, **more: str) -> dict[str, str]:
-    """Environment of an engine that signals on `port`; media ports of its own choice, and one
-    worker unless the environment says otherwise."""
+    """Returns the environment for an engine that signals on `port` and picks its media ports.
+
+    It has one worker unless CHIBO_MEDIA_WORKERS is set.
+    """
     return {
         "LIVEKIT_API_KEY": KEY,
         "LIVEKIT_API_SECRET": SECRET,
@@ -29,7 +31,7 @@ def settings(port: int, **more: str) -> dict[str, str]:
 
 
 def token(identity: str, room: str, name: str = "", **grants: object) -> str:
-    """Joins `room`; `grants` are fields of VideoGrants. For LiveKit as for our engine."""
+    """Returns a token for joining `room`; `grants` are fields of LiveKit's VideoGrants."""
     video = api.VideoGrants(room_join=True, room=room)
     for key, value in grants.items():
         setattr(video, key, value)

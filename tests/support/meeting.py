@@ -67,7 +67,7 @@ def convened(
     names: Mapping[int, str] | None = None,
     **more: Any,
 ) -> e.Convened:
-    """A convening of fictional members p01 (secretary of the cell), p02 (deputy), p03, ..."""
+    """Returns a Convened event for fictional members p01 (secretary), p02 (deputy), p03, ..."""
     count = official + probationary + exempt
     people = [
         e.RosterLine(
@@ -85,7 +85,7 @@ def convened(
     in_force = rules_at(starts_at.date()).adjusted(rules or {}, "cấp ủy")
     lapses = starts_at + timedelta(days=28)
     key = seal or PrivateKey.generate()
-    made: dict[str, Any] = {"mode": mode, **more}
+    fields: dict[str, Any] = {"mode": mode, **more}
     return e.Convened(
         installation="installation1",
         seal_key=key.key_id,
@@ -96,7 +96,7 @@ def convened(
         title="Sinh hoạt thường kỳ tháng 12",
         starts_at=to_text(starts_at),
         place="Trực tuyến",
-        **made,
+        **fields,
         chair="p01",
         deputy="p02",
         roster=tuple(people),
@@ -159,7 +159,7 @@ class Meeting:
         return line
 
     def append(self, events: Iterable[e.Event], actor: str, command: str | None = None) -> None:
-        """With what the application adds by itself, as the log's writer does."""
+        """Appends events and their automatic follow-up events, as the real log writer does."""
         seq = self.state.seq
         self._append(events, actor, command)
         if self.state.seq > seq:
@@ -173,24 +173,26 @@ class Meeting:
     # ---- commanding
 
     def give(self, actor: str, command: str, **body: Any) -> "Meeting":
-        """One command a second later. Raises Unlawful."""
+        """Advances the clock one second and executes a command; may raise Unlawful."""
         self.wait(1)
         self._commands += 1
-        given = LAWS[command].carries.model_validate(
+        arguments = LAWS[command].carries.model_validate(
             {"command_id": f"command-{self._commands}", **body}
         )
         events = decide_once(
             command,
-            CommandContext(self.state, given, actor, self.now, self.facts(LAWS[command].asks)),
+            CommandContext(self.state, arguments, actor, self.now, self.facts(LAWS[command].asks)),
         )
-        self.append(events, actor, given.command_id)
+        self.append(events, actor, arguments.command_id)
         return self
 
     def give_to_a_dying_instance(
         self, written: bool, actor: str, command: str, **body: Any
     ) -> None:
-        """It dies before or after its commit, without an answer. The next one has only the stored
-        lines; everybody connects anew, and the device sends its command again. Raises Unlawful."""
+        """Executes a command, simulates a server crash before the reply, and resends the command.
+
+        `written` says whether the first attempt was committed. May raise Unlawful.
+        """
         seq, here = self.state.seq, self.connected()
         body = {"command_id": f"unanswered-{self._commands}", **body}
         self.give(actor, command, **body)
@@ -207,7 +209,7 @@ class Meeting:
         assert not stored or self.state.seq == seq
 
     def refused(self, actor: str, command: str, **body: Any) -> Unlawful:
-        """The refusal of a command that must be refused, and change nothing."""
+        """Asserts that a command is refused without changing the log, and returns the refusal."""
         seq = self.state.seq
         with pytest.raises(Unlawful) as caught:
             self.give(actor, command, **body)
@@ -216,7 +218,7 @@ class Meeting:
         return caught.value
 
     def facts(self, asks: frozenset[Lookup] = frozenset(Lookup)) -> ExternalFacts:
-        """What a law does not ask is not looked up for it, as in the application."""
+        """Returns a command's external facts, with only the lookups in `asks`, as the app does."""
         factor = self.factor_at or self.now
         recorder = self.recording if Lookup.RECORDING in asks else None
         changed = self.changed if Lookup.ROSTER in asks else ()
@@ -238,7 +240,7 @@ class Meeting:
         return self
 
     def hear_recorder(self, state: str = "recording", *tracks: TrackFact) -> "Meeting":
-        """The recorder's statement of this moment."""
+        """Simulates a status report from the recorder at the current time."""
         shown = tracks or (TrackFact(self.state_chair(), "microphone", False, True),)
         self.recording = RecorderFacts(self.now, state, shown, 10**10)
         return self
@@ -256,7 +258,7 @@ class Meeting:
         return self._statement("")
 
     def recorder_on_off(self, state: str, problem: str) -> "Meeting":
-        """The recorder says that it is not recording, and why."""
+        """Simulates the recorder reporting a state other than recording, with its cause."""
         self.recorder_on = False
         self.wait(1).hear_recorder(state)
         return self._statement(problem)
@@ -273,12 +275,12 @@ class Meeting:
             segments=1,
             bytes=1,
         )
-        said = statement_events(self.state, self.recording, problem, point, [])
-        self.append(said, e.RECORDER)
+        new_events = statement_events(self.state, self.recording, problem, point, [])
+        self.append(new_events, e.RECORDER)
         return self
 
     def tick(self) -> "Meeting":
-        """What the application notices by itself."""
+        """Runs the application's periodic check for a silent recorder."""
         self.append(
             system.silence(self.state, self.recording and self.recording.at, self.now), e.SYSTEM
         )
@@ -287,7 +289,7 @@ class Meeting:
     # ---- people
 
     def alive(self, *people: str) -> "Meeting":
-        """Exactly these have a live socket."""
+        """Marks exactly these people as connected."""
         self.wait(1)
         self.append(system.presence_events(self.state, frozenset(people), self.now), e.SYSTEM)
         return self
@@ -317,7 +319,7 @@ class Meeting:
         return self.give(person, "check-in", **self.check_in_of(person, **change))
 
     def check_in_of(self, person: str, **change: Any) -> dict[str, Any]:
-        """A signed check-in as the member's device would make it now."""
+        """Returns a signed check-in as the member's device would make it now."""
         if person not in self.keys:
             self.certify(person)
         counter = self.counters[person] = self.counters.get(person, 0) + 1
@@ -336,16 +338,16 @@ class Meeting:
         return {"statement": statement, "signature": key.sign(statement)}
 
     def ballot(self, person: str, choice: str, on: str = "m1", **change: Any) -> dict[str, Any]:
-        """A signed ballot as the member's device would make it now."""
+        """Returns a signed ballot as the member's device would make it now."""
         last = self.state.ledger.last_of(person)
-        put = self.state.motions[on]
+        motion = self.state.motions[on]
         statement = {
             "purpose": "ballot",
             "installation": "installation1",
             "session": self.session_id,
             "motion": on,
-            "motion_hash": put.hash,
-            "rule_version": put.rule.rule_version,
+            "motion_hash": motion.hash,
+            "rule_version": motion.rule.rule_version,
             "choice": choice,
             "member": person,
             "device": self.keys[person].key_id,
@@ -363,7 +365,7 @@ class Meeting:
     # ---- the usual way
 
     def gather(self, *people: str) -> "Meeting":
-        """Everybody, or only these, and the chair in the waiting room."""
+        """Connects the chair and the given people, or everybody if none is given."""
         return self.alive(*(people or self.state.members), "p01")
 
     def open(self) -> "Meeting":
@@ -371,7 +373,7 @@ class Meeting:
         return self.give("p01", "name-secretary", person="p03")
 
     def roll_call(self, *people: str) -> "Meeting":
-        """All who are connected check in, or only these; the rest are marked absent."""
+        """Holds the roll call: the given people, or all who are connected, check in."""
         self.give("p01", "start-roll-call")
         for person in people or self.connected():
             self.check_in(person)
@@ -384,7 +386,7 @@ class Meeting:
         return self.give("p01", "start-item", item=item)
 
     def to_vote(self) -> "Meeting":
-        """Item 2, with its motion m1 proposed."""
+        """Advances to item 2, where motion m1 is proposed."""
         self.item("i1").give("p01", "finish-item", item="i1")
         return self.item("i2")
 
@@ -392,7 +394,7 @@ class Meeting:
         return self.give("p01", "open-vote", motion=motion)
 
     def voted(self, **choices: str) -> "Meeting":
-        """m1 opened, cast as told (p01="approve"), closed and announced."""
+        """Holds and announces the vote on m1 with the given choices, such as p01="approve"."""
         self.open_vote()
         for person, choice in choices.items():
             self.cast(person, choice)
@@ -400,21 +402,21 @@ class Meeting:
         return self.give("p01", "announce", motion="m1")
 
     def to_close(self) -> "Meeting":
-        """From item 2 decided to the close."""
+        """Advances from the decided item 2 to the close of the session."""
         return self.to_agreement().give("p01", "close")
 
     def to_agreement(self) -> "Meeting":
-        """From item 2 decided to the minutes that were read and agreed."""
+        """Advances from the decided item 2 until the minutes are agreed."""
         self.give("p01", "finish-item", item="i2", conclusion="Đã thông qua.")
         self.give("p01", "postpone-item", item="i3", reason="Thiếu hồ sơ")
         self.give("p01", "conclude", text="Tập trung thực hiện nghị quyết.")
         self.give("p01", "read-minutes")
         return self.give("p01", "agree-minutes", minutes_hash=self.state.minutes_hash)
 
-    def view(self, person: str, around: ViewContext | None = None) -> SessionView:
-        return view_of(self.parts(around), Viewer(person, "in1", self.now))
+    def view(self, person: str, context: ViewContext | None = None) -> SessionView:
+        return view_of(self.parts(context), Viewer(person, "in1", self.now))
 
-    def parts(self, around: ViewContext | None = None) -> SharedViewParts:
+    def parts(self, context: ViewContext | None = None) -> SharedViewParts:
         head = Head(
             seq=self.state.seq,
             hash=self.state.head,
@@ -422,8 +424,8 @@ class Meeting:
             key_id="key",
             signature=to_base64url(hashlib.sha512(self.state.head.encode()).digest()),
         )
-        around = replace(around or ViewContext(), recorder=self.recording)
-        return SharedViewParts(self.state, around, self.now, head)
+        context = replace(context or ViewContext(), recorder=self.recording)
+        return SharedViewParts(self.state, context, self.now, head)
 
 
 def meeting(**settings: Any) -> Meeting:
@@ -431,5 +433,5 @@ def meeting(**settings: Any) -> Meeting:
 
 
 def at_vote(**settings: Any) -> Meeting:
-    """Everybody here, item 2 current, its motion m1 proposed."""
+    """Returns a session with everybody present, at item 2 with motion m1 proposed."""
     return meeting(**settings).gather().open().roll_call().to_items().to_vote()

@@ -10,26 +10,26 @@ from tests.support.installations import Installation, introduce
 
 @pytest.fixture
 async def cell_side(tmp_path: Path) -> AsyncIterator[Installation]:
-    found = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
-    await found.start()
-    yield found
-    await found.stop()
+    site = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
+    await site.start()
+    yield site
+    await site.stop()
 
 
 @pytest.fixture
 async def committee(tmp_path: Path) -> AsyncIterator[Installation]:
-    found = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
-    await found.start()
-    yield found
-    await found.stop()
+    site = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
+    await site.start()
+    yield site
+    await site.stop()
 
 
 @pytest.fixture
 async def province(tmp_path: Path) -> AsyncIterator[Installation]:
-    found = Installation.prepare(tmp_path / "province", "committee", "Tỉnh ủy Thử")
-    await found.start()
-    yield found
-    await found.stop()
+    site = Installation.prepare(tmp_path / "province", "committee", "Tỉnh ủy Thử")
+    await site.start()
+    yield site
+    await site.stop()
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ def add_role(
 def add_sign_in(
     conn: Connection, account_id: str, token: str, now: datetime, lasts: timedelta, **columns: str
 ) -> None:
-    """A sign-in whose second factor was given at `now`."""
+    """Inserts a sign-in whose second factor was given at `now`."""
     row = {"account_id": account_id, "token_hash": token_hash(token), "expires_at": now + lasts}
     times = dict.fromkeys(("created_at", "last_seen_at", "factor_at", "stepped_up_at"), now)
     conn.execute(sign_in.insert().values(row | times | columns))
