@@ -1,4 +1,4 @@
-"""A phone that keeps passkeys: the authenticator of the specification, in software."""
+"""A software WebAuthn authenticator for passkey tests."""
 
 import hashlib
 import json
@@ -16,7 +16,10 @@ PRESENT, VERIFIED, WITH_KEY = 0x01, 0x04, 0x40
 
 
 class Phone:
-    """`unlocked` is whether its owner shows finger, face or code; a `counter` of None stays 0."""
+    """A simulated passkey authenticator.
+
+    `unlocked` says whether the user is verified. With `counts` false, the counter stands still.
+    """
 
     def __init__(self, origin: str = ORIGIN) -> None:
         self.origin, self.unlocked, self.counter = origin, True, 0
@@ -25,22 +28,24 @@ class Phone:
         self.key = ec.generate_private_key(ec.SECP256R1())
 
     def make(self, options: dict[str, Any]) -> dict[str, Any]:
-        """`navigator.credentials.create`."""
+        """Creates a passkey, like `navigator.credentials.create`."""
         point = self.key.public_key().public_numbers()
         cose = {1: 2, 3: -7, -1: 1, -2: point.x.to_bytes(32), -3: point.y.to_bytes(32)}
-        held = bytes(16) + struct.pack(">H", len(self.id)) + self.id + encode_cbor(cose)
-        data = self._data(options["rp"]["id"], WITH_KEY) + held
+        credential_data = bytes(16) + struct.pack(">H", len(self.id)) + self.id + encode_cbor(cose)
+        data = self._data(options["rp"]["id"], WITH_KEY) + credential_data
         attestation = encode_cbor({"fmt": "none", "attStmt": {}, "authData": data})
-        said = self._client("webauthn.create", options["challenge"])
-        return self._credential(clientDataJSON=said, attestationObject=attestation)
+        client_data = self._client("webauthn.create", options["challenge"])
+        return self._credential(clientDataJSON=client_data, attestationObject=attestation)
 
     def unlock(self, options: dict[str, Any]) -> dict[str, Any]:
-        """`navigator.credentials.get`."""
-        assert bytes_to_base64url(self.id) in [one["id"] for one in options["allowCredentials"]]
+        """Signs a challenge with the passkey, like `navigator.credentials.get`."""
+        assert bytes_to_base64url(self.id) in [key["id"] for key in options["allowCredentials"]]
         data = self._data(options["rpId"], 0)
-        said = self._client("webauthn.get", options["challenge"])
-        signed = self.key.sign(data + hashlib.sha256(said).digest(), ec.ECDSA(SHA256()))
-        return self._credential(clientDataJSON=said, authenticatorData=data, signature=signed)
+        client_data = self._client("webauthn.get", options["challenge"])
+        signed = self.key.sign(data + hashlib.sha256(client_data).digest(), ec.ECDSA(SHA256()))
+        return self._credential(
+            clientDataJSON=client_data, authenticatorData=data, signature=signed
+        )
 
     def _data(self, host: str, flags: int) -> bytes:
         self.counter += self.counts
@@ -48,17 +53,17 @@ class Phone:
         return hashlib.sha256(host.encode()).digest() + struct.pack(">BI", flags, self.counter)
 
     def _client(self, kind: str, challenge: str) -> bytes:
-        said = {"type": kind, "challenge": challenge, "origin": self.origin, "crossOrigin": False}
-        return json.dumps(said).encode()
+        fields = {"type": kind, "challenge": challenge, "origin": self.origin, "crossOrigin": False}
+        return json.dumps(fields).encode()
 
     def _credential(self, **response: bytes) -> dict[str, Any]:
         name = bytes_to_base64url(self.id)
-        given = {key: bytes_to_base64url(value) for key, value in response.items()}
-        return {"id": name, "rawId": name, "type": "public-key", "response": given}
+        encoded = {key: bytes_to_base64url(value) for key, value in response.items()}
+        return {"id": name, "rawId": name, "type": "public-key", "response": encoded}
 
 
 def options_of(question: dict[str, Any]) -> dict[str, Any]:
-    """Checks what the phone relies on."""
+    """Returns the WebAuthn options after asserting that the challenge is long enough."""
     options: dict[str, Any] = question["options"]
     assert len(base64url_to_bytes(options["challenge"])) >= 16
     return options

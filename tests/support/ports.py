@@ -9,7 +9,7 @@ PORTS = range(10_000, 32_000, APART)
 
 
 def free_port() -> int:
-    """A port of 127.0.0.1 that nobody has, nor the next three, by TCP or by UDP."""
+    """Returns a loopback port that is free for TCP and UDP, as are the next three."""
     while True:
         port = SystemRandom().choice(PORTS)
         if all(_free(port + n, kind) for n in range(APART) for kind in ("tcp", "udp")):

@@ -1,4 +1,4 @@
-"""A real SMTP server on loopback, with the moods that mail servers have."""
+"""A real SMTP server on loopback that can simulate refusals and dropped connections."""
 
 import ssl
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from tests.support.ports import free_port
 
 
 class PostOffice:
-    """Handler of aiosmtpd: keeps what it takes, refuses whom it is told to."""
+    """An aiosmtpd handler that stores accepted messages and refuses configured addresses."""
 
     def __init__(self) -> None:
         self.taken: list[EmailMessage] = []
@@ -46,10 +46,10 @@ class PostOffice:
             server.transport.abort()
         return "250 taken"
 
-    def __call__(self, _server: Any, _session: Any, _envelope: Any, _how: str, said: Any) -> Any:
-        assert isinstance(said, LoginPassword)
-        self.logins.append((said.login.decode(), said.password.decode()))
-        return AuthResult(success=said.password == self.password.encode(), handled=False)
+    def __call__(self, _server: Any, _session: Any, _envelope: Any, _how: str, login: Any) -> Any:
+        assert isinstance(login, LoginPassword)
+        self.logins.append((login.login.decode(), login.password.decode()))
+        return AuthResult(success=login.password == self.password.encode(), handled=False)
 
     @contextmanager
     def open(self, **more: Any) -> Iterator["PostOffice"]:
@@ -62,7 +62,7 @@ class PostOffice:
 
 
 def certificate(folder: Path) -> ssl.SSLContext:
-    """For localhost; the authority to believe is `authority.pem` in the folder."""
+    """Returns a TLS server context for localhost; its CA is `authority.pem` in the folder."""
     demo_lan._make_authority(folder)
     demo_lan._make_certificate(folder, "127.0.0.1")
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

@@ -14,16 +14,16 @@ from server.store.schema import upgrade
 
 
 def program(name: str) -> str:
-    """Debian keeps the newest server's programs outside the PATH."""
-    found = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"))
-    path = str(found[-1]) if found else shutil.which(name)
+    """Returns the path of a PostgreSQL program, which Debian keeps outside the PATH."""
+    candidates = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"))
+    path = str(candidates[-1]) if candidates else shutil.which(name)
     assert path, f"PostgreSQL is not installed: no {name}"
     return path
 
 
 @contextmanager
 def private_cluster(*names: str) -> Iterator[dict[str, str]]:
-    """The addresses of new databases by name; the cluster listens only in its own folder."""
+    """Starts a temporary cluster on a Unix socket and yields its database URLs by name."""
     folder = Path(tempfile.mkdtemp(prefix="pg", dir="/tmp"))
     other = pwd.getpwnam("postgres") if os.geteuid() == 0 else None  # it refuses to run as root
     if other:
@@ -93,13 +93,13 @@ class Cluster:
         self._run(program("pg_ctl"), "-D", self._data, "-w", *arguments)
 
     def create(self, name: str, template: str = "template1") -> str:
-        """A new, empty database: its address."""
+        """Creates a database from the template and returns its URL."""
         arguments = ("-h", str(self.folder), "-U", "chibo", "-T", template)
         subprocess.run([program("createdb"), *arguments, name], check=True)
         return f"postgresql://chibo@/{name}?host={self.folder}"
 
     def create_with_schema(self, name: str) -> str:
-        """The same with today's schema, which is laid out once."""
+        """Creates a database with the current schema, from a cached template; returns its URL."""
         if not self._template:
             database = Database(self.create("today"))
             upgrade(database)

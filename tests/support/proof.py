@@ -1,4 +1,4 @@
-"""After the close: was anything lost that the server had promised?"""
+"""Checks that a closed session's export contains everything that was acknowledged."""
 
 import asyncio
 import io
@@ -16,11 +16,11 @@ from tests.support.waiting import until
 
 
 class Lost(AssertionError):
-    """Something acknowledged is not in the evidence."""
+    """The export lacks an acknowledged command or fails verification."""
 
 
 async def exported(chair: Keeper, folder: Path) -> Path:
-    """The session's export with its recording."""
+    """Downloads the session's export into the folder and returns its path."""
     path = folder / "export.zip"
     answer = await chair.account.http.get(f"{chair.path}/export", timeout=180)
     answer.raise_for_status()
@@ -29,7 +29,7 @@ async def exported(chair: Keeper, folder: Path) -> Path:
 
 
 async def audited_at_committee(stack: Stack, folder: Path, session_id: str) -> tuple[Any, Path]:
-    """Once the committee has the whole recording: its verdict, and its export."""
+    """Waits until the committee has the whole recording; returns its verdict and export."""
     officer, path = await stack.account(OFFICER), f"/api/officer/sessions/{session_id}"
 
     async def copied() -> bool:
@@ -54,8 +54,10 @@ def read_log(export: Path) -> list[dict[str, Any]]:
 
 
 def check_acknowledged(people: Sequence[Keeper], log: list[dict[str, Any]]) -> int:
-    """Each acknowledgement names a line of the log, and each member's last ballot was the one
-    that counted. Returns how many acknowledgements there were."""
+    """Raises Lost unless all acknowledgements are in the log and each last ballot counted.
+
+    Returns the number of acknowledgements.
+    """
     hashes = {line["seq"]: line["hash"] for line in log}
     total = 0
     for member in people:
@@ -67,7 +69,7 @@ def check_acknowledged(people: Sequence[Keeper], log: list[dict[str, Any]]) -> i
             if hashes.get(header["seq"], header["hash"]) != header["hash"]:
                 raise Lost(f"{member.view['me']} was shown another line {header['seq']}")
     for motion in people[0].view["motions"]:
-        counted = {one["person"]: one["choice"] for one in motion["ballots"]}
+        counted = {ballot["person"]: ballot["choice"] for ballot in motion["ballots"]}
         for member in people:
             chosen = member.chosen.get(motion["id"])
             if chosen != counted.get(member.view["me"]):
@@ -76,8 +78,8 @@ def check_acknowledged(people: Sequence[Keeper], log: list[dict[str, Any]]) -> i
 
 
 async def check_verified(export: Path) -> str:
-    """`chibo verify` finds nothing wrong. Returns what it printed."""
-    done = await asyncio.to_thread(
+    """Runs `chibo verify` on the export and returns its output; raises Lost if it fails."""
+    process = await asyncio.to_thread(
         subprocess.run,
         [sys.executable, "-m", "server.cli", "verify", str(export)],
         cwd=ROOT,
@@ -85,6 +87,6 @@ async def check_verified(export: Path) -> str:
         text=True,
         check=False,
     )
-    if done.returncode != 0:
-        raise Lost(f"chibo verify:\n{done.stdout}{done.stderr}")
-    return done.stdout
+    if process.returncode != 0:
+        raise Lost(f"chibo verify:\n{process.stdout}{process.stderr}")
+    return process.stdout

@@ -51,17 +51,17 @@ class PushService:
 
     async def _take(self, request: web.Request) -> web.Response:
         headers = {name.lower(): value for name, value in request.headers.items()}
-        one = Posted(request.match_info["channel"], headers, await request.read())
-        self.posted.append(one)
+        message = Posted(request.match_info["channel"], headers, await request.read())
+        self.posted.append(message)
         if self.status is None:
             await asyncio.Event().wait()
         if self._socket is not None:
             await self._socket.send_json(
                 {
                     "messageType": "notification",
-                    "channelID": one.channel,
+                    "channelID": message.channel,
                     "version": secrets.token_hex(8),
-                    "data": to_base64url(one.body),
+                    "data": to_base64url(message.body),
                     "headers": {"encoding": headers["content-encoding"]},
                 }
             )
@@ -69,28 +69,28 @@ class PushService:
         return web.Response(status=self.status or 201, headers=moved)
 
     async def _talk(self, request: web.Request) -> web.WebSocketResponse:
-        """Mozilla's protocol between Firefox and its push service."""
+        """Serves Mozilla's WebSocket push protocol to a connected Firefox."""
         socket = self._socket = web.WebSocketResponse(protocols=["push-notification"])
         await socket.prepare(request)
         async for frame in socket:
-            said = json.loads(frame.data)
-            answer = {"messageType": said.get("messageType"), "status": 200}
-            match said.get("messageType"):
+            message = json.loads(frame.data)
+            answer = {"messageType": message.get("messageType"), "status": 200}
+            match message.get("messageType"):
                 case "hello":
                     await socket.send_json(answer | {"uaid": "0" * 32, "use_webpush": True})
                     self.greeted.set()
                 case "register" | "unregister":
-                    channel = said["channelID"]
+                    channel = message["channelID"]
                     answer |= {"channelID": channel}
                     endpoint = f"{self.origin}/push/{channel}"
                     await socket.send_json(answer | {"pushEndpoint": endpoint})
                 case "ack":
-                    self.acknowledged.put_nowait(said["updates"][0]["code"])
+                    self.acknowledged.put_nowait(message["updates"][0]["code"])
         return socket
 
 
 class Subscriber:
-    """A browser's keys, without the browser."""
+    """A simulated browser push subscription that decrypts the messages sent to it."""
 
     def __init__(self, service: PushService) -> None:
         self.service, self.channel, self.key = service, secrets.token_hex(8), secrets.token_hex(32)
@@ -110,8 +110,8 @@ class Subscriber:
     def received(self) -> list[dict[str, str]]:
         return [
             json.loads(
-                http_ece.decrypt(one.body, private_key=self._private, auth_secret=self._auth)
+                http_ece.decrypt(message.body, private_key=self._private, auth_secret=self._auth)
             )
-            for one in self.service.posted
-            if one.channel == self.channel
+            for message in self.service.posted
+            if message.channel == self.channel
         ]

@@ -19,7 +19,7 @@ SESSION = "s1"
 @pytest.fixture(scope="session")
 def media() -> dict[str, bytes]:
     """One second of picture and of sound, as WebM."""
-    made = {}
+    files = {}
     for kind, source, codec, settings in (
         ("video", "testsrc=size=320x180:rate=10", "libvpx", {"width": 320, "height": 180}),
         ("audio", "sine=frequency=440", "libopus", {"layout": "mono"}),
@@ -32,13 +32,13 @@ def media() -> dict[str, bytes]:
             stream = webm.add_stream(codec, rate=10 if kind == "video" else 48000, **settings)
             for frame in (*generated.decode(), None):
                 webm.mux(stream.encode(frame))
-        made[kind] = file.getvalue()
-    return made
+        files[kind] = file.getvalue()
+    return files
 
 
 @dataclass
 class Recorded:
-    """What the recorder leaves: tracks of the chair and a member, with a gap between."""
+    """Writes segments, gaps and speech records to disk as the recorder would."""
 
     disk: SessionDisk
     start: datetime
@@ -98,7 +98,7 @@ class Recorded:
 
 
 class StateOf:
-    """Stands for the session service where only the state is asked."""
+    """A stub of the session service that only returns a fixed state."""
 
     def __init__(self, state: State) -> None:
         self._state = state

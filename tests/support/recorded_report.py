@@ -21,17 +21,17 @@ def recorded(
     *more: tuple[str, int, str, str, float],
     seal: Callable[[bytes], bytes] | None = None,
 ) -> Meeting:
-    """A session with a recording on the cell's disk, whose heads stand in the log."""
+    """Returns a closed session with a recording on disk and its checkpoints in the log."""
     m = meeting_of(cell_side).gather().open().roll_call().to_items()
     assert m.state.waiting_at
     disk = SessionDisk(cell_side.config.recording_dir, SESSION, SESSION)
     disk.open()
-    made = Recorded(disk, m.state.waiting_at, {}, seal)
+    recording = Recorded(disk, m.state.waiting_at, {}, seal)
 
     def segment(track: str, index: int, person: str, source: str, after: float) -> None:
         data = f"{track} {index}".encode() * 50
-        made.media = {"video": data, "audio": data}
-        made.segment(track, index, person, source, after)
+        recording.media = {"video": data, "audio": data}
+        recording.segment(track, index, person, source, after)
 
     def checkpoint() -> None:
         point = e.Checkpointed(
@@ -51,8 +51,8 @@ def recorded(
     segment("TR_cam1", 0, "p01", "camera", 0)
     segment("TR_mic1", 0, "p01", "microphone", 0)
     segment("TR_mic4", 0, "p04", "microphone", 20)
-    for one in more:
-        segment(*one)
+    for extra in more:
+        segment(*extra)
     checkpoint()
     m.give("p01", "end-floor").give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
     m.item("i2").voted(p01="approve", p02="approve", p03="approve")
@@ -67,7 +67,7 @@ def recorded(
 
 
 def anew(folder: Path, change: Callable[[list[Record]], list[Record]]) -> None:
-    """The manifest with other records, and its chain computed again."""
+    """Rewrites the manifest with the records that `change` returns and a valid hash chain."""
     path = folder / manifest.NAME
     chain, lines = manifest.Chain(), b""
     for record in change([json.loads(line) for line in path.read_bytes().splitlines()]):
@@ -77,7 +77,7 @@ def anew(folder: Path, change: Callable[[list[Record]], list[Record]]) -> None:
 
 
 def without_end(folder: Path) -> None:
-    """The last words after the last checkpoint, dropped with their file."""
+    """Removes the segment after the last checkpoint from the manifest and the disk."""
 
     def change(records: list[Record]) -> list[Record]:
         return [r for r in records if (r.get("track"), r.get("index")) != ("TR_mic1", 1)]

@@ -13,15 +13,15 @@ CELL = "/api/officer/cells/installation1/cell1"
 
 
 async def with_members(side: Installation) -> None:
-    """The sixth is probationary and has a number only for signing in."""
+    """Creates a cell of six members; the sixth is probationary and has no real phone number."""
 
     def write(conn: Connection) -> None:
         now = datetime.now(UTC)
         people.create_cell(conn, {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": now})
         for n in range(1, 7):
             kind, phone = ("official", f"091200000{n}") if n < 6 else ("probationary", "483920")
-            who = {"id": f"member{n}", "name": f"Đảng viên {n:02}", "kind": kind, "phone": phone}
-            people.create_member(conn, {**who, "cell_id": "cell1", "created_at": now})
+            values = {"id": f"member{n}", "name": f"Đảng viên {n:02}", "kind": kind, "phone": phone}
+            people.create_member(conn, {**values, "cell_id": "cell1", "created_at": now})
 
     await side.services.database.write(write)
 

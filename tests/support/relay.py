@@ -1,4 +1,4 @@
-"""A bad line for real clients: a seeded UDP relay between a client and an engine's media port."""
+"""A UDP relay that simulates a bad network between real clients and a media engine."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class _Inside(asyncio.DatagramProtocol):
 
 
 class Relay(asyncio.DatagramProtocol):
-    """Clients send to `port`. Set `down` (to the client) and `up` to what the line is to be."""
+    """A UDP relay on `port`; its links `down` (to the client) and `up` set the conditions."""
 
     def __init__(self, engine: Address, seed: int = 1) -> None:
         chance = random.Random(seed)
@@ -66,7 +66,7 @@ class Relay(asyncio.DatagramProtocol):
         )
 
     async def move(self) -> None:
-        """The clients' address changes under way, as when a phone goes to another network."""
+        """Changes the clients' source addresses, as when a phone switches networks."""
         before, self._inside = list(self._inside.values()), {}
         for task in before:
             (await task).close()
@@ -96,11 +96,11 @@ class Relay(asyncio.DatagramProtocol):
 
 @asynccontextmanager
 async def relay(engine_port: int, seed: int = 1, host: str = "127.0.0.1") -> AsyncIterator[Relay]:
-    """A relay in front of an engine's UDP port, both on `host`, an address of this machine."""
-    made = Relay((host, engine_port), seed)
+    """Yields a relay in front of an engine's UDP port, both on the local address `host`."""
+    protocol = Relay((host, engine_port), seed)
     loop = asyncio.get_running_loop()
-    await loop.create_datagram_endpoint(lambda: made, local_addr=(host, 0))
+    await loop.create_datagram_endpoint(lambda: protocol, local_addr=(host, 0))
     try:
-        yield made
+        yield protocol
     finally:
-        await made.close()
+        await protocol.close()

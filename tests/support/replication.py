@@ -18,13 +18,13 @@ from tests.support.installations import Installation, outbox_of
 
 @contextmanager
 def without_comparison() -> Iterator[None]:
-    """The two sides use only the routes that release 0.3.0 has for listing what they hold."""
+    """Disables replica comparison, so that only the listing routes of release 0.3.0 are used."""
     with patch.object(comparison, "PATH", "/api/peer/unknown"):
         yield
 
 
 def _waiting(conn: Connection) -> list[object]:
-    """Also ends every backoff."""
+    """Ends every retry backoff and returns the rows that still wait to be sent."""
     conn.execute(outbox.update().filter_by(state="waiting").values(next_try_at=datetime.now(UTC)))
     queries = (
         select(outbox.c.kind, outbox.c.error).where(outbox.c.state != "acknowledged"),
@@ -35,7 +35,7 @@ def _waiting(conn: Connection) -> list[object]:
 
 
 async def settle(below: Installation) -> None:
-    """Runs a new worker's outbox until nothing waits. Fails if something never goes."""
+    """Runs the outbox until everything is sent; fails if something remains after 12 passes."""
     services = below.services
     app = AppClient(services.config, services.keys)
     async with outbox_of(services) as every_kind:

@@ -27,7 +27,10 @@ def closed(cell_side: Installation) -> Meeting:
 async def delivered(
     pair: Pair, m: Meeting | None = None, witnessed: bool = True, live: bool = True
 ) -> Meeting:
-    """A report at the committee, which had followed the session: `live`, or told of it after."""
+    """Delivers a session's report to the committee and returns the session.
+
+    `witnessed` first sends its log headers; `live` dates them as received during the session.
+    """
     cell_side, committee = pair
     m = m or closed(cell_side)
     if witnessed:
@@ -41,7 +44,7 @@ async def delivered(
 
 
 async def issue_cited_permit(committee: Installation, m: Meeting) -> None:
-    """As if the committee had dispatched the session's permit a month before."""
+    """Stores the session's permit at the committee, as issued a month before."""
     services, cited = committee.services, m.state.authorisation
     at = m.state.starts_at - timedelta(days=30)
     to = {"receiver": "installation1", "cell_id": "cell1", "issuer": cited.issuer, "by": ""}
@@ -52,8 +55,10 @@ async def issue_cited_permit(committee: Installation, m: Meeting) -> None:
 
 
 def sentences(verdict: dict, level: str = "") -> str:
-    """All of them, or those of one level."""
-    return " ".join(one["sentence"] for one in verdict["checks"] if level in ("", one["level"]))
+    """Joins the sentences of a verdict's checks, optionally only those of one level."""
+    return " ".join(
+        check["sentence"] for check in verdict["checks"] if level in ("", check["level"])
+    )
 
 
 async def get_verdict(committee: Installation) -> dict:

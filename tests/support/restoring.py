@@ -15,7 +15,7 @@ BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an 
 
 
 async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> Path:
-    """A backup of what is there now, dated that long ago."""
+    """Backs up the installation, dated `ago` in the past, and returns the file."""
 
     class Earlier(datetime):
         @classmethod
@@ -30,16 +30,16 @@ async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> 
 
 
 async def restored(site: Installation, source: Path) -> str:
-    """The manual's steps, with the keys copied by hand. Returns what `chibo take-over` says."""
+    """Restores a backup by the manual's steps and returns the output of `chibo take-over`."""
     config, keys = site.config, source.with_suffix(".keys")
     await site.stop()
     shutil.copytree(config.keys_dir, keys, dirs_exist_ok=True)
     shutil.rmtree(config.data_dir)
     backup.restore_backup(config, source, None)
     shutil.copytree(keys, config.keys_dir)
-    said = take_over(config, datetime.now(UTC))
+    output = take_over(config, datetime.now(UTC))
     await site.start()
-    return said
+    return output
 
 
 async def signed_in_again(site: Installation) -> None:

@@ -50,12 +50,12 @@ class Taping:
     async def begun(cls, cell: Installation) -> "Taping":
         # Its log follows at the end: the application would add to that of a running session.
         await cell.hold(meeting := meeting_of(cell))
-        found = cls(cell, meeting, await session_keys.recipient_for(cell.services, SESSION))
-        found.segment("TR_cam1", 0)
-        found.segment("TR_mic1", 0)
-        found.segment("TR_cam5", 0)
-        await found.checkpoint()
-        return found
+        taping = cls(cell, meeting, await session_keys.recipient_for(cell.services, SESSION))
+        taping.segment("TR_cam1", 0)
+        taping.segment("TR_mic1", 0)
+        taping.segment("TR_cam5", 0)
+        await taping.checkpoint()
+        return taping
 
     def segment(self, track: str, index: int) -> None:
         self.made.media = dict.fromkeys(("audio", "video"), SAID + f"{track}-{index}".encode())
@@ -64,8 +64,8 @@ class Taping:
 
     async def checkpoint(self) -> None:
         disk, now = self.disk, self.cell.services.clock()
-        said = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
-        body = json.dumps(said | {"state": "recording", "tracks": [], "disk_free": 2**40})
+        position = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
+        body = json.dumps(position | {"state": "recording", "tracks": [], "disk_free": 2**40})
         digest, key_id = hashlib.sha256(body.encode()).hexdigest(), self.signer.key_id
         at = {"manifest_seq": disk.seq, "manifest_head": disk.head, "segments": disk.segments}
         point = e.Checkpointed(
@@ -74,18 +74,21 @@ class Taping:
         self.meeting.append([point], e.RECORDER)
         signed = {"key_id": key_id, "signature": self.signer.headers(body.encode())["X-Signature"]}
         write = self.cell.services.database.write
-        await write(sessions.add_checkpoint, said | signed | {"body": body, "received_at": now})
+        await write(sessions.add_checkpoint, position | signed | {"body": body, "received_at": now})
         await write(status_store.begin, SESSION, now)
 
     async def end(self) -> None:
-        """The last file is finished after the close, so that no report's log names it."""
+        """Closes the session, then writes one more segment and reports the recording finished.
+
+        No report's log names that last file.
+        """
         m = self.meeting.give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
         m.item("i2").voted(p01="approve", p02="approve", p03="approve")
         m.to_close()
         self.segment("TR_mic1", 1)
         facts = self.disk.end(True)
-        told = {name: value for name, value in facts.items() if name != "session_id"}
-        m.append([e.RecordingFinished(**told)], e.RECORDER)
+        totals = {name: value for name, value in facts.items() if name != "session_id"}
+        m.append([e.RecordingFinished(**totals)], e.RECORDER)
         await self.cell.hold(m)
         ok(await self.report_end(facts))
 
@@ -98,13 +101,13 @@ class Taping:
 
 
 async def reported(pair: Pair, taping: Taping | None = None) -> None:
-    """The cell's real worker has delivered report, key and files."""
+    """Ends a recorded session and runs the worker until report, key and files are delivered."""
     cell = pair[0]
     taping = taping or await Taping.begun(cell)
     signed = ok(await say(*pair, told(taping.meeting, 0)))
-    seen = {one.name: signed[one.name] for one in fields(e.HeadWitnessed)}
-    seen["received_at"] = to_text(datetime.fromisoformat(seen["received_at"]))
-    taping.meeting.append([e.HeadWitnessed(**seen)], e.UPPER)
+    witnessed = {field.name: signed[field.name] for field in fields(e.HeadWitnessed)}
+    witnessed["received_at"] = to_text(datetime.fromisoformat(witnessed["received_at"]))
+    taping.meeting.append([e.HeadWitnessed(**witnessed)], e.UPPER)
     await taping.end()
     ok(await say(*pair, told(taping.meeting, 0)))
     await as_it_ran(pair[1], taping.meeting)
@@ -131,10 +134,10 @@ async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClie
         new = (role.c.role == name) & role.c.cell_id.is_(None)
         account = conn.execute(role.select().where(new)).one().account_id
         conn.execute(role.update().where(new).values(cell_id=cell_id))
-        who = {"id": account, "account_id": account, "name": name, "phone": account}
+        values = {"id": account, "account_id": account, "name": name, "phone": account}
         conn.execute(
             main_store.member.insert().values(
-                **who, cell_id=cell_id, created_at=cell.services.clock(), kind="official"
+                **values, cell_id=cell_id, created_at=cell.services.clock(), kind="official"
             )
         )
 
@@ -143,18 +146,18 @@ async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClie
 
 
 async def checked_export(client: httpx.AsyncClient, base: str, folder: Path) -> Findings:
-    taken = await client.get(f"{base}/export?recording=1")
-    assert taken.is_success, taken.text
-    (folder / "export.zip").write_bytes(taken.content)
+    response = await client.get(f"{base}/export?recording=1")
+    assert response.is_success, response.text
+    (folder / "export.zip").write_bytes(response.content)
     return verify(folder / "export.zip")
 
 
-def said(found: Findings, level: str) -> str:
-    return " ".join(one.sentence for one in found.found if one.level == level)
+def said(findings: Findings, level: str) -> str:
+    return " ".join(finding.sentence for finding in findings.found if finding.level == level)
 
 
 def holding(side: Installation, data: bytes) -> list[str]:
-    """The files of that installation in which those bytes stand."""
+    """Lists the installation's files that contain the bytes, except its database."""
     files = (path for path in side.config.data_dir.rglob("*") if path.is_file())
     return [
         path.name

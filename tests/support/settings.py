@@ -13,6 +13,6 @@ SECRETS = {
 
 
 def settings(folder: Path, database_url: str = "", **more: str) -> dict[str, str]:
-    """The environment of an installation in `folder` whose media engine does not answer."""
+    """Returns the environment of an installation in `folder` with no reachable media engine."""
     env = {"CHIBO_DATA": str(folder), "LIVEKIT_INTERNAL_URL": f"http://127.0.0.1:{free_port()}"}
     return SECRETS | env | ({"CHIBO_DATABASE_URL": database_url} if database_url else {}) | more

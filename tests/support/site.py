@@ -41,7 +41,7 @@ class Clock:
 
 
 class Browser:
-    """One person's browser: keeps cookies and sends what a browser sends."""
+    """An HTTP client for one person that keeps cookies and sends Origin and CSRF headers."""
 
     def __init__(self, site: "Site", address: str = "127.0.0.1") -> None:
         transport = httpx.ASGITransport(site.app, client=(address, 50000))
@@ -63,7 +63,7 @@ class Browser:
 
 
 class Site:
-    """`secrets` holds the authenticator secret of everybody that `person` made."""
+    """An in-process installation with a settable clock; `secrets` maps phones to TOTP secrets."""
 
     def __init__(self, folder: Path, database_url: str = "", **env: str) -> None:
         env = {"CHIBO_WEB_DIST": str(folder / "dist")} | env
@@ -87,7 +87,7 @@ class Site:
         return Browser(self, address)
 
     async def person(self, phone: str, name: str, *roles: str, cell_id: str | None = None) -> str:
-        """An account with password and authenticator app; its id."""
+        """Creates an account with a password, an authenticator app and roles; returns its id."""
         secret = codes.new_secret()
         self.secrets[phone] = secret
         return await self.services.database.write(self._person, phone, name, roles, secret, cell_id)
@@ -113,7 +113,7 @@ class Site:
         return pyotp.TOTP(self.secrets[phone]).at(self.clock())
 
     async def signed_in(self, phone: str, address: str = "127.0.0.1") -> Browser:
-        """A browser with this person signed in; time moves on so that the next code is new."""
+        """Returns a new client, signed in with this person's password and current code."""
         browser = self.browser(address)
         await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": PASSWORD})
         code = {"kind": "totp", "code": self.code(phone)}

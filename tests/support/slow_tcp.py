@@ -1,4 +1,4 @@
-"""A distant TCP server: a relay on loopback whose bytes take their time, in order."""
+"""A TCP relay on loopback that simulates delay and loss while keeping bytes in order."""
 
 from __future__ import annotations
 
@@ -115,7 +115,7 @@ async def _pump(reader: asyncio.StreamReader, way: _Way | _SharedWay) -> None:
 def slow_tcp(
     port: int, delay: float, loss: float = 0.0, seed: int = 1
 ) -> AbstractAsyncContextManager[int]:
-    """Yields the port of a way to `port` on loopback of `delay` seconds in each direction.
+    """Yields the port of a TCP relay to `port` with `delay` seconds in each direction.
 
     A lost piece comes again after a timeout, and what follows it waits, as in TCP. The handshake
     costs its round trip.
@@ -131,7 +131,7 @@ def slow_tcp(
 
 
 def shared_tcp(port: int, up: Link, down: Link) -> AbstractAsyncContextManager[int]:
-    """Like `slow_tcp`, over the links of a UDP relay, whose rate and queues it shares."""
+    """Yields the port of a TCP relay that shares the rate and queues of a UDP relay's links."""
     return _relay(
         port,
         lambda: up.delay + down.delay,

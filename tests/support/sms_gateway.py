@@ -1,4 +1,4 @@
-"""An SMS gateway on loopback, which answers as they do: 200, and in the body whether it took it."""
+"""A fake SMS gateway; like real ones, it answers 200 and puts the outcome in the response."""
 
 import json
 import threading
@@ -22,11 +22,11 @@ class SmsGateway:
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
-                asked = json.loads(self.rfile.read(int(self.headers["content-length"])))
-                answer = gateway.refused.get(asked["to"])
+                message = json.loads(self.rfile.read(int(self.headers["content-length"])))
+                answer = gateway.refused.get(message["to"])
                 if answer is None:
-                    gateway.taken.append(asked)
-                if asked["to"] in gateway.unanswered:
+                    gateway.taken.append(message)
+                if message["to"] in gateway.unanswered:
                     return
                 self.send_response(gateway.status)
                 self.send_header("location", "http://127.0.0.1:1/")

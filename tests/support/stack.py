@@ -26,7 +26,7 @@ READY = "Trang bắt đầu".encode()
 
 
 def free_ports(count: int) -> list[int]:
-    """No two of them are the same."""
+    """Returns `count` distinct free ports."""
     ports: set[int] = set()
     while len(ports) < count:
         ports.add(free_port())
@@ -93,7 +93,7 @@ class Stack:
         return time.monotonic() - begun
 
     def add_application(self) -> None:
-        """A second `chibo app` beside the cell's, as behind a balancer; `account`s speak to it."""
+        """Starts a second app process for the cell, which later `account` clients will use."""
         lines = Path(f"/proc/{self.pid('app')}/environ").read_text().split("\0")
         env = dict(line.split("=", 1) for line in lines if "=" in line)
         port = self._port_of_accounts = free_port()
@@ -127,20 +127,20 @@ class Stack:
         return time.monotonic() - begun
 
     def people(self) -> dict[str, DemoPerson]:
-        """Everybody of the demo by name."""
+        """Returns the demo's people by name."""
         listed = fetch(f"{self.url}/api/demo/people")["people"]
         keys = ("name", "title", "url", "phone", "password")
-        return {each["name"]: DemoPerson(*(each[key] for key in keys)) for each in listed}
+        return {entry["name"]: DemoPerson(*(entry[key] for key in keys)) for entry in listed}
 
     def code(self, name: str) -> str:
-        """The current code of somebody's authenticator, as the demo page shows it."""
-        for each in fetch(f"{self.url}/api/demo/people")["people"]:
-            if each["name"] == name:
-                return str(each["code"])
+        """Returns the person's current authenticator code, as the demo page shows it."""
+        for entry in fetch(f"{self.url}/api/demo/people")["people"]:
+            if entry["name"] == name:
+                return str(entry["code"])
         raise KeyError(name)
 
     async def account(self, name: str) -> Account:
-        """A signed-in account of somebody, at the installation they belong to."""
+        """Signs the person in at their own installation and returns the account client."""
         person = self.people()[name]
         host = person.url.removeprefix("http://").rstrip("/")
         port = int(host.rsplit(":", 1)[1])
@@ -157,7 +157,7 @@ class Stack:
         return account
 
     def pid(self, role: str, installation: str = "cell") -> int:
-        """The process that plays `role` (app, media, recorder, worker) now."""
+        """Returns the id of the current process for `role`: app, media, recorder or worker."""
         assert self._process is not None
         data = f"CHIBO_DATA={self.data.resolve() / installation}".encode()
         for pid in children(self._process.pid):
@@ -172,17 +172,17 @@ class Stack:
         raise LookupError(f"no {role} of {installation}")
 
     def kill(self, role: str, installation: str = "cell") -> int:
-        """`kill -9`. Returns the pid that died."""
+        """Kills the role's process with SIGKILL and returns its id."""
         pid = self.pid(role, installation)
         os.kill(pid, signal.SIGKILL)
         return pid
 
     def hold(self, role: str, installation: str = "cell") -> None:
-        """Stops a process where it is; it still can be killed."""
+        """Pauses the role's process with SIGSTOP."""
         os.kill(self.pid(role, installation), signal.SIGSTOP)
 
     def troubles(self) -> str:
-        """The log without what went as it should."""
+        """Returns the supervisor's log without its info-level lines."""
         quiet = ('"level": "info"', '"level":"info"')
         lines = self.log.read_text().splitlines(keepends=True)
         return "".join(line for line in lines if not any(word in line for word in quiet))
@@ -215,17 +215,17 @@ def answers(url: str) -> bool:
 
 
 async def next_codes() -> None:
-    """Until everybody has a new code: the demo shows each once, and only two fit into one step."""
+    """Sleeps until the next TOTP period, since the demo offers only two codes per period."""
     await asyncio.sleep(CODE_SECONDS - time.time() % CODE_SECONDS + 0.5)
 
 
 def children(pid: int) -> list[int]:
-    found: list[int] = []
+    pids: list[int] = []
     with suppress(*GONE):
         for task in Path(f"/proc/{pid}/task").iterdir():
             for child in (task / "children").read_text().split():
-                found += [int(child), *children(int(child))]
-    return found
+                pids += [int(child), *children(int(child))]
+    return pids
 
 
 def fetch(url: str) -> Any:

@@ -1,4 +1,4 @@
-"""A process that hardly gets a processor, without taking any from the rest of the machine."""
+"""Starves a process of CPU by pausing it, without loading the machine."""
 
 import asyncio
 import os

@@ -12,7 +12,7 @@ CELL = {"name": "Chi bộ bản Phiêng Lót", "committee": "Đảng ủy xã M�
 
 
 class Village(Site):
-    """`members` holds the member ids by phone."""
+    """An installation with one small cell; `members` maps phone numbers to member ids."""
 
     cell_id = ""
     members: dict[str, str]

@@ -41,7 +41,7 @@ PATIENCE = 60.0  # seconds; a guard, not a claim
 
 
 def rule(conn: Connection, values: Mapping[str, Any]) -> None:
-    """Enters rulings of the installation's own body."""
+    """Stores rulings with these values for the installation's own Party body."""
     now, account, since = datetime.now(UTC), new_id(), date(2023, 1, 1)
     people.create_account(conn, account, f"08{secrets.randbelow(10**8):08}", "Quản trị", now)
     body = conn.scalar(select(installation.c.id))
@@ -52,7 +52,10 @@ def rule(conn: Connection, values: Mapping[str, Any]) -> None:
 
 @dataclass
 class VotingCell:
-    """p01 chairs. No worker runs unless a test starts one; `work` does the job's part."""
+    """A cell, its committee and members' phones in a secret vote chaired by p01.
+
+    No worker runs unless a test starts one; `work` runs the ballot box job once.
+    """
 
     cell: Installation
     committee: Installation
@@ -66,9 +69,9 @@ class VotingCell:
 
     @property
     def motion(self) -> dict[str, Any]:
-        """The newest one."""
-        found: dict[str, Any] = self.chair.view["motions"][-1]
-        return found
+        """The latest motion in the chair's view."""
+        motion: dict[str, Any] = self.chair.view["motions"][-1]
+        return motion
 
     @property
     def box(self) -> str:
@@ -92,7 +95,7 @@ class VotingCell:
 
     @asynccontextmanager
     async def job(self, services: CoreServices | None = None) -> AsyncIterator[BoxJob]:
-        """As in a worker that has just started."""
+        """Yields a new ballot box job, as in a worker that has just started."""
         services = services or self.cell.services
         app = AppClient(services.config, services.keys)
         async with PeerClient(services.keys, services.clock) as client:
@@ -107,7 +110,7 @@ class VotingCell:
         await self.settled()
 
     async def restore(self, site: Installation, backup: Path | None = None) -> None:
-        """Without `backup`, from one of this moment."""
+        """Restores the installation from `backup`, or from a backup made now."""
         await self._recording.aclose()
         await restored(site, backup or await backed_up(site, timedelta()))
         await signed_in_again(site)
@@ -150,7 +153,7 @@ class VotingCell:
         await self.settled()
 
     async def count(self) -> tuple[tuple[int, ...], ...]:
-        """From the close to the sums."""
+        """Closes the vote, decrypts the ballot box and returns the totals."""
         await self.on_motion("close-vote")
         await self.work()
         await self.open_box()
@@ -172,7 +175,7 @@ async def voting_cell(
     allowed_above: bool = True,
     kind: type[Installation] = Installation,
 ) -> AsyncIterator[VotingCell]:
-    """At the only item, with the last three members elected as the counting board."""
+    """Yields a session at its only item, with the last three members as counting board."""
     cell = kind.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = kind.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
     async with AsyncExitStack() as leaving:
@@ -187,14 +190,14 @@ async def voting_cell(
         _record(cell, recording)
         joining = (_join(cell, token, n, leaving) for n, token in enumerate(tokens.values()))
         phones = dict(zip(tokens, await asyncio.gather(*joining), strict=True))
-        found = VotingCell(cell, committee, phones, tuple(tokens)[-3:], recording)
-        await _to_the_item(found)
-        await found.elect_board()
-        yield found
+        voting = VotingCell(cell, committee, phones, tuple(tokens)[-3:], recording)
+        await _to_the_item(voting)
+        await voting.elect_board()
+        yield voting
 
 
 def _record(cell: Installation, until: AsyncExitStack) -> None:
-    """With services of its own, which outlast a restart of the application."""
+    """Starts a simulated recorder whose own services outlast a restart of the application."""
     services = build_services(cell.config)
     until.callback(services.database.close)
     until.enter_context(recorder(services))

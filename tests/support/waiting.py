@@ -10,7 +10,7 @@ NOT_MET = "the condition was not met"
 
 
 async def until(condition: Callable[[], Any], seconds: float = 40, otherwise: str = NOT_MET) -> Any:
-    """Returns the first true result of a plain or asynchronous function. Raises TimeoutError."""
+    """Polls a sync or async function and returns its first true result; raises TimeoutError."""
     pause = 0.005
     try:
         async with asyncio.timeout(seconds) as limit:
@@ -31,7 +31,7 @@ async def until(condition: Callable[[], Any], seconds: float = 40, otherwise: st
 def until_blocking(
     condition: Callable[[], Any], seconds: float = 80, otherwise: str = NOT_MET, pause: float = 0.05
 ) -> Any:
-    """The same for a test without an event loop."""
+    """Polls a function without an event loop; returns its first true result or times out."""
     deadline = time.monotonic() + seconds
     while not (result := condition()):
         if time.monotonic() >= deadline:

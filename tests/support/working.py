@@ -23,13 +23,16 @@ TASK = {"person": "p05", "text": "Vận động làm đường", "due": "2026-12
 
 
 def at_work() -> Meeting:
-    """Item 1 is at hand."""
+    """Returns a session at item 1, with tasks and an answer carried over from the last one."""
     m = meeting(items=AGENDA[:2], tasks=BROUGHT, answers=(ANSWER,))
     return m.gather().open().roll_call().to_items().item("i1")
 
 
 def concluded() -> Meeting:
-    """After 80 minutes and a recess of 20; two of six spoke, one of two due tasks is done."""
+    """Returns a concluded session that ran 80 minutes plus a recess of 20.
+
+    Two of six members spoke, and one of two due tasks is done.
+    """
     m = at_work().give("p03", "review-task", task="s0:t1", outcome="done", result="Xong 200 m")
     m.give("p03", "review-task", task="s0:t2", outcome="ongoing", due="2026-12-20")
     m.give("p01", "begin-step", item="i1", step="self_criticism")
