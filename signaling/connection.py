@@ -7,11 +7,7 @@ from collections.abc import Callable
 from typing import Protocol
 
 from google.protobuf.message import DecodeError
-from livekit.protocol.models import (
-    DataPacket,
-    DisconnectReason,
-    VideoQuality,
-)
+from livekit.protocol.models import DataPacket, DisconnectReason, VideoQuality
 from livekit.protocol.rtc import (
     LeaveRequest,
     SignalResponse,

@@ -5,9 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Callable
 
-from livekit.protocol.models import (
-    SubscriptionError,
-)
+from livekit.protocol.models import SubscriptionError
 from livekit.protocol.rtc import (
     MediaSectionsRequirement,
     SessionDescription,

@@ -4,15 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 
-from signaling.negotiation import (
-    DOWN_FEEDBACK,
-    LAYERED,
-    Bound,
-    Sent,
-    name_section,
-    red_of,
-    rtx_of,
-)
+from signaling.negotiation import DOWN_FEEDBACK, LAYERED, Bound, Sent, name_section, red_of, rtx_of
 from signaling.wire import rtp, sdp
 
 OFFERED = {

@@ -6,11 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Protocol
 
-from livekit.protocol.models import (
-    TrackInfo,
-    TrackSource,
-    TrackType,
-)
+from livekit.protocol.models import TrackInfo, TrackSource, TrackType
 
 from signaling.config import MediaConfig
 from signaling.effects import Effect

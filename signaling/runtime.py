@@ -6,11 +6,7 @@ import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Iterable
 
-from livekit.protocol.models import (
-    ConnectionQuality,
-    DisconnectReason,
-    SpeakerInfo,
-)
+from livekit.protocol.models import ConnectionQuality, DisconnectReason, SpeakerInfo
 from livekit.protocol.rtc import (
     ConnectionQualityInfo,
     ConnectionQualityUpdate,

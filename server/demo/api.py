@@ -1,5 +1,7 @@
 """Handlers of the demo's start page. A real installation answers each with 404."""
 
+from typing import Annotated
+
 from starlette.responses import Response
 
 from server.accounts.identity import sign_in
@@ -25,7 +27,7 @@ async def demo_people(call: Call) -> models.DemoPeople:
     return await demo_people_now(call.services, call.now, only_here)
 
 
-async def sign_in_as(call: Call[models.DemoSignInBody]) -> Response:
+async def sign_in_as(call: Call[models.DemoSignInBody]) -> Annotated[Response, Done]:
     """Signs in as a fictional person, whose password and code the demo publishes anyway."""
     _require_demo(call.services)
     database, phone = call.services.database, call.body.phone

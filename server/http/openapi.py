@@ -21,7 +21,7 @@ SECURITY: dict[Who, list[dict[str, list[str]]]] = {
 
 
 def document(routes: Sequence[Route], title: str, version: str) -> dict[str, Any]:
-    """The whole document. Sockets are listed as GET with `x-websocket`."""
+    """Builds the OpenAPI document. Sockets are listed as GET with `x-websocket`."""
     wanted: set[tuple[type[Model], Mode]] = {(Problem, "serialization")}
     for route in routes:
         if route.body:
@@ -60,7 +60,7 @@ def _operation(route: Route, refs: dict[Any, Any]) -> dict[str, Any]:
     operation: dict[str, Any] = {
         "operationId": f"{route.method.lower()}_{name}",
         "summary": route.summary or (route.handler.__name__.replace("_", " ")),
-        "x-who": route.who.value,
+        "x-who": route.permission,
         "security": SECURITY.get(route.who, [{"cookie": []}]),
         "parameters": [
             {"name": name, "in": "path", "required": True, "schema": {"type": "string"}}

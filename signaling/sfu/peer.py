@@ -7,12 +7,7 @@ import logging
 import secrets
 from collections.abc import Callable
 
-from aiortc import (
-    RTCDataChannel,
-    RTCDataChannelParameters,
-    RTCSctpCapabilities,
-    RTCSctpTransport,
-)
+from aiortc import RTCDataChannel, RTCDataChannelParameters, RTCSctpCapabilities, RTCSctpTransport
 
 from signaling.dtls import Handshake, Srtp, srtp_functions
 from signaling.sfu import media_path

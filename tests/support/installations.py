@@ -211,7 +211,7 @@ async def pair_committees(lower: Installation, upper: Installation, body_id: str
 
 def pair_for(conn: Connection, route: Route) -> None:
     """Sets every peer's kind to one that may call the route."""
-    kinds = {Who.LOWER_COMMITTEE: "lower_committee", Who.WITNESS: "committee"}
+    kinds = {Who.LOWER_COMMITTEE: "lower_committee", Who.OWN_COMMITTEE: "committee"}
     conn.execute(peer_table.update().values(kind=kinds.get(route.who, "cell")))
 
 

@@ -18,15 +18,7 @@ from voting.decision import (
     online_bars,
 )
 from voting.errors import RuleMissing, RuleNotAdjustable
-from voting.rules import (
-    Confidence,
-    RuleSet,
-    RuleValue,
-    Ruling,
-    rules_at,
-    rules_for,
-    rules_of_log,
-)
+from voting.rules import Confidence, RuleSet, RuleValue, Ruling, rules_at, rules_for, rules_of_log
 from voting.rules_data import ENTRIES
 from voting.rules_open import OPEN
 from voting.rules_renewed import RENEWALS

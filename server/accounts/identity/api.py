@@ -1,5 +1,7 @@
 """Handlers for signing in and out, and for a person's own factors and sign-ins."""
 
+from typing import Annotated
+
 from starlette.responses import Response
 
 from server.accounts.identity import access_grants, codes, models, passwords, sign_in
@@ -33,7 +35,7 @@ async def installation(call: Call) -> models.Installation:
     return describe_installation(call.services, witness)
 
 
-async def give_password(call: Call[models.PasswordBody]) -> Response:
+async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:
     """Starts a sign-in. An unknown phone and a wrong password fail alike, in equal time."""
     body = call.body
     database, keys = call.services.database, call.services.keys
@@ -58,7 +60,7 @@ async def give_password(call: Call[models.PasswordBody]) -> Response:
     return with_cookie(call, step, token)
 
 
-async def give_factor(call: Call[models.CodeBody]) -> Response:
+async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models.Me]:
     await _check_code(call)
     return await complete_sign_in(call)
 
@@ -80,7 +82,7 @@ async def begin_totp(call: Call) -> models.TotpSecret:
     return models.TotpSecret(secret=secret, uri=uri, qr_svg=qr_svg(uri))
 
 
-async def confirm_totp(call: Call[models.CodeBody]) -> Response:
+async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, models.RecoveryCodes]:
     """Activates the new authenticator app with a code, which also completes the sign-in."""
     database, keys = call.services.database, call.services.keys
     account_id = account_of(call)
@@ -103,7 +105,7 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Response:
     return await complete_sign_in(call, models.RecoveryCodes(codes=[code for _, code in texts]))
 
 
-async def sign_out(call: Call) -> Response:
+async def sign_out(call: Call) -> Annotated[Response, Done]:
     await call.services.database.write(sign_ins.end, call.principal.sign_in_id or "", call.now)
     return without_cookie(call, Done())
 

@@ -7,7 +7,7 @@ key.
 
 from dataclasses import asdict
 from datetime import datetime
-from typing import Any
+from typing import Annotated, Any
 
 from starlette.responses import Response
 
@@ -51,7 +51,7 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
     return models.PasskeyQuestion(options=options)
 
 
-async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
+async def register_passkey(call: Call[models.PasskeyAnswer]) -> Annotated[Response, models.Me]:
     """Stores a new passkey, which also completes this sign-in."""
     await require_may_add_factor(call)
     database, account_id = call.services.database, account_of(call)
@@ -96,7 +96,7 @@ async def authentication_options(call: Call) -> models.PasskeyQuestion:
     return models.PasskeyQuestion(options=options)
 
 
-async def sign_in(call: Call[models.PasskeyAnswer]) -> Response:
+async def sign_in(call: Call[models.PasskeyAnswer]) -> Annotated[Response, models.Me]:
     await _check(call)
     return await complete_sign_in(call)
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Annotated
 
 import structlog
 from pydantic import Field, TypeAdapter
@@ -70,12 +70,12 @@ class SsoLink(Model):
     linked_at: datetime | None
 
 
-async def begin_sign_in(call: Call[SsoBeginBody]) -> Response:
+async def begin_sign_in(call: Call[SsoBeginBody]) -> Annotated[Response, SsoRedirect]:
     path = call.body.return_to
     return await _begin(call, return_to=path if _LOCAL_PATH.fullmatch(path) else "/")
 
 
-async def finish_sign_in(call: Call[SsoCallbackBody]) -> Response:
+async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, SsoSignedIn]:
     """Completes single sign-on in place of the password. Disabled accounts appear unknown."""
     attempt, identity = await _identify(call, link_to="")
     settings, token = _provider(call).settings, call.services.keys.token()
@@ -107,12 +107,12 @@ async def show_link(call: Call) -> SsoLink:
     return SsoLink(linked_at=await read(outside_identities.linked_at, account_of(call), issuer))
 
 
-async def begin_link(call: Call) -> Response:
+async def begin_link(call: Call) -> Annotated[Response, SsoRedirect]:
     await require_step_up(call.services, call.principal, call.now)
     return await _begin(call, link_to=call.principal.sign_in_id or "")
 
 
-async def finish_link(call: Call[SsoCallbackBody]) -> Response:
+async def finish_link(call: Call[SsoCallbackBody]) -> Annotated[Response, Done]:
     """Links the provider's identity to the account. Checks the step-up before using the code."""
     await require_step_up(call.services, call.principal, call.now)
     attempt, identity = await _identify(call, link_to=call.principal.sign_in_id or "")

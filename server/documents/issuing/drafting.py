@@ -44,11 +44,7 @@ from server.session.minutes.document import (
     time_vi,
 )
 from server.session.minutes.facts import SessionFacts
-from server.session.minutes.minutes import (
-    group_hex_digits,
-    manner_of,
-    minutes_document,
-)
+from server.session.minutes.minutes import group_hex_digits, manner_of, minutes_document
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_table
 from server.session.minutes.phrases import quoted

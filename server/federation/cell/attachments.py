@@ -6,10 +6,7 @@ from collections.abc import Collection
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
-from server.federation.outbox import (
-    RetryLater,
-    explain_error,
-)
+from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import PapersHeld
 from server.federation.replication import (

@@ -20,14 +20,7 @@ from server.federation.protocol.models import (
     ReportStatus,
     ScheduleBody,
 )
-from server.federation.replication import (
-    Inventory,
-    Link,
-    OlderPeers,
-    Replica,
-    inventory,
-    query,
-)
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
 from server.store.federation import holdings, subjects
 from server.store.federation.rows import SentReport
 

@@ -22,18 +22,8 @@ from server.federation.outbox import RetryLater
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import Holdings, ReportStatus
-from server.federation.protocol.reviews import (
-    MAX_SESSIONS,
-    ReviewsAsked,
-    ReviewsListed,
-)
-from server.federation.replication import (
-    Inventory,
-    Link,
-    OlderPeers,
-    Replica,
-    Scope,
-)
+from server.federation.protocol.reviews import MAX_SESSIONS, ReviewsAsked, ReviewsListed
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices

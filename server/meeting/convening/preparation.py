@@ -47,12 +47,7 @@ from server.store.federation import permits
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
 from server.store.meeting.rows import AgendaItemRow, CellSession, DocumentRow, ReadDocument
-from voting.electorate import (
-    Exclusion,
-    barred_from_attending,
-    can_decide,
-    official_members,
-)
+from voting.electorate import Exclusion, barred_from_attending, can_decide, official_members
 from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet

@@ -2,11 +2,7 @@
 
 from server.base.texts import say
 from server.federation.cell.formats import exchange_formats
-from server.federation.outbox import (
-    PeerError,
-    RetryLater,
-    explain_error,
-)
+from server.federation.outbox import PeerError, RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import MONTHLY_SUMMARY
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory

@@ -12,13 +12,7 @@ from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.session.law.bodies import Command, ItemCommand, VoteOpening
 from server.session.log.events import AmendmentAction
-from server.session.log.resolution import (
-    MAX_CHARACTERS,
-    DraftTask,
-    Part,
-    PartKind,
-    ResolutionText,
-)
+from server.session.log.resolution import MAX_CHARACTERS, DraftTask, Part, PartKind, ResolutionText
 
 MAX_BODY_BYTES = 256 * 1024
 RowId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,40}$")]  # chosen by whoever adds the row

@@ -6,12 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-from server.session.log.events_box import (
-    CELL_TRUSTEE,
-    COMMITTEE_TRUSTEE,
-    BoxShare,
-    OpeningOrder,
-)
+from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, BoxShare, OpeningOrder
 from voting.paper import Slip
 
 

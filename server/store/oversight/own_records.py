@@ -14,10 +14,7 @@ from server.store.oversight.rows import SummaryRow
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import inbox
 from server.store.tables.oversight import passage, summary
-from server.store.tables.recovery import (
-    database_fault,
-    signed_decision,
-)
+from server.store.tables.recovery import database_fault, signed_decision
 
 # `access_restored`: entries that this installation's own restore lost, which is no fault.
 Part = Literal["figures", "passages", "decision", "access", "access_restored"]

@@ -13,12 +13,7 @@ from server.store.boxes import ballots, secrets
 from server.store.composition import build_core
 from server.store.meeting import events
 from tests.server.federation.secret_vote import RULING, SecretVote
-from tests.support.installations import (
-    SESSION,
-    Installation,
-    meeting_of,
-    ok,
-)
+from tests.support.installations import SESSION, Installation, meeting_of, ok
 
 
 async def enter_ruling(site: Installation, values: dict[str, Any] = RULING) -> None:

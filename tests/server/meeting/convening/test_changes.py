@@ -11,14 +11,7 @@ from server.base.errors import BadInput, Conflict, NotFound, Refused
 from server.store.accounts import accounts
 from server.store.meeting import convening as store
 from server.store.tables.federation import outbox
-from tests.server.meeting.convening.changes import (
-    LATER,
-    cancel,
-    held,
-    log_of,
-    move,
-    told,
-)
+from tests.server.meeting.convening.changes import LATER, cancel, held, log_of, move, told
 from tests.support.convening import SESSION, STARTS, Cell
 from tests.support.desk import NOW
 

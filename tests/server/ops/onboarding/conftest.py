@@ -5,9 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.server.ops.onboarding.province import (
-    Province,
-)
+from tests.server.ops.onboarding.province import Province
 
 
 @pytest.fixture

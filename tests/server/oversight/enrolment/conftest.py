@@ -2,9 +2,7 @@
 
 import pytest
 
-from tests.support.enrolment import (
-    above,
-)
+from tests.support.enrolment import above
 
 __all__ = ["above"]
 

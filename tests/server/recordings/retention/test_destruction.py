@@ -28,15 +28,7 @@ from tests.server.recordings.retention.destruction import (
 from tests.support.handover import OFFICER, handed_over, segments
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.reported import get_verdict, sentences
-from tests.support.retention import (
-    LEADER,
-    SAID,
-    checked_export,
-    holding,
-    leader,
-    reported,
-    said,
-)
+from tests.support.retention import LEADER, SAID, checked_export, holding, leader, reported, said
 
 
 async def test_approved_destruction_deletes_and_certifies_on_both_installations(
