@@ -33,9 +33,10 @@ from server.store.accounts import assignments
 from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import RuleBook, rules_of_session, rules_on
 from server.store.archive import sessions as store
-from server.store.archive.rows import ArchivedSession, FilingRow
+from server.store.archive.sessions import ArchivedSession
 from server.store.database import Connection
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
+from server.store.tables.ops import FilingRow
 from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session

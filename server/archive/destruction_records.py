@@ -21,13 +21,13 @@ from server.recordings.committee.handover import require_reported
 from server.recordings.keys.session_keys import is_cell
 from server.recordings.retention.destruction import mark_destroyed
 from server.store.archive import disposals
-from server.store.archive.rows import DisposalKind
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import holdings
 from server.store.federation.holdings import Held
 from server.store.oversight import verdicts
 from server.store.recordings import received_files, retention
+from server.store.tables.ops import DisposalKind
 from server.verify.destruction import certificate_fault
 from voting.errors import VotingError
 from voting.signing import from_base64url, to_base64url

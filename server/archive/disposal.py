@@ -18,11 +18,11 @@ from server.recordings.retention_models import Keeping, KeepingBody
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals as store
 from server.store.archive import sessions as sessions_store
-from server.store.archive.rows import DisposalKind, DisposalRow
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.recordings import retention
-from server.store.recordings.rows import RetainedSession
+from server.store.recordings.retention import RetainedSession
+from server.store.tables.ops import DisposalKind, DisposalRow
 
 
 class DisposalBody(KeepingBody):

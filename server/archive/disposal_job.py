@@ -21,7 +21,6 @@ from server.federation.protocol.models import Holdings
 from server.recordings.keys.session_keys import is_cell
 from server.store.accounts import people
 from server.store.archive import disposals as store
-from server.store.archive.rows import DisposalKind
 from server.store.attachment_blobs import attachment_folder
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -30,6 +29,7 @@ from server.store.documents import issuing
 from server.store.federation import attachments, routing
 from server.store.meeting import convening, drafts
 from server.store.recordings import retention
+from server.store.tables.ops import DisposalKind
 
 RETRY_DELAY = timedelta(seconds=30)
 

@@ -28,7 +28,7 @@ from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
 from server.store.federation import attachments, peer_keys, peers, routing
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.verify import enclosed as parts
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.dossier import FORMAT

@@ -32,7 +32,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import BlobStream, CoreServices
 from server.store.documents import issuing
 from server.store.federation import attachments, peer_keys, peers, restores
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.meeting import events, sessions
 from server.store.recordings import films, received_files, retention, transcripts
 from server.verify import supplement

@@ -9,6 +9,8 @@ from server.store.accounts import people
 from server.store.database import Connection
 from server.store.meeting import convening, summonses
 from server.store.notebook import dues, notices, opinions
+from server.store.tables.messages import CellNoticeRow
+from server.store.tables.people import CellOpinionRow, DuesMarkRow
 
 SECRETARY, ELDEST = "Lò Văn Chung", "Lường Thị Sen"
 UNPAID = 4  # members, in the present month
@@ -42,19 +44,17 @@ def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months
         for months_ago in range(1 if index >= len(members) - UNPAID else 0, months + 1):
             year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
             if (year, month + 1) >= (admitted_on.year, admitted_on.month):
-                paid = dues.DuesMarkRow(
-                    member.id, f"{year}-{month + 1:02}", "paid", secretary_id, now
-                )
+                paid = DuesMarkRow(member.id, f"{year}-{month + 1:02}", "paid", secretary_id, now)
                 dues.put_mark(conn, paid)
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
-    notice = notices.CellNoticeRow(new_id(), cell_id, "", cell.name, SECRETARY, *NOTICE, now)
+    notice = CellNoticeRow(new_id(), cell_id, "", cell.name, SECRETARY, *NOTICE, now)
     readers = [member for member in members if member.name != SECRETARY]
     publish(conn, notice, [member.id for member in readers], now)
     for member in readers[::2]:
         if member.name != ELDEST:
             notices.mark_read(conn, notice.id, member.id, now)
-    opinions.create(conn, opinions.CellOpinionRow(new_id(), members[-1].id, QUESTION, now))
+    opinions.create(conn, CellOpinionRow(new_id(), members[-1].id, QUESTION, now))
 
 
 def _admission(name: str, kind: str, index: int, today: date) -> date:

@@ -33,8 +33,8 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
 from server.store.federation import peer_keys, peers
-from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
+from server.store.tables.federation import OutboxRow, PeerBackoffRow, PeerRow
 
 FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
 BULK_TIME_SLICE = timedelta(seconds=30)  # after it, the lane's other kinds have their turn

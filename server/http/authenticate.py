@@ -8,7 +8,7 @@ from starlette.requests import HTTPConnection
 from server.base.keys import Keyring, token_hash
 from server.config import Config
 from server.store.accounts import permissions, sign_ins
-from server.store.accounts.rows import ActiveSignIn
+from server.store.accounts.permissions import ActiveSignIn
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection

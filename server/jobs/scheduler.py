@@ -14,7 +14,7 @@ from server.store import changes, notifications
 from server.store.changes import Change
 from server.store.core import CoreServices
 from server.store.ops import jobs as store
-from server.store.ops.jobs import JobStatus
+from server.store.tables.ops import JobStatus
 from signaling.shared.tasks import spawn
 
 FIRST_BACKOFF, MAX_BACKOFF = 0.5, 30.0  # seconds; doubled by each failure in a row

@@ -23,7 +23,7 @@ from server.store.accounts import audit_log
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.federation import peers as store
-from server.store.federation.rows import PeerRow
+from server.store.tables.federation import PeerRow
 
 COMMITTEE_TIMEOUT = 10.0  # seconds that the page waits for the slowest committee
 REVIEW_PERIOD = timedelta(days=30)

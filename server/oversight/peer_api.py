@@ -55,9 +55,10 @@ from server.store.accounts import audit_log
 from server.store.database import Connection
 from server.store.federation import outbox, peer_keys, routing
 from server.store.federation import peers as store
-from server.store.federation.rows import PeerRow, ProposedKeyRow, TitledMessage
+from server.store.federation.outbox import TitledMessage
 from server.store.recordings import handovers
-from server.store.recordings.rows import HandoverRow
+from server.store.tables.federation import PeerRow, ProposedKeyRow
+from server.store.tables.recordings import HandoverRow
 from voting.signing import from_base64url
 
 

@@ -10,8 +10,8 @@ from sqlalchemy import Connection, Insert, Select, bindparam, delete, literal, s
 
 from server.store import changes, key_values
 from server.store.inserting import dialect_insert
-from server.store.tables.federation import inbox, outbox, peer
-from server.store.tables.replication import changed_subject
+from server.store.tables.federation import changed_subject, outbox, peer
+from server.store.tables.oversight import inbox
 
 PREFIX = "comparison/"  # of a key in the key-value store; the peer's id follows
 RESTARTED = "comparison_restarted"  # a topic that wakes jobs

@@ -8,7 +8,8 @@ from sqlalchemy import Connection, bindparam, delete, func, insert, select, upda
 from server.session.log.stages import ENDED
 from server.store import changes
 from server.store.tables.federation import outbox
-from server.store.tables.main import session, upkeep
+from server.store.tables.meeting import session
+from server.store.tables.ops import upkeep
 
 # Names: `recorder` (its last heartbeat), `alarms` (what was sent to each receiver), `unsent` (the
 # receivers that alarms did not reach), `backup` (the result of the last scheduled one),

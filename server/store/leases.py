@@ -7,7 +7,7 @@ from sqlalchemy import Connection, bindparam, delete, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.meeting.presence import database_now
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 
 # Built once: these run every few seconds for as long as the installation does.
 _RENEW = (

@@ -4,6 +4,8 @@ from collections.abc import Collection
 
 from sqlalchemy import Connection, Table, exists, select
 
+from server.store.columns import whole_schema
+
 
 def is_referenced(
     conn: Connection, table: Table, row_id: str, ignoring: Collection[Table] = ()
@@ -11,7 +13,7 @@ def is_referenced(
     """Returns whether a foreign key of any table but those in `ignoring` points to the row."""
     columns = (
         key.parent
-        for other in table.metadata.tables.values()
+        for other in whole_schema().tables.values()
         if other not in ignoring
         for key in other.foreign_keys
         if key.references(table)

@@ -2,9 +2,9 @@
 
 import hashlib
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any
 
 from sqlalchemy import Connection, Select, Subquery, select
 
@@ -12,31 +12,12 @@ from server.base.keys import new_id
 from server.store import comparisons
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.revocations import held_revocation, revocation
-
-RevocationKind = Literal[
-    "member",
-    "role",
-    "password",
-    "reset",
-    "factor",
-    "recovery_code",
-    "outside_identity",
-    "reading_grant",
-    "member_device",
-    "verified_contact",
-    "peer",
-]
-
-
-@dataclass(frozen=True, slots=True)
-class RevocationRow:
-    month: str  # peers compare their revocations month by month
-    id: str
-    kind: RevocationKind
-    subject: str
-    detail: dict[str, str]
-    at: datetime
+from server.store.tables.federation import (
+    RevocationKind,
+    RevocationRow,
+    held_revocation,
+    revocation,
+)
 
 
 def record(

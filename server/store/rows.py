@@ -1,8 +1,4 @@
-"""Turns query results into the typed rows that the store returns.
-
-Each area defines its rows in a `rows` module, as frozen dataclasses. A class named `<Table>Row`
-has exactly the columns of that table; every other class is the shape of one query.
-"""
+"""Turns query results into frozen dataclasses: a table's row type, or the shape of one query."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping

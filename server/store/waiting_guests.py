@@ -6,7 +6,7 @@ from sqlalchemy import Connection, delete
 
 from server.store import leases
 from server.store.meeting.presence import database_now
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 
 _PREFIX = "guest/"
 

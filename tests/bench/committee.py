@@ -21,8 +21,7 @@ from server.federation.cell.witness import SEND_INTERVAL
 from server.store.database import Connection, Database
 from server.store.federation.peers import put_peer
 from server.store.schema import upgrade
-from server.store.tables.federation import followed, followed_header, inbox
-from server.store.tables.oversight import summary, verdict_summary
+from server.store.tables.oversight import followed, followed_header, inbox, summary, verdict_summary
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
 from tests.bench.province_senders import Line, Original, Sender
 from tests.bench.results import percentile

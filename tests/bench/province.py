@@ -17,7 +17,7 @@ from playwright.async_api import Browser
 
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
-from server.store.tables.main import role
+from server.store.tables.people import role
 from tests.bench import province_rows as rows
 from tests.bench.committee import CHIBO, running_app
 from tests.bench.processes import memory_megabytes, peak_megabytes

@@ -24,9 +24,9 @@ from server.store.database import Connection
 from server.store.documents import search_index
 from server.store.oversight.months import figures_row
 from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.federation import followed, inbox, peer
-from server.store.tables.monthly import session_figures
-from server.store.tables.oversight import passage, summary, told_cell, verdict_summary
+from server.store.tables.documents import passage
+from server.store.tables.federation import peer, told_cell
+from server.store.tables.oversight import followed, inbox, session_figures, summary, verdict_summary
 
 WRITTEN, CELLS, MEMBERS, MONTHS, PASSAGES = 2, 30, 30, 36, 40
 WORDS = " ".join(DOCUMENTS.values()).split()

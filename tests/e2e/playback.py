@@ -10,7 +10,7 @@ from playwright.async_api import Request, expect
 
 from server.demo.run import make_plans
 from server.store.database import Database
-from server.store.tables.main import sign_in
+from server.store.tables.accounts import sign_in
 from tests.e2e.screens import Screen
 
 SPEED = 2

@@ -9,7 +9,7 @@ from playwright.async_api import Browser, expect
 from server.accounts.messages import timing
 from server.store.database import Connection
 from server.store.oversight import register
-from server.store.tables.main import member
+from server.store.tables.people import member
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated
 from tests.server.oversight.confirmations.mailing import committee, office

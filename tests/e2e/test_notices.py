@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from server.store.database import Connection
-from server.store.tables.main import member, role
+from server.store.tables.people import member, role
 from tests.e2e.enrolling import enrol, enter_cell, phone
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated

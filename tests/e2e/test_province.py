@@ -8,7 +8,7 @@ import pytest
 
 from server.demo.headless import Account, HeadlessMember
 from server.store.database import Connection
-from server.store.tables import main as t
+from server.store.tables.people import cell, member, role
 from tests.e2e.screens import DESKTOP, PHONE, chromium
 from tests.e2e.seating import seated
 from tests.server.oversight.monthly.pdf_text import text_of
@@ -28,16 +28,14 @@ ASSESSMENT = "Chi bộ bản Thử họp đủ, bàn kỹ việc làm đường.
 async def members_of(site: Installation) -> AsyncIterator[list[Account]]:
     """Creates a cell and yields its three signed-in members, the secretary first."""
     now, write, accounts = datetime.now(UTC), site.services.database.write, []
-    await write(
-        lambda conn: conn.execute(t.cell.insert().values(id="c", name=CELL, created_at=now))
-    )
+    await write(lambda conn: conn.execute(cell.insert().values(id="c", name=CELL, created_at=now)))
 
     def enter(conn: Connection, account_id: str, name: str) -> None:
         who = {"id": account_id, "account_id": account_id, "name": name, "phone": account_id[:9]}
-        conn.execute(t.member.insert().values(**who, cell_id="c", kind="official", created_at=now))
-        held = t.role.c.account_id == account_id
-        leads = t.role.update().where(held).values(cell_id="c")
-        conn.execute(leads if name == NAMES[0] else t.role.delete().where(held))
+        conn.execute(member.insert().values(**who, cell_id="c", kind="official", created_at=now))
+        held = role.c.account_id == account_id
+        leads = role.update().where(held).values(cell_id="c")
+        conn.execute(leads if name == NAMES[0] else role.delete().where(held))
 
     async with AsyncExitStack() as stack:
         for name in NAMES:

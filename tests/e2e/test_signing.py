@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from server.accounts.identity.sign_in import add_factor
-from server.store.tables.main import sign_in
+from server.store.tables.accounts import sign_in
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium

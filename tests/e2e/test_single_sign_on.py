@@ -13,7 +13,7 @@ from server.app import build_services
 from server.config import Config
 from server.store.accounts import accounts
 from server.store.meeting import events
-from server.store.tables.main import account
+from server.store.tables.accounts import account
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import PATIENCE, chromium, picture, without_media
 from tests.e2e.signing_in import PASSWORD, give_password

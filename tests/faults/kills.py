@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from server.demo.run import make_plans
 from server.store.database import Connection, Database
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 from tests.support.headless_session import Meeting
 from tests.support.stack import Stack
 from tests.support.waiting import until

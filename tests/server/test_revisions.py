@@ -10,8 +10,7 @@ from server.routes import ROUTES
 from server.store.accounts import people
 from server.store.caller import Principal
 from server.store.database import Connection
-from server.store.tables.federation import peer
-from server.store.tables.oversight import told_cell
+from server.store.tables.federation import peer, told_cell
 from tests.support.desk import NOW, Desk
 from tests.support.working import concluded, full_marks
 

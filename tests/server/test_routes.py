@@ -22,10 +22,14 @@ from server.http.peer_signatures import signed_headers
 from server.http.routing import PEERS, Route, Who
 from server.routes import ROUTES
 from server.session.law.bodies import Command, ProposeMotion
+from server.store.columns import whole_schema
 from server.store.database import Connection
-from server.store.tables import main as t
-from server.store.tables.assignments import cell_officer, reading_grant
-from server.store.tables.federation import followed, peer
+from server.store.tables import accounts as accounts_tables
+from server.store.tables import meeting as meeting_tables
+from server.store.tables import people as people_tables
+from server.store.tables.access import cell_officer, reading_grant
+from server.store.tables.federation import peer
+from server.store.tables.oversight import followed
 from tests.server.route_walk import (
     NOT_ALLOWED,
     OUTSIDE,
@@ -136,10 +140,10 @@ class World(Site):
         cells = {"a": "Đảng ủy xã Mường Tha", "b": "Đảng ủy xã Mường Tha", "c": "Đảng ủy xã Nà Tấu"}
         for cell, committee in cells.items():
             values = {"id": cell, "name": f"Chi bộ {cell}", "committee": committee}
-            conn.execute(t.cell.insert().values(**values, created_at=now))
+            conn.execute(people_tables.cell.insert().values(**values, created_at=now))
         for phone, (name, memberships, _) in enumerate(PEOPLE, 900000100):
             account = {"id": f"account {name}", "phone": f"0{phone}", "name": name}
-            conn.execute(t.account.insert().values(**account, created_at=now))
+            conn.execute(accounts_tables.account.insert().values(**account, created_at=now))
             for cell in memberships:
                 self._member(conn, name, cell, f"0{phone}", now)
         for session, cell, stage in (
@@ -150,7 +154,7 @@ class World(Site):
         ):
             values = {"id": session, "cell_id": cell, "title": session, "stage": stage}
             times = {"starts_at": now, "created_at": now, "mode": "online"}
-            conn.execute(t.session.insert().values(**values, **times, head_seq=0))
+            conn.execute(meeting_tables.session.insert().values(**values, **times, head_seq=0))
         on_roster = {
             "held": [f"{name} a" for name in sorted(ON_ROSTER | {"former", "removed"})],
             "other": ["sibling b", "sibling secretary b", "both cells b"],
@@ -161,20 +165,26 @@ class World(Site):
             for n, member in enumerate(members, 1):
                 person = "p99" if member == "removed a" else f"p{n:02d}"
                 values = {"session_id": session, "member_id": member, "person": person}
-                conn.execute(t.summons.insert().values(**values, sent_at=now))
+                conn.execute(meeting_tables.summons.insert().values(**values, sent_at=now))
         header = {"prev": "0", "type": "removed", "time": now.isoformat(), "actor": "p01"}
         hashes = {"payload_hash": "0", "hash": "0"}
-        conn.execute(t.event.insert().values(session_id="held", seq=1, **header, **hashes))
+        conn.execute(
+            meeting_tables.event.insert().values(session_id="held", seq=1, **header, **hashes)
+        )
         body = '{"person":"p99","reason":"thử"}'
-        conn.execute(t.event_payload.insert().values(session_id="held", seq=1, salt="", body=body))
+        conn.execute(
+            meeting_tables.event_payload.insert().values(
+                session_id="held", seq=1, salt="", body=body
+            )
+        )
         seats = {member: f"p{n:02d}" for n, member in enumerate(on_roster["held"], 1)}
         boards = {"1": [seats["member a"], seats["former a"], "p99"], "2": [seats["deputy a"]]}
         for seq, (box, board) in enumerate(boards.items(), 2):
             entry = {"session_id": "held", "seq": seq}
             requested = header | {"type": "box-requested"}
-            conn.execute(t.event.insert().values(**entry, **requested, **hashes))
+            conn.execute(meeting_tables.event.insert().values(**entry, **requested, **hashes))
             body = json.dumps({"data": {"box": box, "board": board}})
-            conn.execute(t.event_payload.insert().values(**entry, salt="", body=body))
+            conn.execute(meeting_tables.event_payload.insert().values(**entry, salt="", body=body))
 
     def _member(self, conn: Connection, name: str, cell: str, phone: str, now: dt.datetime) -> None:
         values = {
@@ -187,21 +197,25 @@ class World(Site):
             "left_at": now.date() if name == "former" else None,
             "created_at": now,
         }
-        conn.execute(t.member.insert().values(**values))
+        conn.execute(people_tables.member.insert().values(**values))
         leads = {"secretary": "secretary", "deputy": "deputy", "sibling secretary": "secretary"}
         # A role that was not ended when its holder left the cell must count for nothing.
         if role := leads.get(name) or ("deputy" if name == "former" else None):
             grant = {"id": f"role {name}", "account_id": f"account {name}", "role": role}
-            conn.execute(t.role.insert().values(**grant, cell_id=cell, granted_at=now))
+            conn.execute(people_tables.role.insert().values(**grant, cell_id=cell, granted_at=now))
 
     def _age(self, conn: Connection) -> None:
-        newest = t.sign_in.select().where(t.sign_in.c.account_id == "account member")
-        rows = conn.execute(newest.order_by(t.sign_in.c.created_at.desc())).all()
+        newest = accounts_tables.sign_in.select().where(
+            accounts_tables.sign_in.c.account_id == "account member"
+        )
+        rows = conn.execute(newest.order_by(accounts_tables.sign_in.c.created_at.desc())).all()
         past = self.clock() - dt.timedelta(seconds=1)
-        expire = t.sign_in.update().where(t.sign_in.c.id == rows[0].id)
+        expire = accounts_tables.sign_in.update().where(accounts_tables.sign_in.c.id == rows[0].id)
         conn.execute(expire.values(expires_at=past))
         accounts = ("account stale officer", "account stale administrator")
-        stale = t.sign_in.update().where(t.sign_in.c.account_id.in_(accounts))
+        stale = accounts_tables.sign_in.update().where(
+            accounts_tables.sign_in.c.account_id.in_(accounts)
+        )
         conn.execute(stale.values(stepped_up_at=past - dt.timedelta(minutes=10)))
 
     def _peers(self, conn: Connection) -> None:
@@ -331,7 +345,7 @@ async def test_secretary_role_does_not_extend_to_another_cell(world: World) -> N
     await write(add_role, "account both cells", "secretary", world.clock(), id="new", cell_id="b")
     route = next(r for r in ROUTES if r.who is Who.CELL_LEADER)
     statuses = [await world.status("both cells", route, address(route, cell=c)) for c in "bc"]
-    await write(lambda conn: conn.execute(t.role.delete().filter_by(id="new")))
+    await write(lambda conn: conn.execute(people_tables.role.delete().filter_by(id="new")))
     assert statuses == [REACHED, 403]
 
 
@@ -341,16 +355,20 @@ async def test_leader_removed_from_session_loses_its_leader_routes(world: World)
     route = next(r for r in ROUTES if r.who is Who.SESSION_LEADER)
     paths = [address(route, session=session) for session in ("held", "draft")]
     statuses = [await world.status("removed", route, path) for path in paths]
-    await write(lambda conn: conn.execute(t.role.delete().filter_by(id="new")))
+    await write(lambda conn: conn.execute(people_tables.role.delete().filter_by(id="new")))
     assert statuses == [403, REACHED]
 
 
 async def test_step_up_expires_after_ten_minutes_except_for_playback(world: World) -> None:
     def move_step_ups(conn: Connection, minutes: int) -> None:
-        for row in conn.execute(t.sign_in.select()).all():
+        for row in conn.execute(accounts_tables.sign_in.select()).all():
             if row.stepped_up_at:
                 moved = row.stepped_up_at + dt.timedelta(minutes=minutes)
-                conn.execute(t.sign_in.update().filter_by(id=row.id).values(stepped_up_at=moved))
+                conn.execute(
+                    accounts_tables.sign_in.update()
+                    .filter_by(id=row.id)
+                    .values(stepped_up_at=moved)
+                )
 
     routes = {r.who: r for r in STATELESS if r.who.name.endswith(("STEPPED_UP", "WATCHING"))}
     await world.services.database.write(move_step_ups, -10)
@@ -583,7 +601,7 @@ async def test_overlong_motion_is_refused_with_vietnamese_message() -> None:
 
 def everything(conn: Connection) -> str:
     """Dumps all database rows, except bookkeeping tables that any request or job changes."""
-    kept = [table for table in t.metadata.sorted_tables if table.name not in NOTED]
+    kept = [table for table in whole_schema().sorted_tables if table.name not in NOTED]
     return "\n".join(repr(conn.execute(table.select()).all()) for table in kept)
 
 

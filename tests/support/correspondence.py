@@ -7,7 +7,8 @@ import pytest
 
 from server.oversight.desk.indexing import Indexer
 from server.store.database import Connection
-from server.store.tables.main import member, role, summons
+from server.store.tables.meeting import summons
+from server.store.tables.people import member, role
 from tests.support.installations import SESSION, Installation, Pair, meeting_of, send_once
 from tests.support.meeting import Meeting
 from tests.support.reported import delivered

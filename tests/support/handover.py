@@ -13,10 +13,10 @@ from server.recordings.cell.handover import RecordingSender
 from server.store.database import Connection
 from server.store.federation import outbox
 from server.store.federation.routing import bind_session
-from server.store.federation.rows import OutboxRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
-from server.store.recordings.rows import HandoverRow
+from server.store.tables.federation import OutboxRow
+from server.store.tables.recordings import HandoverRow
 from tests.support.installations import SESSION, Installation, Pair
 from tests.support.recorded_report import recorded
 from tests.support.reported import delivered

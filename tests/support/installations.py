@@ -34,10 +34,12 @@ from server.store.documents.reports import unreported
 from server.store.federation import peers as store
 from server.store.inserting import insert_if_absent
 from server.store.meeting import events as event_store
-from server.store.tables.federation import followed, followed_header, key_directory
+from server.store.tables.accounts import account
+from server.store.tables.federation import changed_subject
 from server.store.tables.federation import peer as peer_table
-from server.store.tables.main import account, cell, session
-from server.store.tables.replication import changed_subject
+from server.store.tables.meeting import session
+from server.store.tables.oversight import followed, followed_header, key_directory
+from server.store.tables.people import cell
 from server.worker import Worker
 from tests.support.databases import with_schema
 from tests.support.http_server import HttpServer

@@ -19,7 +19,9 @@ from server.config import Config
 from server.http.origin import csrf_token
 from server.http.services import Services
 from server.session.law.checkpoint import Checkpoint
-from server.store.tables.main import account, cell, member, session, summons
+from server.store.tables.accounts import account
+from server.store.tables.meeting import session, summons
+from server.store.tables.people import cell, member
 from tests.support.databases import with_schema
 from tests.support.http_server import HttpServer
 from tests.support.meeting import convened

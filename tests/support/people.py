@@ -4,7 +4,8 @@ from datetime import datetime, timedelta
 
 from server.base.keys import new_id, token_hash
 from server.store.database import Connection
-from server.store.tables.main import role, sign_in
+from server.store.tables.accounts import sign_in
+from server.store.tables.people import role
 
 
 def add_role(

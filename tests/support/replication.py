@@ -11,8 +11,8 @@ from server.federation.cell import comparison
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
 from server.store.database import Connection
-from server.store.tables.federation import handover, outbox
-from server.store.tables.replication import changed_subject
+from server.store.tables.federation import changed_subject, outbox
+from server.store.tables.recordings import handover
 from tests.support.installations import Installation, outbox_of
 
 

@@ -8,7 +8,7 @@ from unittest.mock import patch
 
 from server.ops.backup import backup
 from server.ops.backup.restored_copy import take_over
-from server.store.tables.main import sign_in
+from server.store.tables.accounts import sign_in
 from tests.support.installations import Installation
 
 BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an hour ago

@@ -21,8 +21,8 @@ from server.store.database import Connection
 from server.store.meeting import sessions
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
-from server.store.tables import main as main_store
-from server.store.tables.main import role
+from server.store.tables import people as people_tables
+from server.store.tables.people import role
 from server.verify.command import verify
 from server.verify.findings import Findings
 from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
@@ -130,13 +130,13 @@ async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClie
     client = await cell.officer(name)
 
     def seat(conn: Connection) -> None:
-        cell_id = conn.execute(main_store.cell.select()).one().id
+        cell_id = conn.execute(people_tables.cell.select()).one().id
         new = (role.c.role == name) & role.c.cell_id.is_(None)
         account = conn.execute(role.select().where(new)).one().account_id
         conn.execute(role.update().where(new).values(cell_id=cell_id))
         values = {"id": account, "account_id": account, "name": name, "phone": account}
         conn.execute(
-            main_store.member.insert().values(
+            people_tables.member.insert().values(
                 **values, cell_id=cell_id, created_at=cell.services.clock(), kind="official"
             )
         )

@@ -22,10 +22,10 @@ from server.meeting.boxes.job import BoxJob
 from server.session.log import events as e
 from server.session.log.state import State
 from server.store.accounts import people, rulings
-from server.store.accounts.rows import RulingRow
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.tables.main import installation
+from server.store.tables.accounts import installation
+from server.store.tables.bodies import RulingRow
 from tests.support.installations import Installation, introduce
 from tests.support.live_session import SESSION, enter, recorder
 from tests.support.meeting import convened

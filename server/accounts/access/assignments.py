@@ -29,7 +29,7 @@ from server.base.texts import say
 from server.http.call import Call
 from server.http.step_up import playback_lifetime
 from server.store.accounts import assignments as store
-from server.store.accounts.rows import NamedGrant
+from server.store.accounts.assignments import NamedGrant
 from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.caller import Actor

@@ -20,8 +20,8 @@ from server.base.errors import Unavailable
 from server.base.times import from_text, to_text
 from server.http.call import Call
 from server.store.accounts import audit_log as store
-from server.store.accounts.rows import AccessLineRow
 from server.store.database import Connection
+from server.store.tables.access import AccessLineRow
 from voting.signing import canonical_bytes
 
 AccessAction = Literal[

@@ -11,11 +11,12 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body
 from server.store.accounts import accounts, control, people
-from server.store.accounts.rows import AccountRow, RoleRow
 from server.store.bodies import administration as store
 from server.store.bodies.administration import Managed
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import AccountRow
+from server.store.tables.people import RoleRow
 
 StaffRole = Literal["officer", "body_administrator", "administrator"]
 

@@ -14,11 +14,12 @@ from server.accounts.identity import access_grants, second_person
 from server.base.errors import Conflict, Forbidden, NotFound, Refused
 from server.base.texts import say
 from server.store.accounts import accounts, approvals, control, factors, invitations, people
-from server.store.accounts.rows import MemberRow
 from server.store.bodies.administration import administrators_over
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import ApprovalRow
+from server.store.tables.people import MemberRow
 
 Step = Literal["consent", "confirm"]
 STEPS: tuple[Step, ...] = ("consent", "confirm")
@@ -70,7 +71,7 @@ def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
         _ask(conn, actor, "consent", member, manage=True)
 
 
-def apply(conn: Connection, asker: Actor, row: approvals.ApprovalRow) -> None:
+def apply(conn: Connection, asker: Actor, row: ApprovalRow) -> None:
     member = _locked(conn, row.change["member_id"])
     if member.named_account != row.account_id:
         raise Conflict("approval_over")

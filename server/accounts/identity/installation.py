@@ -12,9 +12,9 @@ from server.store.accounts import accounts
 from server.store.bodies.tree import create_root
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers, routing
-from server.store.federation.rows import PeerRow
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
+from server.store.tables.federation import PeerRow
 from voting.signing import to_base64url
 
 FIRST_LINK_LASTS = timedelta(days=2)

@@ -6,7 +6,7 @@ from typing import Any, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.store.accounts.rows import FactorKind
+from server.store.tables.accounts import FactorKind
 
 CodeKind = Literal["totp", "card", "recovery"]
 Role = Literal["secretary", "deputy", "officer", "administrator"]

@@ -26,7 +26,7 @@ from server.base.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id
 from server.http.call import Call
 from server.store.accounts import accounts, factors, people, sign_ins
-from server.store.accounts.rows import AccountPasskey
+from server.store.accounts.factors import AccountPasskey
 from server.store.database import Connection
 
 MAX_PASSKEYS = 10  # of one account

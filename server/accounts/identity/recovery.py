@@ -26,10 +26,11 @@ from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.services import Services
 from server.store.accounts import accounts, approvals, control, people, permissions, sign_ins
-from server.store.accounts.rows import AccountRow, NamedReset
+from server.store.accounts.accounts import NamedReset
 from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import AccountRow
 
 RESET_LINK_LASTS = timedelta(days=1)
 

@@ -19,6 +19,7 @@ from server.store.bodies.administration import STAFF, staff_of, staff_roles
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import ApprovalKind, ApprovalRow
 
 PAGE = "/de-nghi"
 WAITS = timedelta(days=7)
@@ -92,7 +93,7 @@ def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str
 def ask(
     conn: Connection,
     actor: Actor,
-    kind: store.ApprovalKind,
+    kind: ApprovalKind,
     account_id: str,
     cell_id: str,
     change: dict[str, Any],
@@ -105,7 +106,7 @@ def ask(
         if earlier.change == change:
             store.settle(conn, earlier.id, "replaced", None, actor.now)
     by = actor.account_id or ""
-    row = store.ApprovalRow(
+    row = ApprovalRow(
         actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now, body_id=body_id
     )
     store.create(conn, row)
@@ -116,7 +117,7 @@ def ask(
 
 
 def withdraw(
-    conn: Connection, account_id: str, kind: store.ApprovalKind, now: datetime, **about: str
+    conn: Connection, account_id: str, kind: ApprovalKind, now: datetime, **about: str
 ) -> None:
     """Cancels the account's pending approval requests whose change matches `about`."""
     for row in store.find(conn, kind=kind, account_id=account_id, state="waiting"):

@@ -9,9 +9,9 @@ from server.accounts.identity.models import FactorChoice, FactorStep
 from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.store.accounts import factors, sign_ins
-from server.store.accounts.rows import FactorRow
 from server.store.database import Connection
 from server.store.federation import restore_waits
+from server.store.tables.accounts import FactorRow
 
 PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after the password
 

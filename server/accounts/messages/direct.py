@@ -11,9 +11,9 @@ from server.base.texts import say
 from server.base.times import date_vi
 from server.config import Config
 from server.store.accounts import messages as store
-from server.store.accounts.rows import MessageRow
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.tables.messages import MessageRow
 
 TOKEN_LENGTH = 32  # hex digits: 128 bits
 Kind = Literal["confirm", "write", "answered"]  # the last two lead to the page for opinions

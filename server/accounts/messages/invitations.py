@@ -15,9 +15,9 @@ from server.base.keys import Keyring
 from server.base.texts import say
 from server.store.accounts import invitations as store
 from server.store.accounts import messages
-from server.store.accounts.rows import MessageRow
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.tables.messages import MessageRow
 
 AT_A_TIME = 20
 MAX_PENDING = 200  # that wait for a retry; more are not released until some of these are settled

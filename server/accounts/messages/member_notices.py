@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from server.accounts.messages.queue import enqueue_news
 from server.store.database import Connection
 from server.store.notebook import notices as store
-from server.store.notebook.notices import CellNoticeRow
+from server.store.tables.messages import CellNoticeRow
 
 REMINDER_INTERVAL = timedelta(hours=24)
 

@@ -8,7 +8,7 @@ from server.accounts.messages.timing import NEWS_LIFETIME, defer_past_quiet_hour
 from server.accounts.messages.wording import without_diacritics
 from server.base.texts import say
 from server.config import Config
-from server.store.accounts.rows import NewsMessage
+from server.store.accounts.messages import NewsMessage
 
 
 def is_idle(message: NewsMessage, now: datetime) -> bool:

@@ -13,8 +13,8 @@ from server.base.keys import Keyring
 from server.base.texts import catalogue, say
 from server.store.accounts import app_devices
 from server.store.accounts.app_devices import AppDevice
-from server.store.accounts.rows import MessageRow
 from server.store.core import CoreServices
+from server.store.tables.messages import MessageRow
 from voting.signing import to_base64url
 
 if TYPE_CHECKING:

@@ -23,10 +23,11 @@ from server.base.texts import say
 from server.config import Config
 from server.store.accounts import messages as store
 from server.store.accounts.app_devices import PUSH
-from server.store.accounts.rows import AddressedMessage, MessageRow, NewsMessage
+from server.store.accounts.messages import AddressedMessage, NewsMessage
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import presence
+from server.store.tables.messages import MessageRow
 
 BATCH_SIZE = 200  # messages looked up together
 CLAIM_TIMEOUT = timedelta(minutes=5)  # longer than any server takes for one message

@@ -22,8 +22,8 @@ from server.base.times import VIETNAM
 from server.http.authorise import is_administrator, leads
 from server.http.call import Call
 from server.store.accounts import people as store
+from server.store.accounts.people import CountedCell, MemberWithFactor
 from server.store.accounts.placed_cells import forget_cell, placed_cells
-from server.store.accounts.rows import AuthorisationRow, CountedCell, MemberWithFactor, RoleRow
 from server.store.accounts.rulings import rules_of_cell
 from server.store.bodies.administration import staff_roles
 from server.store.bodies.tree import body_of_cell, placements_on, tree_on
@@ -31,6 +31,7 @@ from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening
+from server.store.tables.people import AuthorisationRow, RoleRow
 
 AUDIT_LINES = 500
 

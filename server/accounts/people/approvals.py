@@ -22,6 +22,7 @@ from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import body_of_cell
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import ApprovalRow, ApprovalState
 
 MOST_OWN = 100  # shown of the caller's own requests; an imported list may make thousands
 
@@ -69,13 +70,13 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
     return Approvals(approvals=shown)
 
 
-def _deciders(conn: Connection, row: store.ApprovalRow, actor: Actor) -> set[str]:
+def _deciders(conn: Connection, row: ApprovalRow, actor: Actor) -> set[str]:
     if row.kind in consent.STEPS:
         return set(consent.deciders(conn, row.kind, row.account_id, row.cell_id, actor.today))
     return deciders(conn, row.cell_id, row.asked_by, row.account_id, body_id=row.body_id)
 
 
-def has_lapsed(conn: Connection, row: store.ApprovalRow, now: datetime) -> bool:
+def has_lapsed(conn: Connection, row: ApprovalRow, now: datetime) -> bool:
     if row.kind in consent.STEPS:  # it waits as long as its roster entry
         return False
     if row.kind == "office":
@@ -102,7 +103,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
         own = actor.account_id in (row.asked_by, row.account_id)
         raise Forbidden("approval_own") if own else NotFound
     access_grants.require_recent_factor(conn, actor)
-    state: store.ApprovalState = "approved" if approve else "refused"
+    state: ApprovalState = "approved" if approve else "refused"
     lapsed = has_lapsed(conn, row, actor.now)
     if (approve and lapsed) or not store.settle(conn, row.id, state, actor.account_id, actor.now):
         raise Conflict("approval_over")

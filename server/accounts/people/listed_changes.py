@@ -8,9 +8,9 @@ from server.accounts.people.record_fields import RECORD_FIELDS
 from server.base.errors import Conflict
 from server.base.model import Model
 from server.store.accounts import accounts, approvals, people
-from server.store.accounts.rows import LeftReason, MemberRow
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.people import LeftReason, MemberRow
 
 Office = Literal["secretary", "deputy", ""]
 

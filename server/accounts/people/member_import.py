@@ -10,7 +10,7 @@ from server.base.names import canonical_spelling, is_generated_number, same_name
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.store.accounts import people as store
-from server.store.accounts.rows import MemberWithFactor
+from server.store.accounts.people import MemberWithFactor
 from server.store.caller import Actor
 from server.store.database import Connection, Database
 

@@ -26,11 +26,12 @@ from server.base.texts import say
 from server.base.user_text import one_line
 from server.store.accounts import accounts, approvals, control, invitations
 from server.store.accounts import people as store
-from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
+from server.store.accounts.people import CountedCell
 from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting import convening
+from server.store.tables.people import MemberRow, RoleRow
 
 LEADERS: tuple[Role, ...] = ("secretary", "deputy")
 _AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstance", "left_at")

@@ -10,7 +10,7 @@ from server.accounts.identity.models import Role
 from server.base.account_control import Control
 from server.base.model import Model
 from server.base.revisions import Edit
-from server.store.accounts.rows import LeftReason, Temporary
+from server.store.tables.people import LeftReason, Temporary
 from voting.eligibility import Circumstance, NotCounted
 
 MemberKind = Literal["official", "probationary"]

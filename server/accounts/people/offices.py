@@ -12,16 +12,18 @@ from server.base.errors import Conflict
 from server.base.model import Model
 from server.base.texts import say
 from server.store.accounts import accounts, approvals, people
-from server.store.accounts.rows import CountedCell, MemberRow
+from server.store.accounts.people import CountedCell
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.notebook import roster as store
+from server.store.tables.accounts import ApprovalRow
+from server.store.tables.people import MemberRow, OfficeKind, RosterChangeRow
 
 
 class OfficeChange(Model):
     """An appointment of a member to a cell office, or with `removal` their dismissal."""
 
-    kind: store.OfficeKind
+    kind: OfficeKind
     member_id: str
     replaces: bool  # the present holders of that office lose it
     proposal: str | None
@@ -59,7 +61,7 @@ def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
                 members.end_role(conn, actor, role, holder.name, cell.name)
     if change.kind != "removal":
         members.apply_role(conn, actor, member.id, change.kind)
-    row = store.RosterChangeRow(
+    row = RosterChangeRow(
         id=actor.new_id(),
         cell_id=cell.id,
         entered_by=actor.account_id or "",
@@ -69,9 +71,7 @@ def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
     store.add_change(conn, row)
 
 
-def waiting_changes(
-    conn: Connection, cell_id: str
-) -> list[tuple[approvals.ApprovalRow, OfficeChange]]:
+def waiting_changes(conn: Connection, cell_id: str) -> list[tuple[ApprovalRow, OfficeChange]]:
     """Returns the cell's changes of office that await approval, including lapsed ones."""
     rows = approvals.find(conn, kind="office", cell_id=cell_id, state="waiting")
     return [(row, OfficeChange.model_validate(row.change)) for row in rows]
@@ -82,7 +82,7 @@ def can_sign_in(conn: Connection, member: MemberRow) -> bool:
     return bool(account and account.password_hash and not account.disabled)
 
 
-def cited(document: OfficeChange | store.RosterChangeRow) -> str:
+def cited(document: OfficeChange | RosterChangeRow) -> str:
     """Formats a document's citation: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
     day = f"{document.date:%d/%m/%Y}"
     return say("roster.document", number=document.number, day=day, issuer=document.issuer)

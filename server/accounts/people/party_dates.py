@@ -3,7 +3,7 @@
 from calendar import monthrange
 from datetime import date
 
-from server.store.accounts.rows import MemberRow
+from server.store.tables.people import MemberRow
 from voting.rules import rules_at
 from voting.rules_roster import SINCE
 

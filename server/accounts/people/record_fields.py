@@ -6,7 +6,7 @@ from typing import Any
 from server.accounts.people.models import MemberBody
 from server.base.errors import BadInput
 from server.base.user_text import one_line
-from server.store.accounts.rows import MemberRow
+from server.store.tables.people import MemberRow
 
 RECORD_FIELDS = ("admitted_on", "official_on", "transferred_to")
 PARTY_FOUNDED = date(1930, 2, 3)

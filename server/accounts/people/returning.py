@@ -10,9 +10,9 @@ from server.base.errors import Conflict
 from server.base.texts import say
 from server.http.call import Call
 from server.store.accounts import accounts, permissions
-from server.store.accounts.approvals import ApprovalRow
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.accounts import ApprovalRow
 
 T = TypeVar("T")
 

@@ -8,7 +8,7 @@ from typing import TypeVar
 from server.accounts.people.models import EligibilityRow, EligibilityView
 from server.base.names import name_order
 from server.base.texts import say
-from server.store.accounts.rows import MemberRow, RoleRow
+from server.store.tables.people import MemberRow, RoleRow
 from voting.electorate import Category, MemberStanding
 from voting.eligibility import (
     Circumstance,

@@ -13,11 +13,11 @@ from server.base.texts import say
 from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.store.accounts import rulings as kept
-from server.store.accounts.rows import RulingRow
 from server.store.bodies.audiences import leaders_and_administrators
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.oversight import verdicts
+from server.store.tables.bodies import RulingRow
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules import Rule, RuleSet, RuleValue, rules_at
 from voting.rules_strictness import OF_INSTALLATION, STRICTER, is_within

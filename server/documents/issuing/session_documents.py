@@ -25,9 +25,10 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing as store
 from server.store.documents import reports
-from server.store.documents.rows import IssuedDocumentRow, IssuedDraftRow, RosterSigner
+from server.store.documents.issuing import RosterSigner
 from server.store.federation import outbox
 from server.store.meeting import events
+from server.store.tables.documents import IssuedDocumentRow, IssuedDraftRow
 
 MAX_CACHED_SESSIONS = 8
 _history_cache: dict[

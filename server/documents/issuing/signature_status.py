@@ -16,8 +16,8 @@ from server.documents.issuing.record import Record, passing_findings
 from server.documents.issuing.session_documents import due_at
 from server.store.database import Connection
 from server.store.documents import issuing as store
-from server.store.documents.rows import IssuedDocumentRow
 from server.store.oversight import verdicts
+from server.store.tables.documents import IssuedDocumentRow
 from server.verify.findings import Finding
 
 SERVER_KEY = "signature.server_key"

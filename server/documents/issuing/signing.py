@@ -29,7 +29,7 @@ from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing as store
-from server.store.documents.rows import IssuedDocumentRow
+from server.store.tables.documents import IssuedDocumentRow
 from voting.signing import to_base64url
 
 RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)

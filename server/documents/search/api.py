@@ -10,7 +10,7 @@ from server.http.call import Call
 from server.store.accounts import assignments, permissions
 from server.store.database import Connection
 from server.store.documents import search_index
-from server.store.documents.rows import FoundPassage
+from server.store.documents.search_index import FoundPassage
 
 PAGE = 20
 

@@ -25,8 +25,8 @@ from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.federation import attachments as store
 from server.store.federation import holdings, subjects
+from server.store.federation.attachments import ReportedAttachment
 from server.store.federation.holdings import Held
-from server.store.federation.rows import ReportedAttachment
 from voting.decision import DecisionKind
 
 PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"

@@ -3,7 +3,7 @@
 from server.base.times import vietnam_day
 from server.store.core import CoreServices
 from server.store.federation import routing
-from server.store.federation.rows import PeerRow
+from server.store.tables.federation import PeerRow
 
 
 async def committee_for(services: CoreServices, session_id: str) -> PeerRow | None:

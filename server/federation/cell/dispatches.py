@@ -17,7 +17,6 @@ from server.federation.protocol.client import PeerClient
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
 from server.store import comparisons
 from server.store.accounts import accounts, people
-from server.store.accounts.rows import AuthorisationRow
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import (
@@ -40,6 +39,7 @@ from server.store.federation.dispatch_models import (
 )
 from server.store.federation.holdings import PRESENT
 from server.store.meeting import convening
+from server.store.tables.people import AuthorisationRow
 
 PATH = "/api/peer/dispatches"
 OLDER_POLL_INTERVAL, NAMES_INTERVAL = timedelta(seconds=10), timedelta(minutes=15)

@@ -22,7 +22,7 @@ from server.federation.protocol.models import (
 )
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
 from server.store.federation import holdings, subjects
-from server.store.federation.rows import SentReport
+from server.store.tables.federation import SentReport
 
 HOLDINGS_PATH = "/api/peer/holdings"
 log = structlog.get_logger()

@@ -14,6 +14,7 @@ from server.store.federation import subjects
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.holdings import Held
 from server.store.notebook import notices as store
+from server.store.tables.messages import CellNoticeRow
 
 PATH = "/api/peer/notice-readers"
 
@@ -22,7 +23,7 @@ def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> Non
     """Publishes, withdraws or repeats a notice to members, as a new dispatch instructs."""
     if dispatch.kind == "notice":
         content = dispatch.issuer, dispatch.by, dispatch.title, dispatch.text, dispatch.at
-        row = store.CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
+        row = CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
         members = [member.id for member in people.current_members(conn, dispatch.cell_id)]
         member_notices.publish(conn, row, members, now)
         return

@@ -11,10 +11,10 @@ from server.federation.protocol.tree import BindingRuling
 from server.store.accounts import rulings
 from server.store.bodies import received
 from server.store.bodies.audiences import leaders_and_administrators
-from server.store.bodies.rows import ReceivedRulingRow
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.tables.bodies import ReceivedRulingRow
 from voting.rules import rules_at
 
 

@@ -27,12 +27,12 @@ from server.federation.protocol.register import (
 )
 from server.store import key_values
 from server.store.accounts import accounts, people
-from server.store.accounts.rows import MemberRow
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import restore_waits, roster_stamps
 from server.store.federation.routing import is_cell_of
 from server.store.notebook import roster
+from server.store.tables.people import MemberRow
 
 ROSTERS_PATH, OFFICES_PATH = "/api/peer/register", "/api/peer/offices"
 POLL_INTERVAL = timedelta(minutes=15)

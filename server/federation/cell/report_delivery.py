@@ -22,8 +22,8 @@ from server.federation.protocol.models import ReportReceipt
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
-from server.store.federation.rows import OutboxRow
 from server.store.meeting.convening import session_by_id
+from server.store.tables.federation import OutboxRow
 from voting.signing import PublicKey
 
 PATH = "/api/peer/reports"

@@ -37,9 +37,9 @@ from server.store.documents import register
 from server.store.documents import reports as report_store
 from server.store.federation import outbox, restores
 from server.store.federation import peers as store
-from server.store.federation.rows import SentReport
 from server.store.meeting import events as event_store
 from server.store.recordings import retention
+from server.store.tables.federation import SentReport
 
 FINAL_DOCUMENTS = ("minutes", "report")  # documents that a correction leaves as they were sealed
 log = structlog.get_logger()

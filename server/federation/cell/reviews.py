@@ -31,8 +31,8 @@ from server.store.database import Connection
 from server.store.documents import reports as report_store
 from server.store.federation import holdings, peers, subjects
 from server.store.federation.holdings import Held
-from server.store.federation.rows import SentReport
 from server.store.meeting.convening import session_by_id
+from server.store.tables.federation import SentReport
 from voting.signing import PublicKey
 
 LIST = "/api/peer/reviews"

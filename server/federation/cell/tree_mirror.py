@@ -18,10 +18,10 @@ from server.store.accounts import placed_cells as cell_store
 from server.store.bodies import administration, received, tree_changes
 from server.store.bodies import tree as store
 from server.store.bodies.history import TreeHistory
-from server.store.bodies.rows import BodyLinkRow
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation.routing import routing_on
+from server.store.tables.bodies import BodyLinkRow
 
 
 class TreeMirror:

@@ -32,8 +32,8 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import reports as report_store
 from server.store.federation import outbox, restores, routing
-from server.store.federation.rows import PeerRow
 from server.store.meeting import events as event_store
+from server.store.tables.federation import PeerRow
 from voting.signing import PublicKey, from_base64url
 
 SEND_INTERVAL = timedelta(seconds=10)

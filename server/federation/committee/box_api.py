@@ -24,9 +24,9 @@ from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
 from server.store.accounts.rulings import rules_of_cell
 from server.store.boxes import ballots, secrets
 from server.store.boxes import committee as store
-from server.store.boxes.committee import CommitteeBox
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
+from server.store.tables.meeting import CommitteeBox
 from voting import belenios
 from voting.errors import BoxInvalid, VotingError
 from voting.rules import RuleSet

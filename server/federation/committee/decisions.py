@@ -12,8 +12,8 @@ from server.store.accounts import audit_log
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import holdings, peers
-from server.store.federation.rows import InboxRow, ReviewState
 from server.store.oversight import own_records as store
+from server.store.tables.oversight import InboxRow, ReviewState, SignedDecision
 from voting.errors import VotingError
 
 Report = TypeVar("Report", bound=InboxRow)
@@ -53,7 +53,7 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         "name": audit_log.name_of(conn, row.reviewed_by or ""),
     }
     signed = json.dumps(statement), keys.seal.key_id, keys.seal.sign(statement)
-    store.put_decision(conn, store.SignedDecision(row.session_id, row.sha256, *signed))
+    store.put_decision(conn, SignedDecision(row.session_id, row.sha256, *signed))
 
 
 def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision | None:

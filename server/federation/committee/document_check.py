@@ -21,8 +21,8 @@ from server.store.accounts.rulings import rules_of_session
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
-from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peers
+from server.store.tables.documents import IssuedDocumentRow
 from server.verify.findings import Finding
 
 RECHECK_INTERVAL = timedelta(days=30)  # revocations, expiring time stamps, bit rot

@@ -18,7 +18,8 @@ from server.http.call import Call
 from server.http.services import Services
 from server.store.accounts import audit_log
 from server.store.federation import peers as store
-from server.store.federation.rows import InboxFormerRow, ReceivedReport
+from server.store.federation.peers import ReceivedReport
+from server.store.tables.oversight import InboxFormerRow
 
 
 async def access_dossier(call: Call) -> ReceivedReport:

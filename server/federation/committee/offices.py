@@ -10,6 +10,7 @@ from server.http.call import Call
 from server.store.database import Connection
 from server.store.notebook import roster as store
 from server.store.oversight import register
+from server.store.tables.people import RegisteredOfficesRow
 
 
 async def list_offices(call: Call) -> OfficesHeld:
@@ -34,7 +35,7 @@ async def receive_offices(call: Call[CellOffices]) -> Done:
             return
         if sum(call.now - row.received_at < timedelta(days=1) for row in rows) >= MAX_DAILY_ENTRIES:
             raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
-        row = store.RegisteredOfficesRow(**where, n=len(rows) + 1, body=body, received_at=call.now)
+        row = RegisteredOfficesRow(**where, n=len(rows) + 1, body=body, received_at=call.now)
         store.add_reported_offices(conn, row)
 
     await call.services.database.write(write)

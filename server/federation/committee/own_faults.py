@@ -5,9 +5,9 @@ from datetime import datetime
 from server.store.accounts import accounts
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import InboxRow
 from server.store.oversight import own_records as store
 from server.store.oversight import verdicts
+from server.store.tables.oversight import InboxRow
 
 
 def record_fault(conn: Connection, row: InboxRow, part: store.Part, now: datetime) -> None:

@@ -16,7 +16,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.oversight import register as store
 from server.store.oversight import verdicts
-from server.store.oversight.rows import RegisteredCell, RegisteredMember
+from server.store.tables.oversight import RegisteredCell, RegisteredMember
 
 MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and then come together
 

@@ -25,8 +25,9 @@ from server.store.documents import issuing
 from server.store.federation import attachments, peer_keys, peers
 from server.store.federation import restores as store
 from server.store.federation.restores import Restore
-from server.store.federation.rows import InboxRow
 from server.store.oversight import verdicts
+from server.store.tables.federation import DeclaredRestore
+from server.store.tables.oversight import InboxRow
 from voting.signing import PublicKey
 
 MARGIN = timedelta(days=1)  # for the two clocks, and for the time that a backup takes
@@ -53,7 +54,7 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
         reports = store.reports_changed_since(conn, peer_id, since)
         for notice in new.values():
             fields = notice.restored, notice.backup, notice.signature
-            store.add_declared(conn, store.DeclaredRestore(peer_id, *fields, call.now))
+            store.add_declared(conn, DeclaredRestore(peer_id, *fields, call.now))
         for row in reports if new else ():
             verdicts.mark_stale(conn, peer_id, row.session_id)
         return HeldSinceBackup(

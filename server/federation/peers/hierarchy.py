@@ -11,7 +11,7 @@ from server.store.bodies import tree as bodies
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import PeerRow
+from server.store.tables.federation import PeerRow
 
 
 def has_peer(conn: Connection, kind: str) -> bool:

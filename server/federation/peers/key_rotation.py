@@ -25,7 +25,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.federation import peers as store
-from server.store.federation.rows import PeerRow, ProposedKeyRow
+from server.store.tables.federation import PeerRow, ProposedKeyRow
 from voting.errors import BrokenSuccession
 from voting.signing import PublicKey, from_base64url, to_base64url
 from voting.succession import Rotation, successors

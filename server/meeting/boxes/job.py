@@ -16,9 +16,9 @@ from server.meeting.boxes.trustee import CellTrustee
 from server.meeting.live.writer import SessionLog
 from server.session.log.boxes import BoxStage
 from server.store.boxes import ballots, cell_boxes, secrets
-from server.store.boxes.cell_boxes import CellBoxRow
 from server.store.core import CoreServices
 from server.store.federation import routing
+from server.store.tables.meeting import CellBoxRow
 from voting.errors import VotingError
 
 AFTER_OUTAGE = timedelta(seconds=1)  # people are waiting

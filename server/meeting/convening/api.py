@@ -42,7 +42,7 @@ from server.store.accounts.rulings import rules_of_cell, rules_of_session
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
-from server.store.meeting.rows import DocumentRow
+from server.store.tables.meeting import DocumentRow
 
 
 async def list_sessions(call: Call) -> m.Sessions:

@@ -43,7 +43,7 @@ from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import CellSession, DocumentRow
+from server.store.tables.meeting import CellSession, DocumentRow
 from voting.decision import Content
 
 MAX_DOCUMENTS = 60  # of one session

@@ -19,7 +19,7 @@ from server.session.law.convened import needs_late_reason
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import AgendaItemRow, DocumentRow, SessionRow
+from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
 from voting.rules import RuleSet
 
 

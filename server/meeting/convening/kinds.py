@@ -11,10 +11,11 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.meeting.convening.models import SessionBody
 from server.store.accounts import people
-from server.store.accounts.rows import MemberWithFactor, RoleRow
+from server.store.accounts.people import MemberWithFactor
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import CellSession
+from server.store.tables.meeting import CellSession
+from server.store.tables.people import RoleRow
 from voting.kinds import PARTIAL
 from voting.ruleset import RuleSet
 

@@ -23,9 +23,10 @@ from server.meeting.followup.open_tasks import open_tasks
 from server.session.log.events import TaskLine
 from server.session.log.state import State
 from server.store.accounts import people
-from server.store.accounts.rows import MemberWithFactor, RoleRow
+from server.store.accounts.people import MemberWithFactor
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.tables.people import RoleRow
 
 _COPIED = ("kind", "exempt", "suspended", "detained", "temporary")
 

@@ -40,13 +40,15 @@ from server.session.log.resolution import ResolutionText
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
 from server.store.accounts import people
-from server.store.accounts.rows import AuthorisationRow, MemberRow, MemberWithFactor, RoleRow
+from server.store.accounts.people import MemberWithFactor
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
-from server.store.meeting.rows import AgendaItemRow, CellSession, DocumentRow, ReadDocument
+from server.store.meeting.convening import ReadDocument
+from server.store.tables.meeting import AgendaItemRow, CellSession, DocumentRow
+from server.store.tables.people import AuthorisationRow, MemberRow, RoleRow
 from voting.electorate import Exclusion, barred_from_attending, can_decide, official_members
 from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under

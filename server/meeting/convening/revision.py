@@ -7,7 +7,7 @@ from server.base.errors import NotFound
 from server.base.revisions import require_revision, revision_of
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import AgendaItemRow, SessionRow
+from server.store.tables.meeting import AgendaItemRow, SessionRow
 
 
 def session_revision(session: SessionRow, agenda: Sequence[AgendaItemRow]) -> str:

@@ -25,17 +25,12 @@ from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
 from server.session.view.agenda_models import AgendaItem, Document
 from server.store.accounts import messages
-from server.store.accounts.rows import MessageRow
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import (
-    AgendaItemRow,
-    CellSession,
-    ListedSession,
-    NamedSummons,
-    ReadDocument,
-)
+from server.store.meeting.convening import ListedSession, NamedSummons, ReadDocument
+from server.store.tables.meeting import AgendaItemRow, CellSession
+from server.store.tables.messages import MessageRow
 from voting.electorate import Exclusion, barred_from_attending
 
 

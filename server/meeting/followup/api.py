@@ -21,7 +21,7 @@ from server.store.accounts import assignments, people
 from server.store.accounts.rulings import RuleBook, rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import followup as store
-from server.store.meeting.rows import CalendarEntry
+from server.store.meeting.followup import CalendarEntry
 
 
 async def show_calendar(call: Call) -> m.CellCalendar:

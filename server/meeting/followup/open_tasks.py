@@ -11,7 +11,8 @@ from server.session.log import events as e
 from server.store.database import Connection
 from server.store.federation.dispatches import answers_to_petitions
 from server.store.meeting import followup as store
-from server.store.meeting.rows import CellSession, EndedSessionEntry
+from server.store.meeting.followup import EndedSessionEntry
+from server.store.tables.meeting import CellSession
 from voting.kinds import REGULAR
 
 

@@ -26,7 +26,7 @@ from server.session.log.state import State
 from server.session.view import models as m
 from server.store.database import Connection
 from server.store.meeting import sessions as store
-from server.store.meeting.rows import RoomDeviceRow
+from server.store.tables.meeting import RoomDeviceRow
 
 PAIRING_CODE_TTL = timedelta(minutes=10)
 

@@ -9,7 +9,7 @@ from server.session.log.stages import Stage
 from server.store.accounts import permissions
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting.rows import CellSession
+from server.store.tables.meeting import CellSession
 
 KEPT_FOR = timedelta(days=7)  # after the session
 _WITH_SUMMONS = {str(stage) for stage in Stage} - {Stage.ABANDONED}

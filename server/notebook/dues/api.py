@@ -9,11 +9,11 @@ from server.http.call import Call
 from server.notebook.dues.ledger import month_of, owing_members, paid_count
 from server.notebook.dues.models import DuesBody, DuesLine, DuesReading, DuesYear
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting import convening
 from server.store.notebook import dues as store
+from server.store.tables.people import DuesMarkRow, MemberRow
 from voting.kinds import REGULAR
 
 FIRST_YEAR = 2000
@@ -97,7 +97,7 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
             raise BadInput("dues_left", name=line.name, month=change.month)
         else:
             by = actor.account_id or ""
-            store.put_mark(conn, store.DuesMarkRow(line.id, month, change.state, by, actor.now))
+            store.put_mark(conn, DuesMarkRow(line.id, month, change.state, by, actor.now))
     return _year(conn, actor, cell_id, year)
 
 

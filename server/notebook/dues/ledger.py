@@ -6,9 +6,9 @@ from datetime import date
 
 from server.base.times import VIETNAM
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.notebook import dues as store
+from server.store.tables.people import DuesMarkRow, MemberRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,9 +49,7 @@ def owing_members(members: Sequence[MemberRow], month: str) -> set[str]:
     }
 
 
-def count(
-    members: Sequence[MemberRow], marks: Iterable[store.DuesMarkRow], month: str
-) -> DuesCount:
+def count(members: Sequence[MemberRow], marks: Iterable[DuesMarkRow], month: str) -> DuesCount:
     """Counts a month's paid, exempt and unpaid members. A mark counts even if nothing was owed."""
     marked = {row.member_id: row.mark for row in marks if row.month == month}
     paid = list(marked.values()).count("paid")

@@ -14,7 +14,7 @@ from server.store.accounts import accounts, audit_log, people
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions, summonses
-from server.store.meeting.rows import CellSession
+from server.store.tables.meeting import CellSession
 from voting.electorate import may_vote
 
 

@@ -20,8 +20,8 @@ from server.notebook.month.tasks import Signatures, Upcoming, month_tasks, next_
 from server.session.log.stages import GATHERING
 from server.store.accounts.rulings import rules_of_cell
 from server.store.meeting import convening
-from server.store.meeting.rows import SessionRow
 from server.store.notebook.month import cell_sessions
+from server.store.tables.meeting import SessionRow
 
 SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
 MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow

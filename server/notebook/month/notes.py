@@ -13,7 +13,7 @@ from server.notebook.month.tasks import Progress, Signatures
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import build_threads
-from server.store.meeting.rows import SessionRow
+from server.store.tables.meeting import SessionRow
 
 NEWS_LASTS = timedelta(days=31)  # until the next session has heard it
 MAX_DETAIL = 90  # characters

@@ -21,8 +21,8 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
-from server.store.meeting.rows import AgendaItemRow, SessionRow
 from server.store.notebook.month import cell_sessions, lock_cell
+from server.store.tables.meeting import AgendaItemRow, SessionRow
 
 
 async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:

@@ -28,8 +28,8 @@ from server.store.database import Connection
 from server.store.documents import issuing, reports
 from server.store.meeting import convening as store
 from server.store.meeting import drafts
-from server.store.meeting.rows import SessionRow
 from server.store.notebook.scores import score_prepared
+from server.store.tables.meeting import SessionRow
 
 
 async def load_progress(call: Call, session: SessionRow, previous: SessionRow | None) -> Progress:

@@ -7,7 +7,7 @@ from server.base.texts import say
 from server.notebook.month.models import Forecast, ReplyCounts
 from server.session.log.attendance import needed_for_roll
 from server.session.log.state import State
-from server.store.meeting.rows import SummonsRow
+from server.store.tables.meeting import SummonsRow
 from voting.electorate import Base, not_expected, quorum, voting_base
 
 REMINDER_PAUSE = timedelta(hours=6)

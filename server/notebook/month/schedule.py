@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 from server.base.times import VIETNAM
 from server.meeting.followup.days_off import day_off
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING
-from server.store.meeting.rows import SessionRow
+from server.store.tables.meeting import SessionRow
 from voting.kinds import MONTHLY, REGULAR
 from voting.ruleset import RuleSet
 

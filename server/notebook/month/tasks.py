@@ -13,7 +13,7 @@ from server.notebook.month.models import MonthStep, MonthTask, TaskKey, TaskStat
 from server.notebook.month.schedule import month_number, was_held
 from server.session.law.opening import abbreviate_names
 from server.session.log.stages import GATHERING, RUNNING
-from server.store.meeting.rows import SessionRow
+from server.store.tables.meeting import SessionRow
 from voting.kinds import MONTHLY, ONE_ROOM
 
 JOINING = timedelta(minutes=30)  # before the start, as on a member's page

@@ -12,6 +12,7 @@ from server.notebook.notices import models as m
 from server.store.accounts import audit_log, people
 from server.store.database import Connection
 from server.store.notebook import notices as store
+from server.store.tables.messages import CellNoticeRow
 
 MAX_LISTED = 100
 MAX_PER_DAY = 20
@@ -59,7 +60,7 @@ async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
         assert cell is not None
         author = audit_log.name_of(conn, call.principal.account_id or "")
         fields = cell.name, author, body.title, body.text, call.now
-        row = store.CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
+        row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
         member_notices.publish(conn, row, chosen, call.now)
         return _sent(conn, cell_id)
 
@@ -78,7 +79,7 @@ def _recipients(conn: Connection, call: Call[m.NoticeBody]) -> set[str]:
 
 
 def _is_repeated(
-    conn: Connection, call: Call[m.NoticeBody], row: store.CellNoticeRow, chosen: set[str]
+    conn: Connection, call: Call[m.NoticeBody], row: CellNoticeRow, chosen: set[str]
 ) -> bool:
     return (
         call.now - row.sent_at < RETRY_PERIOD
@@ -111,7 +112,7 @@ async def withdraw(call: Call) -> m.SentNotices:
     return await call.services.database.write(write)
 
 
-def _locked(conn: Connection, call: Call) -> store.CellNoticeRow:
+def _locked(conn: Connection, call: Call) -> CellNoticeRow:
     people.lock_cell(conn, call.path["cell_id"])
     row = store.get(conn, call.path["notice_id"])
     if row is None or row.cell_id != call.path["cell_id"]:

@@ -22,6 +22,7 @@ from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import parse_dispatch
 from server.store.federation.dispatch_models import Dispatch
 from server.store.notebook import notices as store
+from server.store.tables.messages import NoticeReportRow
 
 MAX_LISTED = 100
 MAX_PER_DAY = 20  # to the cells of one officer
@@ -107,7 +108,7 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
 
 
 def _at_body(
-    name: str, copies: list[store.NoticeDispatch], reports: dict[str, store.NoticeReportRow]
+    name: str, copies: list[store.NoticeDispatch], reports: dict[str, NoticeReportRow]
 ) -> m.NoticeAtBody:
     readers = [who for copy in copies if copy.id in reports for who in reports[copy.id].recipients]
     return m.NoticeAtBody(
@@ -120,7 +121,7 @@ def _at_body(
 
 
 def _at_cell(
-    conn: Connection, copy: store.NoticeDispatch, name: str, report: store.NoticeReportRow | None
+    conn: Connection, copy: store.NoticeDispatch, name: str, report: NoticeReportRow | None
 ) -> m.NoticeAtCell:
     readers = [NoticeReader.model_validate(row) for row in report.recipients] if report else []
     return m.NoticeAtCell(
@@ -176,7 +177,7 @@ async def receive_report(call: Call[NoticeReport]) -> Done:
             stored = store.reports_on(conn, [body.dispatch_id])
             before = [NoticeReader(**reader) for row in stored for reader in row.recipients]
             readers = [r.model_dump(mode="json") for r in keep_readings(before, body.recipients)]
-            store.put_report(conn, store.NoticeReportRow(body.dispatch_id, readers, call.now))
+            store.put_report(conn, NoticeReportRow(body.dispatch_id, readers, call.now))
 
     await call.services.database.write(write)
     return Done()

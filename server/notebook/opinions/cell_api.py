@@ -9,6 +9,7 @@ from server.store.accounts import accounts, people
 from server.store.database import Connection
 from server.store.federation import routing
 from server.store.notebook import opinions as store
+from server.store.tables.people import CellOpinionRow
 
 LINK = {"link": "/y-kien"}
 
@@ -31,7 +32,7 @@ async def send(call: Call[m.OpinionBody]) -> m.OwnOpinions:
 
     def write(conn: Connection) -> m.OwnOpinions:
         people.lock_cell(conn, cell_id)
-        row = store.CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
+        row = CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
         exchange.submit(conn, row, store.at_cell(conn, cell_id, member_id=member_id))
         return _own(conn, call)
 

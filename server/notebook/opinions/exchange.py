@@ -11,14 +11,13 @@ from server.store.accounts import audit_log
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.notebook import opinions as store
+from server.store.tables.people import CellOpinionRow
 
 MAX_UNANSWERED = 5
 RETENTION = timedelta(days=365)  # after the answer
 
 
-def submit(
-    conn: Connection, row: store.CellOpinionRow, earlier: Sequence[store.CellOpinionRow]
-) -> bool:
+def submit(conn: Connection, row: CellOpinionRow, earlier: Sequence[CellOpinionRow]) -> bool:
     """Stores an opinion. Returns False if the same text already awaits an answer."""
     if not row.text:
         raise BadInput("opinion_empty")
@@ -31,9 +30,7 @@ def submit(
     return True
 
 
-def record_answer(
-    conn: Connection, call: Call[OpinionAnswerBody], row: store.CellOpinionRow
-) -> bool:
+def record_answer(conn: Connection, call: Call[OpinionAnswerBody], row: CellOpinionRow) -> bool:
     """Stores the answer to an opinion. False if repeated; raises Conflict if another exists."""
     if not call.body.text:
         raise BadInput("opinion_empty")

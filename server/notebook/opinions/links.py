@@ -11,6 +11,7 @@ from server.oversight.enrolment.devices import verified_contact
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.notebook import opinions as store
+from server.store.tables.people import OpinionLinkRow
 
 
 def send_link(
@@ -22,7 +23,7 @@ def send_link(
     for channel, to in contact.addresses(direct.channels(services.config)).items():
         link_id = services.new_id()
         hashed = token_hash(direct.token_of(services.keys, link_id))
-        store.put_link(conn, store.OpinionLinkRow(link_id, member_id, hashed, now))
+        store.put_link(conn, OpinionLinkRow(link_id, member_id, hashed, now))
         direct.enqueue(conn, link_id, channel, to, now, now, kind)
 
 

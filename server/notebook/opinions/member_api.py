@@ -20,6 +20,7 @@ from server.oversight.enrolment.devices import independent_devices, verify_proof
 from server.store.database import Connection
 from server.store.notebook import opinions as store
 from server.store.oversight import register
+from server.store.tables.people import CommitteeOpinionRow
 
 MAX_LINKS_PER_DAY = 3
 
@@ -44,7 +45,7 @@ async def _writer(call: Call[m.OpinionCaller], purpose: str, **signed: str) -> W
     return Writer(member, device_id)
 
 
-def _visible(conn: Connection, writer: Writer) -> list[store.CommitteeOpinionRow]:
+def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     """Returns the opinions that this writer may read.
 
     These are the device's own and, unless it is in doubt, all sent since the member id got its
@@ -74,7 +75,7 @@ async def list_own(call: Call[m.OpinionCaller]) -> m.CommitteeOpinions:
 async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
     """Submits an opinion to the committee, even if the cell has removed the member."""
     writer = await _writer(call, "opinion", text=call.body.text)
-    row = store.CommitteeOpinionRow(
+    row = CommitteeOpinionRow(
         call.services.new_id(),
         writer.member.id,
         paragraphs(call.body.text),

@@ -10,6 +10,7 @@ from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.notebook import opinions as store
 from server.store.oversight import register
+from server.store.tables.people import CommitteeOpinionRow
 
 
 async def list_tasks(call: Call) -> m.OpinionTasks:
@@ -30,7 +31,7 @@ async def list_tasks(call: Call) -> m.OpinionTasks:
     return await call.services.database.read(read)
 
 
-def _find(conn: Connection, call: Call) -> store.CommitteeOpinionRow:
+def _find(conn: Connection, call: Call) -> CommitteeOpinionRow:
     for row in store.at_committee(conn, id=call.path["opinion_id"]):
         member = register.member(conn, row.member_id)
         if member and (member.peer_id, member.cell_id) == _cell(call):

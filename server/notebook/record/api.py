@@ -13,9 +13,9 @@ from server.http.call import Call
 from server.notebook.record import models as m
 from server.notebook.record.reading import may_change, read_record, require_member
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.notebook import member_records as store
+from server.store.tables.people import MemberRow
 
 MAX_WAITING = 3  # unanswered requests of one member
 OWN_PAGE = "/ho-so-cua-toi"

@@ -8,9 +8,9 @@ from server.meeting.followup.open_tasks import event_of
 from server.meeting.followup.session_summary import Roll
 from server.notebook.record.models import RecordAttendance, RecordDecision
 from server.session.log import events as e
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.meeting import followup
+from server.store.tables.people import MemberRow
 from voting.matter import SANCTIONS, Matter, Purpose
 from voting.paper import CLASSES, Verdict
 

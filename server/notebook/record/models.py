@@ -8,8 +8,8 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.notebook.tasks.models import TaskShown
-from server.store.accounts.rows import LeftReason, Temporary
 from server.store.notebook.member_records import EntryKind
+from server.store.tables.people import LeftReason, Temporary
 
 
 class RecordEntryBody(Model):

@@ -10,11 +10,11 @@ from server.notebook.record import history
 from server.notebook.record import models as m
 from server.notebook.tasks.listing import cell_tasks
 from server.store.accounts import people, permissions
-from server.store.accounts.rows import MemberRow
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.notebook import member_records as store
 from server.store.notebook.dues import paid_months
+from server.store.tables.people import MemberRow
 
 
 def read_record(conn: Connection, member_id: str, reader: Actor) -> m.MemberRecord:

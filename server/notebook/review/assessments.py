@@ -7,11 +7,11 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.notebook.attention import Attention
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.notebook import review as store
+from server.store.tables.people import MemberRow, SelfAssessmentRow, YearlyReviewRow
 from voting.decision import Content, online_bars
 
 ASKED_AFTER_DEADLINE = timedelta(days=60)  # then no home page asks for a missing one any more
@@ -39,12 +39,12 @@ def is_closed(conn: Connection, cell_id: str, year: int) -> bool:
     return session is not None and session.opened_at is not None
 
 
-def is_collecting(conn: Connection, review: store.YearlyReviewRow, today: date) -> bool:
+def is_collecting(conn: Connection, review: YearlyReviewRow, today: date) -> bool:
     in_time = today <= review.due_on + ASKED_AFTER_DEADLINE
     return in_time and not is_closed(conn, review.cell_id, review.year)
 
 
-def is_handed_in(row: store.SelfAssessmentRow | None) -> bool:
+def is_handed_in(row: SelfAssessmentRow | None) -> bool:
     return row is not None and (row.on_paper or row.handed_at is not None)
 
 

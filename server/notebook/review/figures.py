@@ -10,11 +10,11 @@ from server.meeting.followup.open_tasks import event_of, list_petitions
 from server.notebook.dues.ledger import DuesCount, count
 from server.session.log import events as e
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.meeting import followup
-from server.store.meeting.rows import EndedSessionEntry
+from server.store.meeting.followup import EndedSessionEntry
 from server.store.notebook import dues
+from server.store.tables.people import MemberRow
 
 _SESSION_ENTRIES = (
     *("closed", "score-claimed", "score-agreed"),

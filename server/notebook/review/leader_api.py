@@ -20,6 +20,7 @@ from server.store.accounts import people
 from server.store.database import Connection
 from server.store.notebook import review as store
 from server.store.notebook.member_records import log_reading
+from server.store.tables.people import YearlyReviewRow
 
 YEARS_BACK = 10
 LATEST_DEADLINE = timedelta(days=366)
@@ -86,7 +87,7 @@ async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
         if assessments.is_closed(conn, cell_id, year):
             raise Conflict("assessment_closed")
         opened_at = known.opened_at if known else call.now
-        store.put_review(conn, store.YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
+        store.put_review(conn, YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
 
     await call.services.database.write(put)
     return await show_review(call)

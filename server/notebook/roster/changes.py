@@ -17,6 +17,7 @@ from server.store.accounts import accounts, approvals, people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.notebook import roster as store
+from server.store.tables.people import RosterChangeRow
 
 
 async def list_changes(call: Call) -> m.RosterChanges:
@@ -141,7 +142,7 @@ def _change_member(
 def _record(
     conn: Connection, call: Call, proposal: m.RosterProposal, member_id: str | None, **answer: Any
 ) -> None:
-    row = store.RosterChangeRow(
+    row = RosterChangeRow(
         id=call.services.new_id(),
         cell_id=call.path["cell_id"],
         proposal=proposal.id,

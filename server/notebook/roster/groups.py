@@ -9,6 +9,7 @@ from server.notebook.roster import models as m
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.notebook import roster as store
+from server.store.tables.people import PartyGroupRow
 
 
 async def list_groups(call: Call) -> m.PartyGroups:
@@ -27,7 +28,7 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
                 raise NotFound()
             require_revision(body.revision, others.pop(group_id).revision)
         member_ids = sorted(set(body.member_ids) - {body.head_id})
-        row = store.PartyGroupRow(
+        row = PartyGroupRow(
             group_id or call.services.new_id(), cell_id, body.name, body.head_id, member_ids
         )
         _validate_group(conn, row, list(others.values()))
@@ -43,7 +44,7 @@ async def delete_group(call: Call) -> m.PartyGroups:
     return await list_groups(call)
 
 
-def _validate_group(conn: Connection, row: store.PartyGroupRow, others: list[m.PartyGroup]) -> None:
+def _validate_group(conn: Connection, row: PartyGroupRow, others: list[m.PartyGroup]) -> None:
     current = {member.id: member for member in people.current_members(conn, row.cell_id)}
     if not row.name:
         raise BadInput("group_name_missing")

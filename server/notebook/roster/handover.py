@@ -12,9 +12,9 @@ from server.notebook.roster import models as m
 from server.notebook.roster.changes import waiting_offices
 from server.notebook.roster.proposals import open_proposals
 from server.store.accounts import approvals, people
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.meeting import convening
+from server.store.tables.people import MemberRow
 
 
 async def show_handover(call: Call) -> m.SecretaryHandover:

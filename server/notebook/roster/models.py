@@ -10,7 +10,7 @@ from server.base.revisions import Edit
 from server.base.user_text import OneLine
 from server.documents.issuing.models import OpenSignatures
 from server.session.log.events import TaskLine
-from server.store.notebook.roster import ChangeKind
+from server.store.tables.people import ChangeKind
 
 
 class WaitingOffice(Model):

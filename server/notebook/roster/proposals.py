@@ -14,21 +14,21 @@ from server.meeting.followup.open_tasks import event_of
 from server.notebook.roster.models import RosterProposal
 from server.session.log import events as e
 from server.store.accounts import people
-from server.store.accounts.rows import MemberRow
 from server.store.database import Connection
 from server.store.meeting import followup
-from server.store.meeting.rows import EndedSessionEntry
+from server.store.meeting.followup import EndedSessionEntry
 from server.store.notebook import roster as store
+from server.store.tables.people import ChangeKind, MemberRow
 from voting.decision import DecisionKind
 from voting.matter import Purpose
 from voting.paper import Verdict
 
 LAPSES = timedelta(days=365)  # or an upgrade would bring up every vote that was ever taken
-_BY_DECISION: dict[str, store.ChangeKind] = {
+_BY_DECISION: dict[str, ChangeKind] = {
     DecisionKind.ADMIT_MEMBER: "admission",
     DecisionKind.RECOGNISE_OFFICIAL: "official",
 }
-_BY_PURPOSE: dict[Purpose, store.ChangeKind] = {
+_BY_PURPOSE: dict[Purpose, ChangeKind] = {
     Purpose.SECRETARY: "secretary",
     Purpose.DEPUTY: "deputy",
     Purpose.REMOVAL: "removal",
@@ -91,7 +91,7 @@ def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterPr
 
 def _passed_votes(
     conn: Connection, cell_id: str
-) -> Iterator[tuple[EndedSessionEntry, e.MotionProposed, store.ChangeKind, str]]:
+) -> Iterator[tuple[EndedSessionEntry, e.MotionProposed, ChangeKind, str]]:
     """Yields passed votes that change the roster, with the affected member's pseudonym, if any."""
     motions: dict[tuple[str, str], e.MotionProposed] = {}
     types = ("motion-proposed", "vote-announced", "count-announced")

@@ -10,10 +10,10 @@ from server.notebook.attention import Attention
 from server.notebook.roster.proposals import open_proposals
 from server.store import key_values
 from server.store.accounts import accounts, people
-from server.store.accounts.rows import MemberRow
 from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.tables.people import MemberRow
 
 PAGE = "/dang-vien"
 ANNIVERSARY_NOTICE = timedelta(days=14)

@@ -17,8 +17,8 @@ from server.session.log.stages import ENDED
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening, followup
-from server.store.meeting.rows import CellSession
 from server.store.notebook import scores as store
+from server.store.tables.meeting import CellSession
 from voting.kinds import MONTHLY, REGULAR
 from voting.score import Measure, score_lines
 

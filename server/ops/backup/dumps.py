@@ -15,7 +15,7 @@ from server.ops.backup.reader import BackupFailed, write_file
 from server.store.database import Database
 from server.store.ops.integrity import check_integrity
 from server.store.schema import upgrade
-from server.store.tables.boxes import box_secret
+from server.store.tables.meeting import box_secret
 
 SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")

@@ -15,10 +15,10 @@ from server.base.times import VIETNAM
 from server.ops.condition import BackupStatus
 from server.ops.supervisor import CHIBO
 from server.store import changes, key_values
+from server.store.columns import whole_schema
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import sessions
-from server.store.tables.main import metadata
 
 RETRY_AFTER = timedelta(hours=1)  # after one that failed
 WEEKS, MONTHS = 5, 12
@@ -34,7 +34,7 @@ _HOUSEKEEPING = {
     *("outbox", "peer_backoff", "peer_health", "changed_subject"),
     *("stored_file", "archive_check", "verdict_summary"),
 }
-CONTENT_TABLES = sorted(metadata.tables.keys() - _HOUSEKEEPING - changes.UNPUBLISHED)
+CONTENT_TABLES = sorted(whole_schema().tables.keys() - _HOUSEKEEPING - changes.UNPUBLISHED)
 log = structlog.get_logger()
 
 

@@ -30,8 +30,8 @@ from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection, Database
 from server.store.federation import peers
-from server.store.federation.rows import PeerRow
 from server.store.schema import require_current
+from server.store.tables.federation import PeerRow
 from voting.signing import from_base64url
 
 NEEDS_ATTENTION = 3  # exit status; 1 is a refusal and 2 a wrong argument

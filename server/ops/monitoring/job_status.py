@@ -5,7 +5,7 @@ from datetime import datetime
 
 from server.base.texts import catalogue, say
 from server.ops.models import BackgroundJob
-from server.store.ops.jobs import JobStatus
+from server.store.tables.ops import JobStatus
 
 _ERROR_TEXTS = {"AppUnavailable": "app", "BlobMissing": "file"}  # else the code is the text's key
 

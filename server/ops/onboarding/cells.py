@@ -13,9 +13,9 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Placements
 from server.ops.onboarding.outcome import Outcome
-from server.store.accounts.rows import CellRow
 from server.store.caller import Actor
 from server.store.ops.rosters import Rosters, RosterWrites
+from server.store.tables.people import CellRow
 
 MAX_NAME = 120
 # A cell under another name keeps at least this many members, and more than this share of them.

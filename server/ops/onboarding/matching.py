@@ -13,8 +13,8 @@ from server.base.names import (
     normalise_phone,
 )
 from server.ops.onboarding.outcome import Outcome
-from server.store.accounts.rows import CellRow, MemberRow, RoleRow
 from server.store.ops.rosters import KnownAccount, Rosters
+from server.store.tables.people import CellRow, MemberRow, RoleRow
 
 
 @dataclass(slots=True)

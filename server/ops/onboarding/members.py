@@ -21,9 +21,9 @@ from server.ops.onboarding.matching import Directory, Line, differences, match_p
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
 from server.store.accounts.control import as_entries
-from server.store.accounts.rows import LeftReason, MemberRow
 from server.store.caller import Actor
 from server.store.ops.rosters import KnownAccount, RosterWrites
+from server.store.tables.people import LeftReason, MemberRow
 
 MAX_MISSING = 1 / 3  # of a cell, and of all listed cells; if more are missing, the list is partial
 _NEW_MEMBER = {

@@ -9,10 +9,10 @@ from server.accounts.people.listed_changes import ListedChange
 from server.accounts.people.lists.organisation import Source
 from server.base.texts import say
 from server.ops.onboarding.outcome import Outcome
-from server.store.accounts.approvals import ApprovalRow
-from server.store.accounts.rows import CellRow
 from server.store.caller import Actor
 from server.store.ops.rosters import RosterWrites
+from server.store.tables.accounts import ApprovalRow
+from server.store.tables.people import CellRow
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from server.store.attachment_blobs import attachment_folder
 from server.store.database import Connection
 from server.store.federation import holdings
 from server.store.meeting import convening, events
-from server.store.meeting.rows import DocumentRow
+from server.store.tables.meeting import DocumentRow
 
 
 async def _fetch(link: Link, session_id: str, sha256: str) -> None:

@@ -25,7 +25,7 @@ from server.store.database import Connection
 from server.store.federation import peers, restore_waits
 from server.store.federation.subjects import Subjects
 from server.store.ops.reapplying import REAPPLY
-from server.store.revocations import RevocationRow
+from server.store.tables.federation import RevocationRow
 
 PATH = "/api/peer/revocations"
 PADDED = 256  # bytes, so that a record's length does not tell its kind

@@ -23,7 +23,7 @@ from server.federation.protocol.client import (
 from server.ops.setup.finding import CheckResult, fault, good, note
 from server.ops.setup.stored_state import StoredStatus
 from server.ops.setup.timeouts import run_async_with_timeout
-from server.store.federation.rows import PeerRow
+from server.store.tables.federation import PeerRow
 
 AT_ONCE = 20
 ANSWERS = 15.0  # seconds for one peer

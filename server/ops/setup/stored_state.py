@@ -16,7 +16,7 @@ from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
 from server.store.database import Database
 from server.store.federation import peers
-from server.store.federation.rows import PeerRow
+from server.store.tables.federation import PeerRow
 
 ANSWERS = 10.0  # seconds
 

@@ -6,11 +6,11 @@ from server.base.user_text import paragraphs
 from server.http.call import Call
 from server.oversight.confirmations.models import Testimony
 from server.oversight.confirmations.statement import MemberStatement
-from server.store.confirmations.rows import ConfirmationRow, Way
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.oversight import confirmations as store
 from server.store.oversight import verdicts
+from server.store.tables.oversight import ConfirmationRow, Way
 
 MAX_OPEN_DISPUTES = 10  # of one member by one way
 

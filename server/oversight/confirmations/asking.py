@@ -26,12 +26,13 @@ from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
 from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_log
-from server.store.confirmations.rows import ConfirmationRow, ReportToConfirm
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.oversight import confirmations as store
 from server.store.oversight import register, verdicts
+from server.store.oversight.confirmations import ReportToConfirm
 from server.store.oversight.register import RegisteredMember
+from server.store.tables.oversight import ConfirmationRow
 from voting.kinds import PARTIAL
 
 ANSWER_PERIOD = timedelta(days=60)  # for an enrolled device; a link expires sooner

@@ -9,11 +9,11 @@ from server.base.keys import token_hash
 from server.base.names import is_generated_number, is_respelling
 from server.base.times import from_text
 from server.oversight.enrolment.devices import verified_contact
-from server.store.confirmations.rows import ConfirmationLinkRow, ConfirmationRow, LinkWay
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.oversight import confirmations as store
 from server.store.oversight import register
+from server.store.tables.oversight import ConfirmationLinkRow, ConfirmationRow, LinkWay
 
 
 @dataclass(frozen=True, slots=True)

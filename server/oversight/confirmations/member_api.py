@@ -13,11 +13,11 @@ from server.oversight.confirmations.links import is_of_earlier_holder
 from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.testimony import is_current
 from server.oversight.enrolment.devices import passkeys_of, verify_proof
-from server.store.confirmations.rows import ConfirmationRow, LinkWay
 from server.store.database import Connection
-from server.store.enrolment.rows import IssuedDevice
+from server.store.enrolment.devices import IssuedDevice
 from server.store.oversight import confirmations as store
 from server.store.oversight import register
+from server.store.tables.oversight import ConfirmationRow, LinkWay
 
 CHALLENGE_PERIOD = 900  # seconds; a challenge is good in its own period and in the next
 

@@ -23,11 +23,11 @@ from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
 from server.store.accounts import assignments, audit_log
-from server.store.confirmations.rows import ConfirmationAnswerRow
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.oversight import confirmations as store
+from server.store.tables.oversight import ConfirmationAnswerRow
 
 REMINDER_PAUSE = timedelta(hours=24)
 MAX_REMINDERS = 3

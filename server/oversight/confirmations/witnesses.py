@@ -11,17 +11,17 @@ from server.oversight.confirmations.links import Contact, contact_of
 from server.oversight.confirmations.testimony import testimony
 from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.store.accounts import assignments
-from server.store.confirmations.rows import (
-    ConfirmationAnswerRow,
-    ConfirmationRoundRow,
-    ConfirmationRow,
-    SentLink,
-)
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.enrolment import devices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.oversight import confirmations as store
+from server.store.oversight.confirmations import SentLink
+from server.store.tables.oversight import (
+    ConfirmationAnswerRow,
+    ConfirmationRoundRow,
+    ConfirmationRow,
+)
 from server.verify.answers import Ground, Outside, Statement, Tone
 
 

@@ -32,7 +32,7 @@ from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.oversight import summaries, verdicts
-from server.store.oversight.rows import SummaryRow
+from server.store.tables.oversight import SummaryRow
 
 MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
 _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")

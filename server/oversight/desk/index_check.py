@@ -27,9 +27,9 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import issuing, search_index
 from server.store.federation import peer_keys, peers
-from server.store.federation.rows import InboxRow
 from server.store.oversight import own_records as store
-from server.store.oversight.rows import UnsummarisedSession
+from server.store.oversight.summaries import UnsummarisedSession
+from server.store.tables.oversight import InboxRow
 from voting.signing import PublicKey
 
 MAX_CACHED = 500  # sessions, each with eight bytes for a passage

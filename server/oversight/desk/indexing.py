@@ -36,7 +36,7 @@ from server.store.documents import reports as report_store
 from server.store.federation import peers
 from server.store.meeting import events
 from server.store.oversight import summaries
-from server.store.oversight.rows import UnsummarisedSession
+from server.store.oversight.summaries import UnsummarisedSession
 
 INDEX_VERSION = 4  # increase when the computation changes, to reindex every session
 BATCH_SIZE = 20  # sessions per run, so that other jobs are not starved

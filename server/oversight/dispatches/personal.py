@@ -8,7 +8,7 @@ from server.base import passkey_checks
 from server.base.errors import Forbidden
 from server.http.call import Call
 from server.store.accounts import audit_log, factors
-from server.store.accounts.rows import AccountPasskey
+from server.store.accounts.factors import AccountPasskey
 from server.store.database import Connection
 from server.store.federation.dispatch_models import PersonalSignature, SigningQuestion
 from server.store.federation.personal_signatures import challenge_of

@@ -24,8 +24,8 @@ from server.store.federation.dispatch_models import (
     OpenPetition,
     ReferralStep,
 )
-from server.store.federation.referrals import ReferralRow
-from server.store.federation.rows import InboxRow
+from server.store.tables.federation import ReferralRow
+from server.store.tables.oversight import InboxRow
 
 MAX_OPEN = 1000  # unanswered referrals from one lower committee
 MAX_STEPS = 10  # three levels need two; a body may be moved meanwhile

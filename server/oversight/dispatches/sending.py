@@ -23,7 +23,7 @@ from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatch_models as m
 from server.store.federation import dispatches as store
-from server.store.federation.rows import InboxRow
+from server.store.tables.oversight import InboxRow
 
 MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell has two minutes to fetch it
 MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock

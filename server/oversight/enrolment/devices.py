@@ -15,9 +15,10 @@ from server.oversight.enrolment.doubts import doubts
 from server.oversight.enrolment.models import DeviceProof
 from server.store.database import Connection
 from server.store.enrolment import devices as store
-from server.store.enrolment.rows import IssuedDevice, VerifiedContactRow
+from server.store.enrolment.devices import IssuedDevice
 from server.store.federation import restore_waits
 from server.store.oversight import register, verdicts
+from server.store.tables.oversight import VerifiedContactRow
 from voting.signing import PublicKey, statement_hash
 
 

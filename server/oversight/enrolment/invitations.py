@@ -13,8 +13,8 @@ from server.http.call import Call
 from server.oversight.enrolment.models import EnrolmentCard
 from server.store.database import Connection
 from server.store.enrolment import invitations as store
-from server.store.enrolment.rows import EnrolmentInvitationRow, EnrolmentWay
 from server.store.oversight import register
+from server.store.tables.oversight import EnrolmentInvitationRow, EnrolmentWay
 
 PAGE = "/dang-ky"
 LASTS: dict[EnrolmentWay, timedelta] = {

@@ -10,7 +10,7 @@ from server.oversight.enrolment.doubts import doubts, sharers
 from server.store.accounts import accounts, assignments
 from server.store.database import Connection
 from server.store.enrolment import devices, invitations
-from server.store.enrolment.rows import IssuedDevice
+from server.store.enrolment.devices import IssuedDevice
 from server.store.oversight import register
 
 

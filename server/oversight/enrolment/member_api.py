@@ -18,8 +18,8 @@ from server.oversight.enrolment.invitations import cell_name, code_hash, subject
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.enrolment import devices, invitations
-from server.store.enrolment.rows import EnrolmentInvitationRow, MemberDeviceRow
 from server.store.oversight import register
+from server.store.tables.oversight import EnrolmentInvitationRow, MemberDeviceRow
 from voting.errors import VotingError
 from voting.signing import PublicKey, to_base64url
 

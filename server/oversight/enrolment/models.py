@@ -7,7 +7,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.oversight.enrolment.doubts import DeviceDoubt
-from server.store.enrolment.rows import EnrolmentWay
+from server.store.tables.oversight import EnrolmentWay
 
 
 class DeviceProof(Model):

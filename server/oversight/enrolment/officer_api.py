@@ -19,9 +19,9 @@ from server.oversight.enrolment.doubts import MANY
 from server.oversight.enrolment.listing import cell_enrolments
 from server.store.database import Connection
 from server.store.enrolment import devices, invitations
-from server.store.enrolment.rows import VerifiedContactRow
 from server.store.oversight import register
 from server.store.rows import Values
+from server.store.tables.oversight import VerifiedContactRow
 
 
 async def list_enrolments(call: Call) -> m.CellEnrolments:

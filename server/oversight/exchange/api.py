@@ -27,7 +27,7 @@ from server.store.federation.dispatch_envelopes import (
     parse_dispatch,
 )
 from server.store.federation.dispatch_models import Envelope, ReferralStep
-from server.store.federation.referrals import ReferralRow
+from server.store.tables.federation import ReferralRow
 
 ANSWERS_SHOWN, DISPATCHES_SHOWN = timedelta(days=90), timedelta(days=365)
 TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells

@@ -26,7 +26,7 @@ from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
-from server.store.meeting.rows import CheckpointRow
+from server.store.tables.recordings import CheckpointRow
 from server.verify.boxes import ballot_file
 from voting.signing import canonical_bytes, to_base64url
 

@@ -22,11 +22,11 @@ from server.oversight.monthly.topics import TOPICS, Topic, classify
 from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.store.oversight.months import (
     AnnouncedSession,
-    CellPeriod,
     Dispute,
     MeasuredMeeting,
     ReportedPetition,
 )
+from server.store.tables.bodies import CellPeriod
 from voting.kinds import REGULAR
 
 

@@ -30,9 +30,9 @@ from server.oversight.monthly.figures import (
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import PeerRow
 from server.store.oversight import monthly_summaries, months
 from server.store.oversight.monthly_summaries import StoredSummary
+from server.store.tables.federation import PeerRow
 
 EARLIER_MONTHS = 3
 

@@ -25,7 +25,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.federation import attachments as store
 from server.store.federation import chunks, peers
-from server.store.federation.rows import InboxRow
+from server.store.tables.oversight import InboxRow
 from server.verify.chain import read_log
 from server.verify.enclosed import attachments_of
 from server.verify.findings import Findings

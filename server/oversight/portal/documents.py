@@ -35,9 +35,10 @@ from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.store.archive import disposals
 from server.store.database import Connection
 from server.store.documents import issuing as store
-from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peer_keys, peers
-from server.store.federation.rows import InboxRow, ReceivedReport
+from server.store.federation.peers import ReceivedReport
+from server.store.tables.documents import IssuedDocumentRow
+from server.store.tables.oversight import InboxRow
 from voting.errors import VotingError
 from voting.signing import PublicKey
 

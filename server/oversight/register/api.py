@@ -25,7 +25,7 @@ from server.store.database import Connection
 from server.store.federation import permits
 from server.store.notebook.roster import reported_offices
 from server.store.oversight import register as store
-from server.store.oversight.rows import RegisteredCell, RegisteredMember
+from server.store.tables.oversight import RegisteredCell, RegisteredMember
 
 
 async def list_cells(call: Call) -> m.RegisterCells:

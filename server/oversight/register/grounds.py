@@ -23,7 +23,7 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers, permits
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.oversight import register as store
 from server.verify.answers import Ground, Outside
 from server.verify.chain import VerifiedEntry

@@ -8,9 +8,9 @@ from server.base.times import stamp_vi
 from server.federation.protocol.boxes import BoxCount
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.store.boxes import committee as store
-from server.store.boxes.committee import CommitteeBox
 from server.store.core import CoreServices
-from server.store.federation.rows import InboxRow
+from server.store.tables.meeting import CommitteeBox
+from server.store.tables.oversight import InboxRow
 from server.verify.amendments import listed_names
 from server.verify.answers import Ground, Outside, Tone
 from server.verify.chain import VerifiedEntry

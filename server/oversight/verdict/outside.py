@@ -12,7 +12,7 @@ from server.oversight.verdict.restores import restore_grounds
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Outside
 from server.verify.chain import VerifiedEntry
 

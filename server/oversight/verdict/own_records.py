@@ -7,8 +7,8 @@ from server.federation.committee.decisions import signed_decision, with_signed_d
 from server.federation.committee.own_faults import record_fault
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices
-from server.store.federation.rows import InboxRow
 from server.store.oversight import own_records as store
+from server.store.tables.oversight import InboxRow
 from server.verify.answers import Ground, Outside
 
 

@@ -13,7 +13,7 @@ from server.federation.committee.restores import declared_restores
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.restores import Restore, own
-from server.store.federation.rows import InboxRow
+from server.store.tables.oversight import InboxRow
 from server.verify.answers import Ground, Outside
 
 SHOWN_AFTER = timedelta(days=45)  # so that the next monthly session's dossier names the restore

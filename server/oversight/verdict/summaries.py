@@ -13,7 +13,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.documents import reports
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.oversight import verdicts as store
 
 NO_FILES = FetchBudget(seconds=0, bytes=0)  # the handover brings them, when the cell has time

@@ -65,8 +65,9 @@ from server.store.federation import dispatch_envelopes, dispatches, peer_keys
 from server.store.federation import key_directory as directory
 from server.store.federation import peers as store
 from server.store.federation.dispatch_models import Dispatch
-from server.store.federation.rows import KeyDirectoryRow, ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.ops.downtime import Downtime, all_downtimes
+from server.store.tables.oversight import KeyDirectoryRow
 from server.verify.answering import answer
 from server.verify.answers import Answers, Outside
 from server.verify.box_proofs import BoxEvidence, check_boxes

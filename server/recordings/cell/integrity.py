@@ -23,8 +23,8 @@ from server.session.log.chain import Entry
 from server.store.boxes import ballots
 from server.store.federation import peer_keys, restores
 from server.store.meeting import events, sessions
-from server.store.meeting.rows import CheckpointRow
 from server.store.recordings import retention
+from server.store.tables.recordings import CheckpointRow
 from server.verify.answering import answer
 from server.verify.answers import Answers
 from server.verify.box_proofs import BoxEvidence, check_boxes

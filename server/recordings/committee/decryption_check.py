@@ -20,7 +20,7 @@ from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
 from server.recordings.keys import session_keys
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
 from server.verify.recordings import decrypted_name, read_manifest

@@ -31,11 +31,11 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.meeting.sessions import GOING_ON
 from server.store.recordings import received as store
 from server.store.recordings import received_files, retention
-from server.store.recordings.rows import HandedFileRow, ReceivedFileRow
+from server.store.tables.recordings import HandedFileRow, ReceivedFileRow
 from server.verify import supplement
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import read_manifest

@@ -27,7 +27,7 @@ from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.store.accounts.rulings import rules_of_session
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 from server.store.recordings.received_files import File

@@ -11,7 +11,7 @@ from server.recordings.committee.key_escrow import load_recorder_statements
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.storage import committee_copies
 from server.store.federation import peers, restores
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received, received_files, retention
 
 

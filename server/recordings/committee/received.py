@@ -35,7 +35,7 @@ from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.state import State
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings

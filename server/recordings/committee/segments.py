@@ -12,7 +12,7 @@ from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.recordings.timeline import segment_name
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import retention
 from server.store.recordings.received_files import File
 

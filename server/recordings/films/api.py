@@ -21,7 +21,7 @@ from server.recordings.storage import derived
 from server.store.accounts.audit_log import name_of
 from server.store.blobs import BlobMissing
 from server.store.recordings import films as store
-from server.store.recordings.rows import FilmRow
+from server.store.tables.recordings import FilmRow
 
 FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
 

@@ -23,7 +23,7 @@ from server.recordings.storage.committee_copies import DISK_RESERVE
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
 from server.store.recordings import films as store
-from server.store.recordings.rows import FilmRow
+from server.store.tables.recordings import FilmRow
 from voting.signing import canonical_bytes, to_base64url
 
 log = structlog.get_logger()

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from server.store.core import CoreServices
 from server.store.recordings import films as store
-from server.store.recordings.rows import FilmRow
+from server.store.tables.recordings import FilmRow
 from signaling.shared.tasks import spawn
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film

@@ -27,7 +27,7 @@ from server.recordings.models import HandedRecording, Recording
 from server.recordings.playback.cell import media_response, thumbnail_of
 from server.recordings.playback.reader import is_encrypted, open_recording, playable_file
 from server.recordings.timeline import THUMBNAIL, recording_of
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 from server.verify.supplement import is_late

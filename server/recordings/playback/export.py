@@ -24,7 +24,7 @@ from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies, segments
 from server.store.core import CoreServices
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import retention
 from server.verify.chain import read_log
 from server.verify.findings import Findings

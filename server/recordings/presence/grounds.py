@@ -9,7 +9,7 @@ from server.recordings.committee.assessment import Record, RecordingEvidence, tr
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.selection import ROOM
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import samples
 from server.verify.amendments import names_of
 from server.verify.answers import Ground, Outside, Presence, Tone

@@ -19,7 +19,7 @@ from server.recordings.presence.sample import Measured, Results, choose_sample, 
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
 from server.store.federation import peers
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files, samples
 from server.verify.supplement import is_late
 

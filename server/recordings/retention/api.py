@@ -17,7 +17,7 @@ from server.recordings.keys import session_keys
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.consent import countersign_destruction
 from server.recordings.storage import disk_space
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 
 
 async def show_retention(call: Call) -> m.Keeping:

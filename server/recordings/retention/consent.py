@@ -22,7 +22,7 @@ from server.recordings.retention.destruction import sign_with_key_history
 from server.store.accounts.rulings import rules_of_session
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files, retention
 from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
 from server.verify.supplement import is_late

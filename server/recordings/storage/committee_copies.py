@@ -8,10 +8,10 @@ import structlog
 from server.base.errors import Unavailable
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.federation.rows import InboxRow
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 from server.store.recordings.received_files import File
+from server.store.tables.oversight import InboxRow
 
 MAX_FILE_BYTES = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest
 DISK_RESERVE = 1024**3  # bytes that recordings leave free: reports need little, and must come in

@@ -27,7 +27,7 @@ from server.store.blobs import BlobMissing, LocalBlobs
 from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
 from server.store.recordings import retention
-from server.store.recordings.rows import UnmovedRecording
+from server.store.recordings.retention import UnmovedRecording
 from server.verify import supplement
 
 CONCURRENT_UPLOADS = 4  # files on the way

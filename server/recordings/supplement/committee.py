@@ -31,7 +31,7 @@ from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
-from server.store.federation.rows import ReceivedReport
+from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files, retention
 from server.store.recordings.received_files import File
 from server.verify.chain import VerifiedEntry, read_log

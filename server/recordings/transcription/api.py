@@ -31,8 +31,8 @@ from server.recordings.transcription.transcript import display_lines
 from server.session.log.stages import ENDED
 from server.store.accounts.audit_log import name_of
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
+from server.store.tables.recordings import TranscriptRow
 
 T = TypeVar("T")
 B = TypeVar("B")

@@ -35,8 +35,8 @@ from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptProgress, TranscriptRow
 from server.store.rows import Values
+from server.store.tables.recordings import TranscriptProgress, TranscriptRow
 from server.verify.supplement import TRACK_PREFIX
 
 

@@ -30,8 +30,8 @@ from server.recordings.transcription.models import (
 from server.recordings.transcription.transcript import display_lines
 from server.store.core import CoreServices
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
+from server.store.tables.recordings import TranscriptRow
 from signaling.shared.tasks import spawn
 
 LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question

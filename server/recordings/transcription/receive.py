@@ -11,8 +11,8 @@ from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments
 from server.store.federation import peers
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
+from server.store.tables.recordings import TranscriptRow
 
 MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
 

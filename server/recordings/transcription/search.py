@@ -20,7 +20,7 @@ from server.recordings.transcription.transcript import display_lines
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptProgress
+from server.store.tables.recordings import TranscriptProgress
 
 MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript

@@ -13,8 +13,8 @@ from server.recordings.keys.session_keys import SessionKey, session_key
 from server.recordings.transcription.models import Transcript
 from server.store.core import CoreServices
 from server.store.recordings import transcripts as store
-from server.store.recordings.rows import TranscriptRow
 from server.store.rows import Values
+from server.store.tables.recordings import TranscriptRow
 
 MAX_ATTEMPTS = 8  # recogniser, secretary and chair may write at the same time
 Change = Callable[[TranscriptRow, Transcript], tuple[Transcript, Values] | None]

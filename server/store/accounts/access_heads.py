@@ -4,10 +4,8 @@ from typing import Any
 
 from sqlalchemy import Connection, delete, insert, select
 
-from server.store.accounts.rows import AccessLineRow
 from server.store.inserting import insert_if_absent
-from server.store.tables.federation import access_line
-from server.store.tables.recovery import access_head, held_access_head
+from server.store.tables.access import AccessLineRow, access_head, access_line, held_access_head
 
 
 def has_access_entry(conn: Connection, session_id: str, seq: int, digest: str) -> bool:

@@ -1,6 +1,7 @@
 """Queries for accounts, one-time links, two-person resets and notices."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -9,26 +10,23 @@ from sqlalchemy import CompoundSelect, Connection, delete, func, insert, select,
 from server.base.keys import new_id
 from server.store import revocations
 from server.store.accounts.app_devices import push_notice
-from server.store.accounts.rows import (
+from server.store.rows import fetch_all, fetch_first, fetch_one
+from server.store.tables.accounts import (
     AccountRow,
     InstallationRow,
-    NamedReset,
-    NoticeRow,
     OneTimeLinkRow,
-)
-from server.store.rows import fetch_all, fetch_first, fetch_one
-from server.store.tables.main import (
+    ResetRow,
     account,
     factor,
     installation,
-    notice,
     one_time_link,
+    outside_identity,
     reset,
-    role,
     sign_in,
 )
-from server.store.tables.main import cell as cell_table
-from server.store.tables.outside_identities import outside_identity
+from server.store.tables.messages import NoticeRow, notice
+from server.store.tables.people import cell as cell_table
+from server.store.tables.people import role
 
 
 def by_id(conn: Connection, account_id: str) -> AccountRow | None:
@@ -115,6 +113,15 @@ def was_reset(conn: Connection, account_id: str) -> bool:
         reset.c.account_id == account_id, reset.c.approved_at.is_not(None)
     )
     return conn.execute(done.limit(1)).first() is not None
+
+
+@dataclass(frozen=True, slots=True)
+class NamedReset(ResetRow):
+    """An account reset with the names of the owner, the requester and the approver."""
+
+    name: str
+    secretary_name: str | None
+    administrator_name: str | None
 
 
 def resets(

@@ -9,8 +9,9 @@ from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
 
 from server.base.keys import new_id
 from server.store.rows import fetch_first
-from server.store.tables.app_devices import app_device
-from server.store.tables.main import account, member, message, sign_in
+from server.store.tables.accounts import account, app_device, sign_in
+from server.store.tables.messages import message
+from server.store.tables.people import member
 
 PUSH = "push"  # the channel; the recipient of its messages is a device's id
 UNUSED = timedelta(days=120)  # then a device is forgotten

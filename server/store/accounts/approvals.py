@@ -1,55 +1,27 @@
 """Queries for roles and access that need a second person, and for who can be that person."""
 
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any
 
 from sqlalchemy import Connection, Select, exists, func, insert, or_, select, update
 
 from server.store.bodies.administration import ADMINISTRATORS
+from server.store.columns import tables_tagged
 from server.store.rows import fetch_all
-from server.store.tables.approvals import approval
-from server.store.tables.dues import dues_mark
-from server.store.tables.federation import inbox
-from server.store.tables.main import account, member, one_time_link, reset, role, session, summons
-from server.store.tables.member_records import record_entry, record_request
-from server.store.tables.opinions import cell_opinion
-from server.store.tables.review import self_assessment
+from server.store.tables.accounts import (
+    ApprovalRow,
+    ApprovalState,
+    account,
+    approval,
+    one_time_link,
+    reset,
+)
+from server.store.tables.meeting import session, summons
+from server.store.tables.oversight import inbox
+from server.store.tables.people import member, role
 from voting.kinds import REHEARSAL
-
-ApprovalKind = Literal[
-    "role",
-    "invitation",
-    "assignment",
-    "office",
-    "staff",
-    "tree",
-    "reset",
-    "listed",
-    "return",
-    "consent",
-    "confirm",
-]
-ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
-# What only a member and the leaders of their cell may read.
-_PRIVATE = (dues_mark, record_entry, record_request, cell_opinion, self_assessment)
-
-
-@dataclass(frozen=True, slots=True)
-class ApprovalRow:
-    id: str
-    kind: ApprovalKind
-    account_id: str
-    cell_id: str
-    change: dict[str, Any]
-    subject: str
-    asked_by: str
-    asked_at: datetime
-    state: ApprovalState = "waiting"
-    decided_by: str | None = None
-    decided_at: datetime | None = None
-    body_id: str = ""
 
 
 def create(conn: Connection, row: ApprovalRow) -> None:
@@ -141,7 +113,9 @@ def count_sessions(conn: Connection, cell_id: str) -> int:
 
 def cells_with_private_entries(conn: Connection, **members_having: str) -> set[str]:
     """Returns the cells where a matching member, even a former one, has private records."""
-    entered = or_(*(exists().where(table.c.member_id == member.c.id) for table in _PRIVATE))
+    entered = or_(
+        *(exists().where(table.c.member_id == member.c.id) for table in tables_tagged("private"))
+    )
     query = select(member.c.cell_id).filter_by(**members_having).where(entered)
     return set(conn.execute(query.distinct()).scalars())
 

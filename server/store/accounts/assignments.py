@@ -1,6 +1,8 @@
 """Queries for need to know: officers' assignments, access requests and grants."""
 
+import datetime as dt
 from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import NamedTuple
 
@@ -23,14 +25,14 @@ from server.base.times import VIETNAM
 from server.base.tree import Tree
 from server.store import revocations
 from server.store.accounts import scopes
-from server.store.accounts.rows import NamedGrant, ReadingGrantRow
 from server.store.accounts.scopes import access_scope as access_scope
 from server.store.bodies.tree import bodies_of_role, body_of_cell, tree_on
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose
-from server.store.tables.federation import followed, inbox
-from server.store.tables.main import account, role
-from server.store.tables.oversight import told_cell
+from server.store.tables.access import ReadingGrantRow, cell_officer, reading_grant, stated_purpose
+from server.store.tables.accounts import account
+from server.store.tables.federation import told_cell
+from server.store.tables.oversight import followed, inbox
+from server.store.tables.people import role
 
 
 def officers(conn: Connection) -> dict[str, str]:
@@ -163,6 +165,16 @@ def administered(
     whole = bodies_of_role(conn, account_id, "administrator")
     name = "administrator" if whole else "body_administrator"
     return access_scope(conn, account_id, today, only, name)
+
+
+@dataclass(frozen=True, slots=True)
+class NamedGrant(ReadingGrantRow):
+    """An access grant with the names of its requester and decider, and any session's title."""
+
+    name: str
+    decider: str | None
+    title: str | None
+    starts_at: dt.datetime | None
 
 
 def grants(conn: Connection, officer: AccessScope, admin: AccessScope) -> Sequence[NamedGrant]:

@@ -9,10 +9,10 @@ from sqlalchemy.exc import IntegrityError
 
 from server.store import comparisons
 from server.store.accounts.access_heads import advance_access_head
-from server.store.accounts.rows import AccessLineRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.federation import access_line, inbox
-from server.store.tables.main import account
+from server.store.tables.access import AccessLineRow, access_line
+from server.store.tables.accounts import account
+from server.store.tables.oversight import inbox
 
 
 class AccessEntryConflict(Exception):

@@ -10,13 +10,13 @@ from server.base.account_control import Account, Entry, Giver, Power, Roles, may
 from server.base.errors import Conflict, Forbidden, Refused
 from server.base.texts import say
 from server.store.accounts import accounts, approvals, permissions
-from server.store.accounts.rows import MemberRow
 from server.store.bodies import administration
 from server.store.bodies.administration import Managed
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.rows import fetch_all
-from server.store.tables.main import account as account_table
-from server.store.tables.main import member, one_time_link
+from server.store.tables.accounts import account as account_table
+from server.store.tables.accounts import one_time_link
+from server.store.tables.people import MemberRow, member
 
 MOST_NAMED = 3
 

@@ -1,15 +1,15 @@
 """Queries for second factors. Advancing its counter makes a code single-use."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Connection, func, insert, select, update
 
 from server.store import revocations
-from server.store.accounts.rows import AccountPasskey, FactorRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.main import factor, passkey, recovery_code
+from server.store.tables.accounts import FactorRow, PasskeyRow, factor, passkey, recovery_code
 
 
 def confirmed(conn: Connection, account_id: str) -> Sequence[FactorRow]:
@@ -110,6 +110,13 @@ def recovery_codes_left(conn: Connection, factor_id: str) -> int:
         recovery_code.c.factor_id == factor_id, recovery_code.c.used_at.is_(None)
     )
     return conn.execute(query).scalar_one()
+
+
+@dataclass(frozen=True, slots=True)
+class AccountPasskey(PasskeyRow):
+    id: str
+    account_id: str
+    label: str
 
 
 def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:

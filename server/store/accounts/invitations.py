@@ -25,18 +25,10 @@ from sqlalchemy import (
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import OWN_BODY, on_day
 from server.store.rows import Values, fetch_all
-from server.store.tables.approvals import approval
+from server.store.tables.accounts import account, approval, factor, one_time_link, reset
 from server.store.tables.bodies import cell_body
-from server.store.tables.main import (
-    account,
-    cell,
-    factor,
-    member,
-    message,
-    one_time_link,
-    reset,
-    role,
-)
+from server.store.tables.messages import message
+from server.store.tables.people import cell, member, role
 
 KIND = "invite"
 Way = Literal["email", "sms", "card"]

@@ -1,6 +1,8 @@
 """Queries for the outbox of e-mail, SMS and push."""
 
+import datetime as dt
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -8,10 +10,10 @@ from sqlalchemy import Connection, case, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
 from server.store.accounts.app_devices import PUSH, push_copies
-from server.store.accounts.rows import AddressedMessage, MemberMessage, MessageRow, NewsMessage
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.main import agenda_item, member, message, session, summons
-from server.store.tables.notices import cell_notice, notice_recipient
+from server.store.tables.meeting import agenda_item, session, summons
+from server.store.tables.messages import MessageRow, cell_notice, message, notice_recipient
+from server.store.tables.people import member
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
 NEWS = ("summons", "moved", "relocated", "moved_both", "cancelled")  # the others are reminders
@@ -80,6 +82,16 @@ def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
     return fetch_first(conn, MessageRow, query)
 
 
+@dataclass(frozen=True, slots=True)
+class NewsMessage(MessageRow):
+    """A message that tells a member of an unread notice or answer."""
+
+    phone: str
+    email: str
+    left_at: dt.date | None
+    has_unread: bool  # a notice that is not withdrawn
+
+
 def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
     """Locks and returns a message to a member that is not about a session."""
     received = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
@@ -97,6 +109,27 @@ def drop_news(conn: Connection, kind: str, member_ids: Collection[str]) -> None:
     """Deletes these members' messages of that kind, except any being sent."""
     matching = message.c.kind == kind, message.c.member_id.in_(member_ids)
     conn.execute(delete(message).where(*matching, message.c.state != "sending"))
+
+
+@dataclass(frozen=True, slots=True)
+class MemberMessage(MessageRow):
+    """A message to a local cell's member about one of its sessions."""
+
+    session_id: str
+    member_id: str
+
+
+@dataclass(frozen=True, slots=True)
+class AddressedMessage(MemberMessage):
+    """A session message with the recipient's contacts and reply, and the session's stage."""
+
+    phone: str
+    email: str
+    left_at: dt.date | None
+    person: str
+    reply: str
+    stage: str
+    minutes: int
 
 
 def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:

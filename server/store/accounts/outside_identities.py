@@ -6,8 +6,7 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, insert, select
 
 from server.store import revocations
-from server.store.tables.main import sign_in
-from server.store.tables.outside_identities import outside_identity
+from server.store.tables.accounts import outside_identity, sign_in
 
 
 def account_of(conn: Connection, subject_hash: str) -> str | None:

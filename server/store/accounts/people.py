@@ -1,7 +1,7 @@
 """Queries for cells, members, roles, authorisations and the audit log."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
 
@@ -9,37 +9,39 @@ from sqlalchemy import Connection, case, delete, exists, func, insert, select, u
 
 from server.base.names import stored_phone_forms
 from server.store import revocations
-from server.store.accounts.rows import (
-    AccountRow,
-    AuthorisationRow,
-    CountedCell,
-    MemberRow,
-    MemberWithFactor,
-    NamedAuditEntry,
-    RoleHolder,
-    RoleRow,
-)
+from server.store.columns import tables_tagged
 from server.store.references import is_referenced
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.main import (
+from server.store.tables.accounts import (
+    AccountRow,
+    AuditRow,
     account,
     audit,
-    authorisation,
-    cell,
     factor,
-    member,
-    message,
-    notice,
     one_time_link,
     recovery_code,
+)
+from server.store.tables.federation import dispatch
+from server.store.tables.messages import notice
+from server.store.tables.people import (
+    AuthorisationRow,
+    CellRow,
+    MemberRow,
+    RoleRow,
+    authorisation,
+    cell,
+    member,
     role,
 )
-from server.store.tables.member_records import record_reading
-from server.store.tables.notices import notice_recipient
-from server.store.tables.oversight import dispatch
 
 CURRENT = member.c.left_at.is_(None)
 _OWN = CURRENT & (member.c.temporary != "here")
+
+
+@dataclass(frozen=True, slots=True)
+class CountedCell(CellRow):
+    official: int
+    probationary: int
 
 
 def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[CountedCell]:
@@ -92,6 +94,11 @@ def delete_cell(conn: Connection, cell_id: str) -> None:
     conn.execute(delete(cell).where(cell.c.id == cell_id))
 
 
+@dataclass(frozen=True, slots=True)
+class MemberWithFactor(MemberRow):
+    has_factor: bool  # a confirmed second factor other than recovery codes
+
+
 def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
     """Returns every member the cell ever had, former ones too."""
     return fetch_all(conn, MemberWithFactor, _members().where(member.c.cell_id == cell_id))
@@ -137,13 +144,9 @@ def record_departure(conn: Connection, member_id: str, now: datetime) -> None:
     revocations.record(conn, "member", member_id, now, **detail)
 
 
-# Whoever is on the list gets these, so they say nothing of a member who never signed in.
-_DELETED_WITH_MEMBER = (notice_recipient, message, record_reading)
-
-
 def member_has_history(conn: Connection, row: MemberRow) -> bool:
     """Returns whether other records refer to the member, or their account has been used."""
-    if is_referenced(conn, member, row.id, _DELETED_WITH_MEMBER):
+    if is_referenced(conn, member, row.id, tables_tagged("deleted_with_member")):
         return True
     if row.account_id is None:
         return False
@@ -159,7 +162,7 @@ def member_has_history(conn: Connection, row: MemberRow) -> bool:
 
 def delete_member(conn: Connection, row: MemberRow) -> None:
     """Deletes a member without history, with their account, invitation and card of codes."""
-    for table in _DELETED_WITH_MEMBER:
+    for table in tables_tagged("deleted_with_member"):
         conn.execute(delete(table).where(table.c.member_id == row.id))
     conn.execute(delete(member).where(member.c.id == row.id))
     if row.account_id is None:
@@ -202,6 +205,12 @@ def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:
     """Returns the roles held now in a body that is not the root."""
     query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
     return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
+
+
+@dataclass(frozen=True, slots=True)
+class RoleHolder:
+    id: str  # of the account
+    name: str
 
 
 def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHolder]:
@@ -247,6 +256,11 @@ def write_audit(
     conn.execute(
         insert(audit).values(at=now, account_id=account_id, action=action, subject=subject)
     )
+
+
+@dataclass(frozen=True, slots=True)
+class NamedAuditEntry(AuditRow):
+    name: str | None  # of the account that acted
 
 
 def audit_lines(conn: Connection, limit: int) -> Sequence[NamedAuditEntry]:

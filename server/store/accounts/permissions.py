@@ -1,5 +1,6 @@
 """Queries for authorisation: a caller's sign-in, roles and relation to a resource."""
 
+import datetime as dt
 import json
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
@@ -7,11 +8,12 @@ from datetime import datetime
 
 from sqlalchemy import Connection, and_, bindparam, select
 
-from server.store.accounts.rows import ActiveSignIn
 from server.store.rows import KEYS, fetch_all, fetch_grouped
-from server.store.tables.main import account, cell, event, event_payload, member, role, summons
-from server.store.tables.main import session as session_table
-from server.store.tables.main import sign_in as sign_in_table
+from server.store.tables.accounts import account
+from server.store.tables.accounts import sign_in as sign_in_table
+from server.store.tables.meeting import event, event_payload, summons
+from server.store.tables.meeting import session as session_table
+from server.store.tables.people import cell, member, role
 
 LEADERS = ("secretary", "deputy")
 Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
@@ -72,6 +74,20 @@ class SessionRelation:
     member_id: str | None  # on its roster
     leads: bool
     shut_out: str  # the error code; empty if the person may join
+
+
+@dataclass(frozen=True, slots=True)
+class ActiveSignIn:
+    """The columns of a sign-in that authentication reads on every request."""
+
+    id: str
+    token_hash: str
+    account_id: str
+    last_seen_at: dt.datetime
+    factor_at: dt.datetime | None
+    stepped_up_at: dt.datetime | None
+    sso_issuer: str
+    provider_factor: bool
 
 
 def sign_ins_by_token(

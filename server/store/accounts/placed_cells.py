@@ -9,9 +9,8 @@ from sqlalchemy import Connection, and_, delete, func, select, update
 from server.base.tree import Cell
 from server.store.accounts import assignments
 from server.store.bodies.tree import OWN_BODY, on_day, placements_on
-from server.store.tables.bodies import cell_body
-from server.store.tables.main import cell
-from server.store.tables.tree_changes import tree_change
+from server.store.tables.bodies import cell_body, tree_change
+from server.store.tables.people import cell
 
 
 @dataclass(frozen=True, slots=True)

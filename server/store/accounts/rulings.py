@@ -14,14 +14,19 @@ from sqlalchemy import Connection, bindparam, insert, select
 
 from server.base.times import vietnam_day
 from server.base.tree import Cell
-from server.store.accounts.rows import RulingRow
 from server.store.bodies import received
 from server.store.bodies.history import TreeHistory
-from server.store.bodies.rows import Binding, ReceivedRulingRow
 from server.store.bodies.tree import body_of_cell, own_body
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.federation import followed
-from server.store.tables.main import ruling, ruling_withdrawal, session
+from server.store.tables.bodies import (
+    Binding,
+    ReceivedRulingRow,
+    RulingRow,
+    ruling,
+    ruling_withdrawal,
+)
+from server.store.tables.meeting import session
+from server.store.tables.oversight import followed
 from voting.precedence import Resolution, resolve
 from voting.rules import RuleSet, RuleValue, Ruling
 from voting.rules_strictness import OF_INSTALLATION

@@ -11,10 +11,11 @@ from server.base.times import VIETNAM
 from server.base.tree import ALWAYS, Cell, Placements, Tree
 from server.store.bodies.tree import bodies_of_role, tree_on
 from server.store.conditions import one_of
-from server.store.tables.assignments import cell_officer, reading_grant
+from server.store.tables.access import cell_officer, reading_grant
+from server.store.tables.accounts import account
 from server.store.tables.bodies import cell_body
-from server.store.tables.federation import followed, peer
-from server.store.tables.main import account
+from server.store.tables.federation import peer
+from server.store.tables.oversight import followed
 
 Assignments = dict[tuple[Cell, str], dict[str, str]]  # by cell and body: account and name
 Period = tuple[date, date, str]  # since, until, body

@@ -7,10 +7,8 @@ from typing import Any
 from sqlalchemy import Connection, insert, select, update
 
 from server.store.accounts.app_devices import UNUSED, forget_revoked
-from server.store.accounts.rows import SignInRow
 from server.store.rows import fetch_all
-from server.store.tables.app_devices import app_device
-from server.store.tables.main import sign_in
+from server.store.tables.accounts import SignInRow, app_device, sign_in
 
 IDLE = timedelta(hours=12)
 LONGEST = timedelta(days=7)

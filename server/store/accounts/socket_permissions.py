@@ -6,7 +6,8 @@ from datetime import datetime
 
 from sqlalchemy import Connection, select
 
-from server.store.tables.main import account, member, role, sign_in
+from server.store.tables.accounts import account, sign_in
+from server.store.tables.people import member, role
 
 BATCH_SIZE = 500  # sign-ins in one query
 PermissionSnapshot = tuple[object, ...]

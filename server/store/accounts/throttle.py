@@ -7,10 +7,9 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, select, update
 
-from server.store.accounts.rows import ThrottleRow
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_first
-from server.store.tables.main import throttle
+from server.store.tables.accounts import ThrottleRow, throttle
 
 
 def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:

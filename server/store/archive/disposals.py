@@ -6,13 +6,12 @@ from typing import Any
 from sqlalchemy import Connection, select, update
 
 from server.store import comparisons
-from server.store.archive.rows import DisposalKind, DisposalRow
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.archive import disposal
-from server.store.tables.federation import inbox
+from server.store.tables.federation import peer_destruction
+from server.store.tables.ops import DisposalKind, DisposalRow, disposal
+from server.store.tables.oversight import inbox
 from server.store.tables.recordings import kept_recording
-from server.store.tables.replication import peer_destruction
 
 
 def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:

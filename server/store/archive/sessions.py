@@ -1,24 +1,20 @@
 """Queries for the archive: own and received sessions, fixity checks and filings."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, literal, select, true
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import scope_filter
-from server.store.archive.rows import (
-    ArchiveCheckRow,
-    ArchivedSession,
-    ArchiveTotals,
-    FilingRow,
-    FollowedHeaderRow,
-)
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first, fetch_one
-from server.store.tables.archive import archive_check, filing
-from server.store.tables.federation import followed, followed_header, inbox
-from server.store.tables.main import cell, report, session
+from server.store.tables.documents import report
+from server.store.tables.meeting import session
+from server.store.tables.ops import ArchiveCheckRow, FilingRow, archive_check, filing
+from server.store.tables.oversight import FollowedHeaderRow, followed, followed_header, inbox
+from server.store.tables.people import cell
 
 WHOLE = ""  # in the place of a session: the check of every file in the store
 _s, _f, _c = session.c, followed.c, archive_check.c
@@ -34,6 +30,21 @@ _own = (
 _archived = _received.union_all(_own).subquery()
 _with_checks = _archived.outerjoin(archive_check, _c.session_id == _archived.c.session_id)
 _ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
+
+
+@dataclass(frozen=True, slots=True)
+class ArchivedSession:
+    """An ended session, held here (`peer_id` is empty) or reported to us, with its last check."""
+
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    since: datetime  # when it ended, or its report arrived
+    checked_at: datetime | None
+    faults: list[str] | None
 
 
 def sessions_of_cell(conn: Connection, cell_id: str) -> Sequence[ArchivedSession]:
@@ -89,6 +100,14 @@ def damaged(conn: Connection) -> Sequence[ArchivedSession]:
 
 def count_damaged(conn: Connection) -> int:
     return conn.execute(select(func.count(_c.session_id)).where(_c.damaged)).scalar_one()
+
+
+@dataclass(frozen=True, slots=True)
+class ArchiveTotals:
+    sessions: int
+    waiting: int
+    files: int
+    last_at: datetime | None
 
 
 def archive_totals(conn: Connection, asked: datetime | None) -> ArchiveTotals:

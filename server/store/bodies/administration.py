@@ -9,11 +9,12 @@ from sqlalchemy import CompoundSelect, Connection, delete, exists, func, select,
 
 from server.base.tree import Cell, Tree
 from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
+from server.store.columns import whole_schema
 from server.store.rows import fetch_all
-from server.store.tables.bodies import body, body_parent, cell_body
+from server.store.tables.accounts import account, reset
+from server.store.tables.bodies import body, body_parent, cell_body, tree_change
 from server.store.tables.federation import enrolment_code, peer
-from server.store.tables.main import account, member, reset, role
-from server.store.tables.tree_changes import tree_change
+from server.store.tables.people import member, role
 
 BODY_ADMINISTRATOR = "body_administrator"
 ADMINISTRATORS = ("administrator", BODY_ADMINISTRATOR)
@@ -158,7 +159,7 @@ def body_has_history(conn: Connection, body_id: str) -> bool:
     names = ("body_id", "parent_id", "successor_id", "other_id")
     columns = [
         column
-        for table in body.metadata.tables.values()
+        for table in whole_schema().tables.values()
         for column in table.c
         if column.name in names and column not in own and table is not role
     ]

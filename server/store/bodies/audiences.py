@@ -8,7 +8,7 @@ from sqlalchemy import Connection, func, select
 from server.store.bodies.administration import BODY_ADMINISTRATOR
 from server.store.bodies.tree import OWN_BODY, on_day
 from server.store.tables.bodies import cell_body
-from server.store.tables.main import role
+from server.store.tables.people import role
 
 
 def leaders_and_administrators(conn: Connection, bodies: Collection[str], day: date) -> list[str]:

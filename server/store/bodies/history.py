@@ -11,7 +11,8 @@ from sqlalchemy import Connection, bindparam, select
 from server.base.tree import Body, Cell, Tree
 from server.store.bodies.tree import OWN_BODY
 from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.federation import followed, peer
+from server.store.tables.federation import peer
+from server.store.tables.oversight import followed
 
 _ROOT = select(OWN_BODY)
 _BODY = (

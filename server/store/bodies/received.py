@@ -5,10 +5,16 @@ from dataclasses import asdict
 
 from sqlalchemy import Connection, Table, bindparam, delete, insert, select
 
-from server.store.bodies.rows import Binding, BodyLinkRow, ReceivedRulingRow
 from server.store.rows import Values, fetch_all
+from server.store.tables.bodies import (
+    Binding,
+    BodyLinkRow,
+    ReceivedRulingRow,
+    body_link,
+    received_placement,
+    received_ruling,
+)
 from server.store.tables.federation import peer
-from server.store.tables.received_tree import body_link, received_placement, received_ruling
 
 _BINDINGS = (
     select(*body_link.c["peer_id", "bound_by"], peer.c.witness)

@@ -23,9 +23,10 @@ from sqlalchemy import (
 from server.base.tree import ALWAYS, Body, Cell, Placements, Tree
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all
+from server.store.tables.accounts import installation
 from server.store.tables.bodies import body, body_parent, cell_body
 from server.store.tables.federation import peer
-from server.store.tables.main import installation, role
+from server.store.tables.people import role
 
 OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "")
 

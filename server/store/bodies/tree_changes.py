@@ -8,9 +8,8 @@ from sqlalchemy import ColumnElement, Connection, func, insert, select
 
 from server.base.tree import ALWAYS, Cell
 from server.store.rows import fetch_all
-from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.main import account
-from server.store.tables.tree_changes import tree_change
+from server.store.tables.accounts import account
+from server.store.tables.bodies import body, body_parent, cell_body, tree_change
 
 ChangeKind = Literal["created", "renamed", "moved", "merged", "split", "ended", "cell_moved"]
 

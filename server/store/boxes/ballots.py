@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
 from server.store.inserting import insert_if_absent
-from server.store.tables.boxes import box_ballot, cell_box
+from server.store.tables.meeting import box_ballot, cell_box
 
 c = box_ballot.c
 

@@ -1,20 +1,10 @@
 """Queries for the ballot boxes for which the cell's worker has pending work."""
 
-from dataclasses import dataclass
-
 from sqlalchemy import Connection, delete, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.rows import KEYS, fetch_all, fetch_grouped
-from server.store.tables.boxes import cell_box
-
-
-@dataclass(frozen=True, slots=True)
-class CellBoxRow:
-    id: str
-    session_id: str
-    problem: str
-    without_part: str
+from server.store.tables.meeting import CellBoxRow, cell_box
 
 
 def add(conn: Connection, session_id: str, box: str) -> None:

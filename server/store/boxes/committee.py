@@ -1,45 +1,18 @@
 """Queries for the secret votes of which the upper committee's server is a trustee."""
 
-import json
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
-from typing import Literal
 
 from sqlalchemy import Connection, exists, func, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.boxes import box_ballot
-from server.store.tables.committee_boxes import committee_box
-from server.store.tables.federation import followed, followed_header, inbox
-from voting.paper import Slip
+from server.store.tables.meeting import CommitteeBox, box_ballot, committee_box
+from server.store.tables.oversight import followed, followed_header, inbox
 
 c = committee_box.c
-# keying: it has a key part. signed: it has signed the election. Then the part is erased.
-Stage = Literal["keying", "signed", "counted", "void"]
 WITH_PART = ("keying", "signed")
-
-
-@dataclass(frozen=True, slots=True)
-class CommitteeBox:
-    id: str
-    peer_id: str
-    session_id: str
-    motion: str
-    stage: Stage
-    created_at: datetime
-    public_key: str
-    description: str
-    slip: str
-    election: str = ""
-    trustees: str = ""
-    answer: str = ""
-    counted_at: datetime | None = None
-
-    def read_slip(self) -> Slip:
-        fields = json.loads(self.slip)
-        return Slip(**fields | {"names": tuple(fields["names"])})
 
 
 def add(conn: Connection, row: CommitteeBox) -> None:

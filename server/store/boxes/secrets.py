@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, Connection, delete, select
 from server.base.keys import Keyring
 from server.store.database import Database
 from server.store.inserting import insert_if_absent
-from server.store.tables.boxes import box_secret
+from server.store.tables.meeting import box_secret
 
 c = box_secret.c
 

@@ -1,31 +1,30 @@
 """Queries for issued documents: drafts, versions, personal keys and reminders."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 
 from sqlalchemy import Connection, case, delete, select, update
 
 from server.store.accounts.permissions import MAY_SIGN
 from server.store.documents import register
-from server.store.documents.rows import (
-    DeliveredDocument,
-    IssuedDocumentRow,
-    IssuedDraftRow,
-    RosterSigner,
-    SignaturesOwedRow,
-    SigningKeyRow,
-)
 from server.store.federation.outbox import is_reported
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.documents import issued_document as document
 from server.store.tables.documents import (
+    IssuedDocumentRow,
+    IssuedDraftRow,
+    SignaturesOwedRow,
+    SigningKeyRow,
     issued_draft,
     signatures_owed,
     signing_key,
     signing_reminder,
 )
-from server.store.tables.main import event, event_payload, member, message, notice, session, summons
+from server.store.tables.documents import issued_document as document
+from server.store.tables.meeting import event, event_payload, session, summons
+from server.store.tables.messages import message, notice
+from server.store.tables.people import LeftReason, member
 from voting.kinds import REHEARSAL
 
 OURS = ""  # in the place of a sender's id
@@ -61,6 +60,17 @@ def number_of(
 def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[IssuedDocumentRow]:
     query = select(document).filter_by(peer_id=peer_id, session_id=session_id)
     return fetch_all(conn, IssuedDocumentRow, query.order_by(document.c.name, document.c.version))
+
+
+@dataclass(frozen=True, slots=True)
+class DeliveredDocument:
+    """The key and hash of a version that has arrived at the committee."""
+
+    peer_id: str
+    session_id: str
+    name: str
+    version: int
+    sha256: str
 
 
 def put(
@@ -130,6 +140,17 @@ def owed(conn: Connection, session_id: str) -> SignaturesOwedRow | None:
 
 def set_signature_status(conn: Connection, session_id: str, word: str) -> None:
     conn.execute(update(signatures_owed).filter_by(session_id=session_id).values(signatures=word))
+
+
+@dataclass(frozen=True, slots=True)
+class RosterSigner:
+    """A summoned person's current membership status, which decides whether they may sign."""
+
+    person: str
+    account_id: str | None
+    left_reason: LeftReason | None  # None: still in the cell
+    barred: bool  # suspended or detained
+    may_sign: bool
 
 
 def roster_of(conn: Connection, session_id: str) -> Sequence[RosterSigner]:

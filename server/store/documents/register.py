@@ -6,8 +6,8 @@ from sqlalchemy import Connection, func, insert, select
 
 from server.base.errors import Conflict
 from server.store.federation import restores
-from server.store.tables.main import cell
-from server.store.tables.main import document_number as table
+from server.store.tables.documents import document_number as table
+from server.store.tables.people import cell
 
 
 def assign(

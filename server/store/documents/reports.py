@@ -7,11 +7,11 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING
-from server.store.documents.rows import ReportRow
 from server.store.federation.routing import may_be_bound_to
 from server.store.rows import fetch_first
+from server.store.tables.documents import ReportRow, report
 from server.store.tables.federation import outbox
-from server.store.tables.main import report, session
+from server.store.tables.meeting import session
 
 _RUNNING = [stage.value for stage in RUNNING]
 _ENDED = [stage.value for stage in ENDED]

@@ -21,10 +21,11 @@ from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
 from server.base.search_terms import Phrase, index_terms
 from server.store.accounts.scopes import scope_filter
-from server.store.documents.rows import FoundPassage
 from server.store.rows import fetch_all
-from server.store.tables.main import cell, member, session, summons
-from server.store.tables.oversight import passage, summary
+from server.store.tables.documents import PassageRow, passage
+from server.store.tables.meeting import session, summons
+from server.store.tables.oversight import summary
+from server.store.tables.people import cell, member
 
 LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
 QUOTED = 20  # characters of a log's passage by which a document's passage is known to quote it
@@ -86,6 +87,17 @@ def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
         .where(member.c.account_id == account_id, member.c.left_at.is_(None))
     )
     return {row.session_id: row.person for row in conn.execute(query)}
+
+
+@dataclass(frozen=True, slots=True)
+class FoundPassage(PassageRow):
+    """A search hit with its session's cell, title and figures."""
+
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    figures: dict[str, Any] | None
 
 
 def find(

@@ -1,16 +1,30 @@
 """Members' enrolled devices and verified contacts."""
 
 from collections.abc import Collection
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
 
 from server.store import revocations
-from server.store.enrolment.rows import IssuedDevice, MemberDeviceRow, VerifiedContactRow
 from server.store.rows import Values, fetch_all
-from server.store.tables.enrolment import enrolment_invitation, member_device, verified_contact
-from server.store.tables.federation import followed
+from server.store.tables.oversight import (
+    EnrolmentWay,
+    MemberDeviceRow,
+    VerifiedContactRow,
+    enrolment_invitation,
+    followed,
+    member_device,
+    verified_contact,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class IssuedDevice(MemberDeviceRow):
+    """An enrolled device with the delivery method and issuer of its invitation."""
+
+    way: EnrolmentWay = "card"
+    issued_by: str = ""
 
 
 def _devices(conn: Connection, where: ColumnElement[bool]) -> list[IssuedDevice]:

@@ -6,9 +6,9 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, insert, select, update
 
-from server.store.enrolment.rows import EnrolmentInvitationRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.enrolment import enrolment_invitation as table
+from server.store.tables.oversight import EnrolmentInvitationRow
+from server.store.tables.oversight import enrolment_invitation as table
 
 
 def _is_open(now: datetime) -> ColumnElement[bool]:

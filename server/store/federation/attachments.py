@@ -1,18 +1,29 @@
 """Queries for the attachments of reported sessions, at a cell and at a committee."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 
 from sqlalchemy import Connection, exists, select
 
+from server.session.log.events_convened import Declared
 from server.store.conditions import one_of
-from server.store.federation.rows import ReportedAttachment
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.archive import received_paper, stored_file
-from server.store.tables.main import agenda_item, document, session
+from server.store.tables.meeting import DocumentRow, agenda_item, document, session
+from server.store.tables.ops import stored_file
+from server.store.tables.oversight import received_paper
 
 # A received attachment that the fixity check has not found damaged.
 INTACT = ~exists().where(stored_file.c.name == received_paper.c.blob, stored_file.c.fault != "")
+
+
+@dataclass(frozen=True, slots=True)
+class ReportedAttachment(DocumentRow):
+    """An attachment with its cell and the subject of its agenda item, if any."""
+
+    decision: str | None
+    item_contents: list[Declared] | None
+    cell_id: str
 
 
 def reported(conn: Connection, sessions: Collection[str]) -> Sequence[ReportedAttachment]:

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, insert, select
 
-from server.store.tables.documents import parcel_piece as piece
+from server.store.tables.federation import parcel_piece as piece
 
 
 def chunk_indexes(conn: Connection, peer_id: str, sha256: str) -> list[int]:

@@ -1,9 +1,10 @@
 """Queries for signed dispatches and their replies, which are append-only."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from itertools import groupby
-from typing import Any
+from typing import Any, Literal
 
 from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 
@@ -13,11 +14,10 @@ from server.store.accounts.scopes import work_filter
 from server.store.conditions import one_of
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
-from server.store.federation.rows import Unanswered
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.fleet import referral
-from server.store.tables.oversight import dispatch, petition, summary, told_cell
+from server.store.tables.federation import dispatch, referral, told_cell
+from server.store.tables.oversight import petition, summary
 
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
@@ -86,6 +86,17 @@ def answers_to_petitions(conn: Connection, cell_id: str) -> dict[tuple[str, str]
 def petitions(conn: Connection, session_id: str) -> dict[str, str]:
     rows = conn.execute(select(petition).filter_by(session_id=session_id).order_by(petition.c.id))
     return {row.id: row.text for row in rows}
+
+
+@dataclass(frozen=True, slots=True)
+class Unanswered:
+    """How many of a session's replies or petitions wait for an officer."""
+
+    session_id: str
+    cell_name: str
+    starts_at: datetime
+    kind: Literal["answered", "petition"]
+    count: int
 
 
 def awaiting_answer(conn: Connection, scope: AccessScope) -> Sequence[Unanswered]:

@@ -9,9 +9,7 @@ from sqlalchemy import Connection, exists, func, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.federation import peer
-from server.store.tables.fleet import peer_health
-from server.store.tables.oversight import told_cell
+from server.store.tables.federation import peer, peer_health, told_cell
 
 _BELOW = (peer.c.kind != "committee") & peer.c.confirmed_at.is_not(None)
 _JOINED = peer.outerjoin(peer_health, peer_health.c.peer_id == peer.c.id)

@@ -13,26 +13,21 @@ from recording.manifest import NAME as MANIFEST
 from server.base.times import to_text
 from server.store.conditions import one_of
 from server.store.federation.attachments import INTACT
-from server.store.federation.rows import InboxRow, SentReport
 from server.store.rows import fetch_all
-from server.store.tables.archive import disposal, received_paper
-from server.store.tables.boxes import box_ballot
+from server.store.tables.access import access_line, held_access_head
 from server.store.tables.documents import issued_document
 from server.store.tables.federation import (
-    access_line,
-    followed,
-    handed_file,
-    inbox,
-    inbox_former,
+    SentReport,
+    dispatch,
     outbox,
     peer,
+    peer_destruction,
+    recovered_session,
 )
-from server.store.tables.main import document, recording
-from server.store.tables.oversight import dispatch
-from server.store.tables.recordings import kept_recording
-from server.store.tables.recovery import held_access_head, recovered_session
-from server.store.tables.replication import peer_destruction
-from server.store.tables.transcripts import transcript
+from server.store.tables.meeting import box_ballot, document
+from server.store.tables.ops import disposal
+from server.store.tables.oversight import InboxRow, followed, inbox, inbox_former, received_paper
+from server.store.tables.recordings import handed_file, kept_recording, recording, transcript
 
 Held = Iterable[tuple[str, str]]
 Ids = Collection[str]

@@ -5,9 +5,8 @@ from typing import Any
 
 from sqlalchemy import Connection, insert, or_, select
 
-from server.store.federation.rows import KeyDirectoryRow
 from server.store.rows import fetch_all
-from server.store.tables.federation import key_directory
+from server.store.tables.oversight import KeyDirectoryRow, key_directory
 
 
 def put_keys(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> int | None:

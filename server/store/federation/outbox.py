@@ -6,18 +6,18 @@ a row only while it fails: the row then holds its attempts, its next try, the re
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
 from server.store import comparisons
 from server.store.conditions import one_of
-from server.store.federation.rows import OutboxRow, PeerBackoffRow, TitledMessage
 from server.store.federation.subjects import REPORTED_SESSIONS
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.federation import outbox, peer_backoff
-from server.store.tables.main import session
+from server.store.tables.federation import OutboxRow, PeerBackoffRow, outbox, peer_backoff
+from server.store.tables.meeting import session
 
 QUEUED_KINDS = ("report", "schedule")
 _WAITING = outbox.c.state == "waiting"
@@ -72,6 +72,11 @@ def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
     """Returns the messages of one kind that wait to be sent to a peer, oldest first."""
     query = select(outbox).where(_WAITING).filter_by(peer_id=peer_id, kind=kind)
     return fetch_all(conn, OutboxRow, query.order_by(outbox.c.created_at))
+
+
+@dataclass(frozen=True, slots=True)
+class TitledMessage(OutboxRow):
+    title: str | None  # of its session
 
 
 def failing(conn: Connection) -> list[TitledMessage]:

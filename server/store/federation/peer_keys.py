@@ -1,15 +1,15 @@
 """Queries for other installations' keys: current, former and proposed."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Literal
 
 from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 
 from server.store.federation.routing import committee_of_session
-from server.store.federation.rows import CommitteeKey, PeerRow, ProposedKeyRow
 from server.store.rows import fetch_all
-from server.store.tables.federation import former_key, peer, proposed_key
+from server.store.tables.federation import PeerRow, ProposedKeyRow, former_key, peer, proposed_key
 
 How = Literal["rotation", "administrator"]
 
@@ -76,6 +76,13 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
         former_key.c.peer_id == peer_id, former_key.c.acceptance != ""
     )
     return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
+
+
+@dataclass(frozen=True, slots=True)
+class CommitteeKey:
+    name: str
+    key_id: str
+    spki: str
 
 
 def of_sessions_committee(conn: Connection, session_id: str, day: date) -> Sequence[CommitteeKey]:

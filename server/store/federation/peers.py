@@ -1,6 +1,7 @@
 """Queries for other installations: peers, reports sent and what was received."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -23,26 +24,18 @@ from server.base.access_scope import AccessScope
 from server.store import comparisons, revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation.outbox import end_backoff
-from server.store.federation.rows import (
-    BoardSession,
+from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.documents import signatures_owed
+from server.store.tables.federation import PeerRow, SentReport, enrolment_code, outbox, peer
+from server.store.tables.oversight import (
     FollowedRow,
     InboxFormerRow,
     InboxRow,
-    PeerRow,
-    ReceivedReport,
-    RecentReport,
-    SentReport,
-)
-from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.documents import signatures_owed
-from server.store.tables.federation import (
-    enrolment_code,
+    ReviewState,
     followed,
     followed_header,
     inbox,
     inbox_former,
-    outbox,
-    peer,
 )
 
 _SENDER = (
@@ -200,6 +193,18 @@ def put_followed(conn: Connection, values: Values) -> None:
         _insert(conn, followed, [values])
 
 
+@dataclass(frozen=True, slots=True)
+class BoardSession(FollowedRow):
+    """A cell's session with the state of its report and signatures, if it has a report."""
+
+    peer_name: str
+    received_at: datetime | None
+    review: ReviewState | None
+    corrected: bool
+    signatures: str | None
+    sign_by: datetime | None
+
+
 def all_followed(conn: Connection, since: datetime, scope: AccessScope) -> Sequence[BoardSession]:
     """Returns an officer's recent or unaccepted sessions, plus a year of readable older ones."""
     query = (
@@ -336,6 +341,16 @@ def inbox_rows(conn: Connection, peer_id: str, sessions: Sequence[str]) -> Seque
     return fetch_all(conn, InboxRow, query)
 
 
+@dataclass(frozen=True, slots=True)
+class ReceivedReport(InboxRow):
+    """A received report with its sender's name, address and key."""
+
+    peer_name: str
+    url: str
+    spki: str
+    peer_key_id: str
+
+
 def received(conn: Connection, session_id: str) -> ReceivedReport | None:
     """Returns a session's received report with its sender, looked up by session id alone."""
     query = (
@@ -345,6 +360,11 @@ def received(conn: Connection, session_id: str) -> ReceivedReport | None:
         .order_by(inbox.c.received_at)
     )
     return fetch_first(conn, ReceivedReport, query.limit(1))
+
+
+@dataclass(frozen=True, slots=True)
+class RecentReport(ReceivedReport):
+    status: dict[str, Any]
 
 
 def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:

@@ -1,33 +1,14 @@
 """Queries for referrals: petitions that were passed to a higher body."""
 
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import Connection, func, select, update
 
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.fleet import referral
-
-
-@dataclass(frozen=True, slots=True)
-class ReferralRow:
-    id: str
-    peer_id: str
-    cell_id: str
-    session_id: str
-    about: str
-    cell_name: str
-    text: str
-    steps: list[dict[str, Any]]
-    body_id: str
-    passed_at: datetime
-    answer: str = ""
-    answered_by: str = ""
-    answered_in: str = ""
-    answered_at: datetime | None = None
+from server.store.tables.federation import ReferralRow, referral
 
 
 def create(conn: Connection, row: ReferralRow) -> bool:

@@ -9,13 +9,12 @@ from sqlalchemy import Connection, delete, insert, select
 from server.base.times import from_text, to_text
 from server.store import changes, comparisons, key_values
 from server.store.federation import peers
-from server.store.federation.rows import InboxRow
 from server.store.rows import fetch_all
 from server.store.tables.documents import issued_document
-from server.store.tables.federation import followed, inbox
-from server.store.tables.main import recording, session
-from server.store.tables.recordings import kept_recording
-from server.store.tables.recovery import recovered_session, restore_statement
+from server.store.tables.federation import DeclaredRestore, recovered_session, restore_statement
+from server.store.tables.meeting import session
+from server.store.tables.oversight import InboxRow, followed, inbox
+from server.store.tables.recordings import kept_recording, recording
 
 # Keys of `key_values`, which a backup of every release has.
 RESTORES = "restores"  # each as [the backup's time, the restore's time]
@@ -44,15 +43,6 @@ class RestoreAnswer:
     recovered: int = 0
     failed: Sequence[str] = ()
     unreported: Sequence[str] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class DeclaredRestore:
-    peer_id: str
-    restored: str
-    backup: str
-    signature: str
-    received_at: datetime
 
 
 def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:

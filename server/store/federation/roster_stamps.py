@@ -11,8 +11,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Connection, Select, Text, and_, cast, func, select
 
 from server.store.federation.routing import reports_to
-from server.store.tables.main import cell, member, role
-from server.store.tables.roster import roster_change
+from server.store.tables.people import cell, member, role, roster_change
 
 _MEMBERS = and_(member.c.cell_id == cell.c.id, member.c.left_at.is_(None))
 

@@ -14,11 +14,11 @@ from server.base.routing import Routing
 from server.store.bodies.tree import body_of_cell, on_day, tree_on
 from server.store.conditions import one_of
 from server.store.federation import peers
-from server.store.federation.rows import PeerRow
 from server.store.rows import fetch_first
 from server.store.tables.bodies import cell_body
-from server.store.tables.federation import peer
-from server.store.tables.main import cell, session
+from server.store.tables.federation import PeerRow, peer
+from server.store.tables.meeting import session
+from server.store.tables.people import cell
 
 
 def routing_on(conn: Connection, day: date) -> Routing:

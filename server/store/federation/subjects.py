@@ -7,8 +7,8 @@ from typing import Any
 from sqlalchemy import Connection, Select, literal, select, union
 
 from server.store.conditions import one_of
-from server.store.tables.federation import followed, inbox, outbox
-from server.store.tables.oversight import dispatch
+from server.store.tables.federation import dispatch, outbox
+from server.store.tables.oversight import followed, inbox
 
 Ids = Select[Any]  # of one column
 

@@ -1,36 +1,31 @@
 """Queries for convening: drafts, agenda, documents, read marks and summonses."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import Connection, and_, delete, func, insert, or_, select, update
 
 from server.session.log.stages import RUNNING
-from server.store.meeting.rows import (
+from server.store.meeting.sessions import NOT_ENDED
+from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.federation import outbox
+from server.store.tables.meeting import (
     AgendaItemRow,
     CellSession,
     DocumentRow,
-    ListedSession,
-    NamedSummons,
-    ReadDocument,
     SummonsRow,
-)
-from server.store.meeting.sessions import NOT_ENDED
-from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.dues import prepared_score
-from server.store.tables.federation import outbox
-from server.store.tables.main import (
     agenda_item,
-    cell,
     document,
     draft_comment,
-    member,
+    prepared_score,
     read_mark,
     resolution_draft,
     session,
     summons,
 )
+from server.store.tables.people import cell, member
 from voting.kinds import ONE_ROOM, REHEARSAL
 
 
@@ -121,6 +116,14 @@ def remove_from_drafts(conn: Connection, cell_id: str, member_id: str) -> None:
             change_session(conn, session_id, {"participants": others})
 
 
+@dataclass(frozen=True, slots=True)
+class ListedSession(CellSession):
+    """A session with its number of attachments, and how many one account has fully read."""
+
+    documents: int
+    documents_read: int
+
+
 def sessions_for(
     conn: Connection, account_id: str, led_cells: Iterable[str]
 ) -> Sequence[ListedSession]:
@@ -208,6 +211,12 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
     )
 
 
+@dataclass(frozen=True, slots=True)
+class ReadDocument(DocumentRow):
+    my_last_page: int  # 0: this member has not opened it
+    readers: int  # members who have opened it
+
+
 def documents(conn: Connection, session_id: str, member_id: str | None) -> Sequence[ReadDocument]:
     """Returns the session's attachments, each with how far that member has read it."""
     readers = (
@@ -255,6 +264,12 @@ def mark_read(conn: Connection, document_id: str, member_id: str, page: int, now
         conn.execute(insert(read_mark).values(**values, last_page=page, at=now))
     elif page > last:
         conn.execute(update(read_mark).where(mine).values(last_page=page, at=now))
+
+
+@dataclass(frozen=True, slots=True)
+class NamedSummons(SummonsRow):
+    name: str
+    phone: str
 
 
 def summonses(conn: Connection, session_id: str) -> Sequence[NamedSummons]:

@@ -1,15 +1,22 @@
 """Queries for draft resolutions before the convening, and for members' comments on them."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 
 from pydantic import TypeAdapter
 from sqlalchemy import Connection, delete, insert, select
 
 from server.session.log.resolution import ResolutionText
-from server.store.meeting.rows import CellSession, DraftCommentRow, NamedComment, SessionRow
 from server.store.rows import fetch_all
-from server.store.tables.main import draft_comment, member, resolution_draft, session
+from server.store.tables.meeting import (
+    CellSession,
+    DraftCommentRow,
+    SessionRow,
+    draft_comment,
+    resolution_draft,
+    session,
+)
+from server.store.tables.people import member
 
 _TEXT = TypeAdapter(ResolutionText)
 
@@ -25,6 +32,11 @@ def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, Resolutio
     for item_id, text in by_item.items():
         row = {"session_id": session_id, "item_id": item_id, "text": asdict(text)}
         conn.execute(insert(resolution_draft).values(row))
+
+
+@dataclass(frozen=True, slots=True)
+class NamedComment(DraftCommentRow):
+    name: str
 
 
 def comments(conn: Connection, session_id: str) -> Sequence[NamedComment]:

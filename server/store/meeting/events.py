@@ -10,7 +10,7 @@ from sqlalchemy.exc import IntegrityError, OperationalError
 from server.session.log.chain import GENESIS, Entry
 from server.store import notifications
 from server.store.rows import KEYS, fetch_grouped
-from server.store.tables.main import event, event_payload, session
+from server.store.tables.meeting import event, event_payload, session
 
 _HEAD = select(session.c.head_seq, session.c.head_hash).where(session.c.id == bindparam("session"))
 _HEADS = select(*session.c["id", "head_seq", "head_hash"]).where(session.c.id.in_(KEYS))

@@ -4,18 +4,31 @@ It is read from their logs and summaries and has no table of its own.
 """
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from sqlalchemy import Connection, and_, exists, literal, select
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import scope_filter
-from server.store.meeting.rows import CalendarEntry, EndedSessionEntry
 from server.store.rows import fetch_all
-from server.store.tables.federation import followed, inbox
-from server.store.tables.main import event, event_payload, member, session, summons
-from server.store.tables.oversight import summary
+from server.store.tables.meeting import event, event_payload, session, summons
+from server.store.tables.oversight import followed, inbox, summary
+from server.store.tables.people import member
 from voting.kinds import REHEARSAL
+
+
+@dataclass(frozen=True, slots=True)
+class EndedSessionEntry:
+    """A log entry, with the kind and stage of its session."""
+
+    session_id: str
+    type: str
+    body: str
+    kind: str
+    opened_at: datetime
+    stage: str
 
 
 def log_entries(
@@ -56,6 +69,21 @@ def memberships(conn: Connection, account_id: str) -> dict[str, str]:
     """Maps the account's current member ids to their cell ids."""
     query = select(member.c.id, member.c.cell_id).filter_by(account_id=account_id, left_at=None)
     return {row.id: row.cell_id for row in conn.execute(query)}
+
+
+@dataclass(frozen=True, slots=True)
+class CalendarEntry:
+    """A session of ours (`peer_id` is empty) or of a followed cell (`kind` is empty)."""
+
+    session_id: str
+    peer_id: str
+    cell_id: str
+    title: str
+    kind: str
+    starts_at: datetime
+    stage: str
+    figures: dict[str, Any] | None
+    received: bool  # the upper committee has its report
 
 
 def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[CalendarEntry]:

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from sqlalchemy import Connection, Exists, exists, literal, select
 
 from server.store.attachment_blobs import partial_text_blob, text_blob
-from server.store.tables.archive import stored_file
-from server.store.tables.main import document
+from server.store.tables.meeting import document
+from server.store.tables.ops import stored_file
 
 
 def is_listed(conn: Connection, document_id: str) -> bool:

@@ -14,7 +14,7 @@ from sqlalchemy.dialects import postgresql, sqlite
 
 from server.store.meeting import rehearsals
 from server.store.rows import KEYS, fetch_grouped
-from server.store.tables.main import presence, reminder
+from server.store.tables.meeting import presence, reminder
 
 LEASE = timedelta(seconds=15)
 _KEY = ("session_id", "person", "device")

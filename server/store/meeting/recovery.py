@@ -11,16 +11,10 @@ from server.session.log.state import State
 from server.store.meeting import convening, events
 from server.store.tables.documents import issued_draft
 from server.store.tables.federation import outbox
-from server.store.tables.main import (
-    cell,
-    checkpoint,
-    event,
-    event_payload,
-    member,
-    session,
-    summons,
-)
+from server.store.tables.meeting import event, event_payload, session, summons
 from server.store.tables.oversight import summary
+from server.store.tables.people import cell, member
+from server.store.tables.recordings import checkpoint
 
 
 def put_session(conn: Connection, state: State, now: datetime) -> None:

@@ -11,11 +11,11 @@ from datetime import datetime
 from sqlalchemy import Connection, and_, delete, select
 
 from server.session.log.stages import ENDED, Stage
+from server.store.columns import whole_schema
 from server.store.inserting import insert_if_absent
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
-from server.store.tables.main import event, metadata, session
-from server.store.tables.rehearsal import rehearsal_device
+from server.store.tables.meeting import event, rehearsal_device, session
 from voting.kinds import REHEARSAL
 
 ID_PREFIX = "thu-"  # no other id has a hyphen, so every address of a rehearsal shows what it is
@@ -83,7 +83,7 @@ def remove(conn: Connection, session_id: str) -> None:
     row = select(session.c.id).filter_by(id=session_id, stage=REHEARSAL)
     if conn.scalar(row.with_for_update()) is None:
         return
-    for table in reversed(metadata.sorted_tables):
+    for table in reversed(whole_schema().sorted_tables):
         if "session_id" in table.c:
             conn.execute(delete(table).filter_by(session_id=session_id))
     conn.execute(delete(session).filter_by(id=session_id))

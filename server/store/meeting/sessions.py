@@ -1,35 +1,29 @@
 """Queries for running sessions besides the log: device keys, pairing, checkpoints."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Connection, and_, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
-from server.store.meeting.rows import (
-    CertifiedKey,
-    CheckpointRow,
-    DocumentRow,
-    ReadMark,
-    ReportDelivery,
-    RoomDeviceRow,
-)
 from server.store.rows import KEYS, fetch_all, fetch_first, fetch_grouped
+from server.store.tables.accounts import account, sign_in
+from server.store.tables.documents import report
 from server.store.tables.federation import outbox
-from server.store.tables.main import (
-    account,
-    checkpoint,
+from server.store.tables.meeting import (
+    DocumentRow,
+    RoomDeviceRow,
     device_key,
     document,
-    member,
     read_mark,
-    report,
     room_device,
     session,
-    sign_in,
     summons,
 )
+from server.store.tables.people import member
+from server.store.tables.recordings import CheckpointRow, checkpoint
 from voting.kinds import ONE_ROOM
 
 GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
@@ -106,9 +100,26 @@ def documents(conn: Connection, session_ids: Sequence[str]) -> list[DocumentRow]
     return fetch_all(conn, DocumentRow, _DOCUMENTS, {"keys": session_ids})
 
 
+@dataclass(frozen=True, slots=True)
+class ReadMark:
+    document_id: str
+    member_id: str
+    last_page: int
+
+
 def read_marks(conn: Connection, session_ids: Sequence[str]) -> list[ReadMark]:
     """Returns how far each member has read each attachment that they opened in these sessions."""
     return fetch_all(conn, ReadMark, _READ_MARKS, {"keys": session_ids})
+
+
+@dataclass(frozen=True, slots=True)
+class ReportDelivery:
+    """The outbox's progress with a session's report."""
+
+    state: str
+    attempts: int
+    next_try_at: datetime
+    error: str
 
 
 def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
@@ -144,6 +155,16 @@ def certified_sign_ins(
 ) -> Mapping[str, list[tuple[str, str]]]:
     """Returns the (sign-in, device key) pairs by session, including keys revoked in the log."""
     return fetch_grouped(conn, _CERTIFIED, session_ids)
+
+
+@dataclass(frozen=True, slots=True)
+class CertifiedKey:
+    """A device key, with its holder."""
+
+    session_id: str
+    key_id: str
+    sign_in_id: str
+    person: str
 
 
 def device_keys_of(

@@ -5,7 +5,8 @@ from datetime import datetime
 
 from sqlalchemy import Connection, case, delete, insert, update
 
-from server.store.tables.main import notice, summons
+from server.store.tables.meeting import summons
+from server.store.tables.messages import notice
 
 REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "entered_coming")
 

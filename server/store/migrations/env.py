@@ -2,11 +2,11 @@
 
 from alembic import context
 
-from server.store.tables.main import metadata
+from server.store.columns import whole_schema
 
 context.configure(
     connection=context.config.attributes["connection"],
-    target_metadata=metadata,
+    target_metadata=whole_schema(),
     render_as_batch=True,  # SQLite changes a table by copying it
     transactional_ddl=True,  # on SQLite too, since we begin transactions ourselves
 )

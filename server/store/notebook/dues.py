@@ -1,26 +1,12 @@
 """Queries for the record of Party dues. A month is written `2026-12`."""
 
-import datetime as dt
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
-from typing import Literal
+from dataclasses import asdict
 
 from sqlalchemy import Connection, delete, insert, select
 
 from server.store.rows import fetch_all
-from server.store.tables.dues import dues_mark
-from server.store.tables.main import member
-
-Mark = Literal["paid", "exempt"]
-
-
-@dataclass(frozen=True, slots=True)
-class DuesMarkRow:
-    member_id: str
-    month: str
-    mark: Mark
-    recorded_by: str
-    recorded_at: dt.datetime
+from server.store.tables.people import DuesMarkRow, Mark, dues_mark, member
 
 
 def marks_of_cell(conn: Connection, cell_id: str, first: str, last: str) -> Sequence[DuesMarkRow]:

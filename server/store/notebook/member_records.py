@@ -7,8 +7,8 @@ from typing import Literal
 from sqlalchemy import Connection, func, insert, select, update
 
 from server.store.rows import Values, fetch_all
-from server.store.tables.main import account, member
-from server.store.tables.member_records import record_entry, record_reading, record_request
+from server.store.tables.accounts import account
+from server.store.tables.people import member, record_entry, record_reading, record_request
 
 EntryKind = Literal["commendation", "discipline"]
 

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from sqlalchemy import Connection, select
 
 from server.session.log.stages import Stage
-from server.store.meeting.rows import SessionRow
 from server.store.rows import fetch_all
-from server.store.tables.main import cell, session
+from server.store.tables.meeting import SessionRow, session
+from server.store.tables.people import cell
 
 _STAGES = ("draft", *map(str, Stage))
 

@@ -12,27 +12,18 @@ from server.store import comparisons
 from server.store.accounts.scopes import cell_filter
 from server.store.conditions import one_of
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.main import member
-from server.store.tables.notices import cell_notice, notice_recipient, notice_report
-from server.store.tables.oversight import dispatch
+from server.store.tables.federation import dispatch
+from server.store.tables.messages import (
+    CellNoticeRow,
+    NoticeReportRow,
+    cell_notice,
+    notice_recipient,
+    notice_report,
+)
+from server.store.tables.people import member
 
 _CURRENT = member.c.left_at.is_(None)
 _READ = notice_recipient.c.read_at.is_not(None)
-
-
-@dataclass(frozen=True, slots=True)
-class CellNoticeRow:
-    id: str
-    cell_id: str
-    peer_id: str
-    issuer: str
-    author: str
-    title: str
-    text: str
-    sent_at: datetime
-    reminded_at: datetime | None = None
-    withdrawn_at: datetime | None = None
-    reported: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,13 +54,6 @@ class NoticeDispatch:
     body_id: str  # that sent it
     received: bool
     withdrawn: bool
-
-
-@dataclass(frozen=True, slots=True)
-class NoticeReportRow:
-    dispatch_id: str
-    recipients: list[dict[str, Any]]
-    reported_at: datetime
 
 
 def create(conn: Connection, row: CellNoticeRow, member_ids: Collection[str]) -> None:

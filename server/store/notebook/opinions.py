@@ -9,31 +9,18 @@ from sqlalchemy import Connection, Table, delete, func, insert, select, update
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import cell_filter
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.enrolment import verified_contact
-from server.store.tables.main import member, message
-from server.store.tables.opinions import cell_opinion, committee_opinion, opinion_link
-from server.store.tables.register import registered_member
-
-
-@dataclass(frozen=True, slots=True)
-class CellOpinionRow:
-    id: str
-    member_id: str
-    text: str
-    sent_at: datetime
-    answer: str = ""
-    answered_by: str = ""
-    answered_at: datetime | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class NamedOpinion(CellOpinionRow):
-    member_name: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class CommitteeOpinionRow(NamedOpinion):
-    device_id: str | None = None
+from server.store.tables.messages import message
+from server.store.tables.oversight import registered_member, verified_contact
+from server.store.tables.people import (
+    CellOpinionRow,
+    CommitteeOpinionRow,
+    NamedOpinion,
+    OpinionLinkRow,
+    cell_opinion,
+    committee_opinion,
+    member,
+    opinion_link,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,14 +32,6 @@ class OpinionOfCell:
     cell_id: str
     sent_at: datetime
     answered_at: datetime | None
-
-
-@dataclass(frozen=True, slots=True)
-class OpinionLinkRow:
-    id: str
-    member_id: str
-    token_hash: str
-    sent_at: datetime
 
 
 def _table(row: CellOpinionRow) -> Table:

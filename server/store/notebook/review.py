@@ -2,33 +2,21 @@
 
 import datetime as dt
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 
 from sqlalchemy import Connection, Text, cast, delete, exists, insert, or_, select, update
 
 from server.base.times import VIETNAM
-from server.store.meeting.rows import SessionRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.main import member, session
-from server.store.tables.review import self_assessment, year_summary, yearly_review
-
-
-@dataclass(frozen=True, slots=True)
-class YearlyReviewRow:
-    cell_id: str
-    year: int
-    due_on: dt.date
-    opened_at: dt.datetime
-
-
-@dataclass(frozen=True, slots=True)
-class SelfAssessmentRow:
-    member_id: str
-    year: int
-    draft: dict[str, str]
-    handed: dict[str, str]
-    handed_at: dt.datetime | None
-    on_paper: bool
+from server.store.tables.meeting import SessionRow, session
+from server.store.tables.people import (
+    SelfAssessmentRow,
+    YearlyReviewRow,
+    member,
+    self_assessment,
+    year_summary,
+    yearly_review,
+)
 
 
 def review(conn: Connection, cell_id: str, year: int) -> YearlyReviewRow | None:

@@ -1,49 +1,18 @@
 """Queries for answered proposals, party groups, and the offices in the committee's register."""
 
-import datetime as dt
-from dataclasses import asdict, dataclass
-from typing import Literal
+from dataclasses import asdict
 
 from sqlalchemy import Connection, delete, insert, select, update
 
 from server.store.rows import fetch_all
-from server.store.tables.roster import party_group, registered_offices, roster_change
-
-OfficeKind = Literal["secretary", "deputy", "removal"]
-ChangeKind = Literal["admission", "official", "strike", "expulsion"] | OfficeKind
-
-
-@dataclass(frozen=True, slots=True)
-class RosterChangeRow:
-    id: str
-    cell_id: str
-    proposal: str | None
-    kind: ChangeKind
-    member_id: str | None
-    entered_by: str
-    entered_at: dt.datetime
-    issuer: str = ""
-    number: str = ""
-    date: dt.date | None = None
-    reason: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class PartyGroupRow:
-    id: str
-    cell_id: str
-    name: str
-    head_id: str
-    member_ids: list[str]
-
-
-@dataclass(frozen=True, slots=True)
-class RegisteredOfficesRow:
-    peer_id: str
-    cell_id: str
-    n: int
-    body: str
-    received_at: dt.datetime
+from server.store.tables.people import (
+    PartyGroupRow,
+    RegisteredOfficesRow,
+    RosterChangeRow,
+    party_group,
+    registered_offices,
+    roster_change,
+)
 
 
 def changes(conn: Connection, cell_id: str) -> list[RosterChangeRow]:

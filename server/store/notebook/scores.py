@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from sqlalchemy import Connection, delete, insert, select
 
-from server.store.tables.dues import prepared_score
+from server.store.tables.meeting import prepared_score
 
 
 def prepared_points(conn: Connection, session_id: str) -> dict[str, int] | None:

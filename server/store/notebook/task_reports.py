@@ -7,8 +7,7 @@ from typing import Literal
 from sqlalchemy import Connection, func, insert, select
 
 from server.store.rows import fetch_all
-from server.store.tables.main import member
-from server.store.tables.member_records import task_report
+from server.store.tables.people import member, task_report
 
 Progress = Literal["ongoing", "done", "blocked"]
 

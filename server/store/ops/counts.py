@@ -5,8 +5,9 @@ from datetime import datetime
 from sqlalchemy import Connection, func, select
 
 from server.store.federation.outbox import QUEUED_KINDS
+from server.store.tables.accounts import sign_in
 from server.store.tables.federation import outbox
-from server.store.tables.main import event, session, sign_in
+from server.store.tables.meeting import event, session
 
 
 def all_counts(conn: Connection, now: datetime) -> dict[str, int]:

@@ -7,12 +7,16 @@ from datetime import datetime
 
 from sqlalchemy import Connection, Delete, Update, delete, select, update
 
-from server.store.tables.app_devices import app_device
-from server.store.tables.confirmations import confirmation_link, confirmation_round
-from server.store.tables.enrolment import enrolment_invitation
+from server.store.tables.accounts import app_device, factor, one_time_link, sign_in
 from server.store.tables.federation import enrolment_code, proposed_key
-from server.store.tables.main import factor, message, one_time_link, room_device, sign_in
-from server.store.tables.opinions import opinion_link
+from server.store.tables.meeting import room_device
+from server.store.tables.messages import message
+from server.store.tables.oversight import (
+    confirmation_link,
+    confirmation_round,
+    enrolment_invitation,
+)
+from server.store.tables.people import opinion_link
 
 
 def ending_statements(now: datetime) -> list[Update | Delete]:

@@ -11,7 +11,7 @@ from sqlalchemy import Connection, bindparam, update
 
 from server.base.times import from_text, to_text
 from server.store import key_values
-from server.store.tables.main import upkeep
+from server.store.tables.ops import upkeep
 
 SHORTEST = timedelta(minutes=1)  # a restart delays nothing that a verdict would mention
 _RUNNING, _OFF = "running", "off/"

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from sqlalchemy import Connection, bindparam, delete, insert, select, update
 
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 
 LASTS = timedelta(seconds=20)
 _RENEW = (

@@ -5,7 +5,7 @@ from sqlalchemy.exc import DatabaseError
 
 from server.session.log.chain import GENESIS
 from server.store.meeting.events import entries_after
-from server.store.tables.main import session
+from server.store.tables.meeting import session
 from voting.signing import statement_hash
 
 

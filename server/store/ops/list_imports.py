@@ -7,7 +7,7 @@ from typing import Any, Literal
 from sqlalchemy import Connection, delete, insert, select, update
 
 from server.store.rows import Values, fetch_first
-from server.store.tables.list_imports import list_import
+from server.store.tables.ops import list_import
 
 State = Literal["checking", "checked", "importing", "imported"]
 BUSY = ("checking", "importing")

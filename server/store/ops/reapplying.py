@@ -18,13 +18,12 @@ from server.store.accounts import accounts, approvals, factors, people, sign_ins
 from server.store.enrolment import devices
 from server.store.federation import peers
 from server.store.oversight import register, verdicts
-from server.store.revocations import RevocationKind, RevocationRow
-from server.store.tables.assignments import reading_grant
+from server.store.tables.access import reading_grant
+from server.store.tables.accounts import account, factor, outside_identity, recovery_code, reset
 from server.store.tables.bodies import body
-from server.store.tables.enrolment import member_device, verified_contact
-from server.store.tables.federation import peer
-from server.store.tables.main import account, factor, recovery_code, reset, role
-from server.store.tables.outside_identities import outside_identity
+from server.store.tables.federation import RevocationKind, RevocationRow, peer
+from server.store.tables.oversight import member_device, verified_contact
+from server.store.tables.people import role
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,22 +13,20 @@ from server.base.errors import Conflict
 from server.store import revocations
 from server.store.accounts import approvals
 from server.store.accounts.people import record_departure
-from server.store.accounts.rows import CellRow, MemberRow, RoleRow
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
-from server.store.tables.approvals import approval
-from server.store.tables.bodies import cell_body
-from server.store.tables.main import (
+from server.store.tables.accounts import (
+    ApprovalRow,
     account,
+    approval,
     audit,
-    cell,
     factor,
-    member,
     one_time_link,
     reset,
-    role,
-    session,
 )
+from server.store.tables.bodies import cell_body
+from server.store.tables.meeting import session
+from server.store.tables.people import CellRow, MemberRow, RoleRow, cell, member, role
 
 T = TypeVar("T")
 Row = dict[str, Any]
@@ -61,7 +59,7 @@ class RosterWrites:
     accounts: list[Row] = field(default_factory=list)
     members: list[Row] = field(default_factory=list)
     roles: list[Row] = field(default_factory=list)
-    proposals: list[approvals.ApprovalRow] = field(default_factory=list)
+    proposals: list[ApprovalRow] = field(default_factory=list)
     changed_cells: dict[str, Row] = field(default_factory=dict)
     changed_accounts: dict[str, Row] = field(default_factory=dict)
     changed_members: dict[str, Row] = field(default_factory=dict)

@@ -2,31 +2,38 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from datetime import datetime
 
 from sqlalchemy import Connection, delete, exists, func, insert, or_, select, update
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import work_filter
-from server.store.confirmations.rows import (
+from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.messages import message
+from server.store.tables.oversight import (
     ConfirmationAnswerRow,
     ConfirmationLinkRow,
     ConfirmationRoundRow,
     ConfirmationRow,
     LinkWay,
-    OpenDisputes,
-    ReportToConfirm,
-    SentLink,
+    confirmation,
+    followed,
+    inbox,
+    registered_member,
 )
-from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.confirmations import confirmation
-from server.store.tables.confirmations import confirmation_answer as answer
-from server.store.tables.confirmations import confirmation_link as link
-from server.store.tables.confirmations import confirmation_round as round_
-from server.store.tables.federation import followed, inbox
-from server.store.tables.main import message
-from server.store.tables.register import registered_member
+from server.store.tables.oversight import confirmation_answer as answer
+from server.store.tables.oversight import confirmation_link as link
+from server.store.tables.oversight import confirmation_round as round_
+
+
+@dataclass(frozen=True, slots=True)
+class ReportToConfirm:
+    session_id: str
+    peer_id: str
+    cell_id: str
+    number: int
+    blob: str
 
 
 def reports_to_confirm(conn: Connection, asked_since: datetime) -> Sequence[ReportToConfirm]:
@@ -99,6 +106,12 @@ def link_by_token(conn: Connection, token_hash: str) -> ConfirmationLinkRow | No
     return fetch_first(conn, ConfirmationLinkRow, select(link).filter_by(token_hash=token_hash))
 
 
+@dataclass(frozen=True, slots=True)
+class SentLink(ConfirmationLinkRow):
+    state: str
+    error: str
+
+
 def links_of_session(conn: Connection, session_id: str) -> Sequence[SentLink]:
     """Returns a session's confirmation links with their delivery state, oldest first."""
     query = (
@@ -158,6 +171,18 @@ def answers_of_session(conn: Connection, session_id: str) -> Sequence[Confirmati
     """Returns all members' confirmations and disputes of a session, oldest first."""
     query = select(answer).join(confirmation).where(confirmation.c.session_id == session_id)
     return fetch_all(conn, ConfirmationAnswerRow, query.order_by(answer.c.at, answer.c.id))
+
+
+@dataclass(frozen=True, slots=True)
+class OpenDisputes:
+    """How many members' disputes of a session wait for an officer."""
+
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    starts_at: datetime
+    count: int
 
 
 def open_disputes(conn: Connection, scope: AccessScope) -> Sequence[OpenDisputes]:

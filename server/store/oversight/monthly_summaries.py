@@ -11,7 +11,7 @@ from server.store.federation.subjects import Subjects
 from server.store.inserting import insert_if_absent
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.bodies import body
-from server.store.tables.monthly import monthly_draft, monthly_summary
+from server.store.tables.oversight import monthly_draft, monthly_summary
 
 _table = monthly_summary
 _HEADS = select(*(column for column in _table.c if column.name != "cells")).order_by(

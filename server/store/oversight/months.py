@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import ColumnElement, Connection, Select, Table, case, delete, exists, func, select
@@ -11,12 +11,19 @@ from sqlalchemy import ColumnElement, Connection, Select, Table, case, delete, e
 from server.session.log.stages import BROKEN_OFF
 from server.store.inserting import insert_if_absent
 from server.store.rows import fetch_all
-from server.store.tables.bodies import cell_body
-from server.store.tables.confirmations import confirmation, confirmation_answer
-from server.store.tables.federation import followed, inbox
-from server.store.tables.monthly import petition_topic, session_figures
-from server.store.tables.oversight import dispatch, petition, told_cell, verdict_summary
-from server.store.tables.register import registered_cell
+from server.store.tables.bodies import CellPeriod, cell_body
+from server.store.tables.federation import dispatch, told_cell
+from server.store.tables.oversight import (
+    confirmation,
+    confirmation_answer,
+    followed,
+    inbox,
+    petition,
+    petition_topic,
+    registered_cell,
+    session_figures,
+    verdict_summary,
+)
 from voting.kinds import PARTIAL
 
 MAX_FIGURE = 10_000  # no session has more members, points or tasks
@@ -96,15 +103,6 @@ class MeetingCell:
     name: str
     first: datetime
     last: datetime
-
-
-@dataclass(frozen=True, slots=True)
-class CellPeriod:
-    peer_id: str
-    cell_id: str
-    since: date
-    until: date | None
-    body_id: str
 
 
 def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | None:

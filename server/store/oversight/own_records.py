@@ -1,32 +1,27 @@
 """Queries for signed decisions, and for faults of this database."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
 from typing import Literal
 
 from sqlalchemy import Connection, delete, insert, select
 
-from server.store.documents.rows import PassageRow
-from server.store.federation.rows import InboxRow
 from server.store.inserting import insert_if_absent
-from server.store.oversight.rows import SummaryRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.federation import inbox
-from server.store.tables.oversight import passage, summary
-from server.store.tables.recovery import database_fault, signed_decision
+from server.store.tables.documents import PassageRow, passage
+from server.store.tables.oversight import (
+    InboxRow,
+    SignedDecision,
+    SummaryRow,
+    database_fault,
+    inbox,
+    signed_decision,
+    summary,
+)
 
 # `access_restored`: entries that this installation's own restore lost, which is no fault.
 Part = Literal["figures", "passages", "decision", "access", "access_restored"]
-
-
-@dataclass(frozen=True, slots=True)
-class SignedDecision:
-    session_id: str
-    sha256: str
-    body: str
-    key_id: str
-    signature: str
 
 
 def decision(conn: Connection, session_id: str, sha256: str) -> SignedDecision | None:

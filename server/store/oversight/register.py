@@ -8,11 +8,15 @@ from sqlalchemy import Connection, func, insert, select, update
 from server.base.names import name_order
 from server.base.tree import Cell
 from server.store.accounts.scopes import among_cells
-from server.store.oversight.rows import RegisteredCell as RegisteredCell
-from server.store.oversight.rows import RegisteredMember as RegisteredMember
-from server.store.oversight.rows import RegisterEntryRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.register import register_entry, registered_cell, registered_member
+from server.store.tables.oversight import RegisteredCell as RegisteredCell
+from server.store.tables.oversight import RegisteredMember as RegisteredMember
+from server.store.tables.oversight import (
+    RegisterEntryRow,
+    register_entry,
+    registered_cell,
+    registered_member,
+)
 
 
 def cell(conn: Connection, peer_id: str, cell_id: str) -> RegisteredCell | None:

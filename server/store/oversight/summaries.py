@@ -1,6 +1,7 @@
 """Queries for the summary figures of ended sessions, and sessions that lack them."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -10,11 +11,10 @@ from server.base.access_scope import AccessScope, Cell
 from server.session.log.stages import ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
 from server.store.oversight.months import put_figures
-from server.store.oversight.rows import SummaryRow, UnsummarisedReport, UnsummarisedSession
 from server.store.rows import fetch_all
-from server.store.tables.federation import followed, inbox
-from server.store.tables.main import cell, session
-from server.store.tables.oversight import petition, summary
+from server.store.tables.meeting import session
+from server.store.tables.oversight import SummaryRow, followed, inbox, petition, summary
+from server.store.tables.people import cell
 
 NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
 
@@ -25,6 +25,22 @@ def _lacks_summary(session_id: Any, version: Any, reckoning: int) -> Any:
         summary.c.version == version,
         summary.c.reckoning == reckoning,
     )
+
+
+@dataclass(frozen=True, slots=True)
+class UnsummarisedSession:
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    version: int
+
+
+@dataclass(frozen=True, slots=True)
+class UnsummarisedReport(UnsummarisedSession):
+    blob: str
 
 
 def reports_without_summary(

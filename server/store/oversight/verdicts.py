@@ -14,11 +14,9 @@ from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select,
 from server.base.access_scope import AccessScope, Cell
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
-from server.store.federation.rows import InboxRow
 from server.store.inserting import insert_if_absent
-from server.store.oversight.rows import StoredMarks
 from server.store.rows import fetch_all
-from server.store.tables.federation import followed, inbox
+from server.store.tables.oversight import InboxRow, followed, inbox
 from server.store.tables.oversight import verdict_summary as stored
 from server.verify.answers import Answer, Answers
 
@@ -149,6 +147,16 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
             for_cell=[asdict(answers.lawful), asdict(answers.intact)],
         )
     )
+
+
+@dataclass(frozen=True, slots=True)
+class StoredMarks:
+    """The three headline answers of a session's verdict, without their grounds."""
+
+    peer_id: str
+    session_id: str
+    checked_at: datetime
+    marks: list[dict[str, str]]
 
 
 def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:

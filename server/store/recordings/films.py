@@ -6,9 +6,8 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, select, update
 
 from server.store.inserting import insert_if_absent
-from server.store.recordings.rows import FilmRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.films import film
+from server.store.tables.recordings import FilmRow, film
 
 ANEW = {"source": "", "parts": 0, "parts_done": 0, "left_out": (), "parentage": ""}
 

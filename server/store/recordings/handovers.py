@@ -6,10 +6,9 @@ from datetime import datetime
 from sqlalchemy import Connection, func, insert, select, update
 
 from server.store.federation.outbox import is_reported
-from server.store.recordings.rows import HandoverRow
 from server.store.rows import fetch_first
-from server.store.tables.federation import handover
-from server.store.tables.main import recording, session
+from server.store.tables.meeting import session
+from server.store.tables.recordings import HandoverRow, handover, recording
 
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:

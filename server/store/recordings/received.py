@@ -5,11 +5,10 @@ from datetime import datetime
 
 from sqlalchemy import Connection, insert, select, update
 
-from server.store.federation.rows import FollowedRow
 from server.store.oversight import verdicts
-from server.store.recordings.rows import ReceivedFileRow
 from server.store.rows import fetch_all
-from server.store.tables.federation import followed, received_file
+from server.store.tables.oversight import FollowedRow, followed
+from server.store.tables.recordings import ReceivedFileRow, received_file
 
 
 def put_file(

@@ -8,9 +8,8 @@ from sqlalchemy import ColumnElement, Connection, and_, func, insert, or_, selec
 
 from server.store.inserting import insert_if_absent
 from server.store.oversight import verdicts
-from server.store.recordings.rows import HandedFileRow
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.federation import handed_file
+from server.store.tables.recordings import HandedFileRow, handed_file
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -22,24 +23,11 @@ from sqlalchemy import (
 from server.store import comparisons
 from server.store.accounts.people import CURRENT
 from server.store.inserting import insert_if_absent
-from server.store.recordings.rows import (
-    KeptRecordingRow,
-    PlannedSession,
-    RetainedSession,
-    RetentionSubject,
-    UnmovedRecording,
-)
 from server.store.rows import Values, fetch_all, fetch_first, fetch_one
-from server.store.tables.federation import followed, inbox, received_file
-from server.store.tables.main import (
-    agenda_item,
-    cell,
-    event,
-    event_payload,
-    member,
-    recording,
-    session,
-)
+from server.store.tables.meeting import agenda_item, event, event_payload, session
+from server.store.tables.oversight import followed, inbox
+from server.store.tables.people import cell, member
+from server.store.tables.recordings import KeptRecordingRow, received_file, recording
 from server.store.tables.recordings import kept_recording as kept
 from voting.kinds import REHEARSAL
 
@@ -90,6 +78,32 @@ def pending(conn: Connection) -> Sequence[str]:
     either = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
     query = select(kept.c.session_id).where(either, kept.c.wiped_at.is_(None))
     return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
+
+
+@dataclass(frozen=True, slots=True)
+class RetentionSubject:
+    """A session of ours (`peer_id` is empty) or one reported to us."""
+
+    id: str
+    title: str
+    cell_id: str
+    cell_name: str
+    since: datetime | None  # the start of the term. None: no recording is known to have ended
+    peer_id: str
+    review: str  # the state of its report at a committee
+
+
+@dataclass(frozen=True, slots=True)
+class RetainedSession(RetentionSubject):
+    """A session with its recording's retention state, whose fields are None if it has none."""
+
+    hold: dict[str, Any] | None
+    asked: dict[str, Any] | None
+    approved: dict[str, Any] | None
+    waits: str | None
+    certificate: str | None
+    wiped_at: datetime | None
+    cells_certificate: str | None
 
 
 def subject(conn: Connection, session_id: str) -> RetainedSession | None:
@@ -163,6 +177,13 @@ def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
     return [json.loads(body)["data"] for body in conn.execute(query).scalars() if body]
 
 
+@dataclass(frozen=True, slots=True)
+class UnmovedRecording:
+    session_id: str
+    finished_at: datetime | None
+    uploaded: int | None  # lines of the manifest
+
+
 def unmoved(conn: Connection) -> Sequence[UnmovedRecording]:
     return fetch_all(conn, UnmovedRecording, _recordings().where(kept.c.moved_at.is_(None)))
 
@@ -175,6 +196,14 @@ def _recordings() -> Select[Any]:
         .where(func.coalesce(kept.c.certificate, "") == "")
         .order_by(recording.c.finished_at.desc().nulls_first())
     )
+
+
+@dataclass(frozen=True, slots=True)
+class PlannedSession:
+    id: str
+    starts_at: datetime
+    people: int
+    minutes: int | None  # None without an agenda
 
 
 def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[PlannedSession]:

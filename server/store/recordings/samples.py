@@ -9,7 +9,7 @@ from sqlalchemy import Connection, and_, delete, func, insert, or_, select
 from server.store.oversight import verdicts
 from server.store.recordings import retention
 from server.store.rows import fetch_first
-from server.store.tables.federation import handed_file
+from server.store.tables.recordings import handed_file
 from server.store.tables.recordings import recording_sample as sample
 
 Results = Mapping[str, Mapping[str, str]]

@@ -6,9 +6,8 @@ from sqlalchemy import Connection, insert, select, update
 
 from server.store import comparisons
 from server.store.recordings import handovers
-from server.store.recordings.rows import RecordingRow
 from server.store.rows import Values, fetch_first
-from server.store.tables.main import recording
+from server.store.tables.recordings import RecordingRow, recording
 
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:

@@ -7,9 +7,14 @@ from sqlalchemy import Connection, delete, select, update
 
 from server.store import comparisons
 from server.store.inserting import insert_if_absent
-from server.store.recordings.rows import CaptionRow, TranscriptProgress, TranscriptRow
 from server.store.rows import Values, fetch_all, fetch_first
-from server.store.tables.transcripts import caption, transcript
+from server.store.tables.recordings import (
+    CaptionRow,
+    TranscriptProgress,
+    TranscriptRow,
+    caption,
+    transcript,
+)
 
 _listed = select(*(column for column in transcript.c if column.name != "sealed"))
 

@@ -1,1 +1,1 @@
-"""Table definitions, one module for each area; importing `main` registers them all."""
+"""The tables that several features share. Other tables are in a feature's `tables.py`."""

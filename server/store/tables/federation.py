@@ -1,235 +1,313 @@
-"""Tables for exchanges between installations: keys, deliveries, followed sessions."""
+"""Tables of paired installations and of the messages between them."""
 
-from sqlalchemy import (
-    JSON,
-    BigInteger,
-    Boolean,
-    Column,
-    ForeignKey,
-    Index,
-    Integer,
-    MetaData,
-    Table,
-    Text,
-    true,
-)
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
 
-from server.store.tables.columns import NAMING, BoundedString, Id, at, ref, text
+from sqlalchemy import BigInteger, Index, true
 
-metadata = MetaData(naming_convention=NAMING)
+from server.store.columns import Flag, Id, Key, Sql, ref, table
 
-peer = Table(
+RevocationKind = Literal[
+    "member",
+    "role",
+    "password",
+    "reset",
+    "factor",
+    "recovery_code",
+    "outside_identity",
+    "reading_grant",
+    "member_device",
+    "verified_contact",
     "peer",
-    metadata,
-    Id(),
-    text("name"),
-    Column("kind", BoundedString(20), nullable=False),
-    text("url"),
-    text("spki"),
-    Column("key_id", BoundedString(40), nullable=False),
-    at("enrolled_at"),
-    at("confirmed_at", nullable=True),
-    at("removed_at", nullable=True),  # and then not confirmed any more
-    Column("told_key_id", BoundedString(40)),  # our latest key that it has acknowledged
-    Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
-    Column("phone", Text, nullable=False, server_default=""),
-    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # empty: the root
+]
+
+
+@dataclass(frozen=True, slots=True)
+class PeerRow:
+    id: Key
+    name: str
+    kind: Annotated[Literal["cell", "committee", "lower_committee"], Sql(20)]
+    url: str
+    spki: str
+    key_id: Id
+    enrolled_at: dt.datetime
+    confirmed_at: dt.datetime | None
+    removed_at: dt.datetime | None  # and then not confirmed any more
+    told_key_id: Id | None  # our latest key that it has acknowledged
+    contact: str  # whom to phone when it is late
+    phone: str
+    body_id: Annotated[str, Sql(40, default="")]  # empty: the root
     # False for the committee above a committee, which receives no sessions.
-    Column("witness", Boolean, nullable=False, server_default=true()),
-)
+    witness: Annotated[bool, Sql(default=true())]
 
-former_key = Table(  # peers' replaced keys
-    "former_key",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("key_id", BoundedString(40), primary_key=True),
-    text("spki"),
-    at("ended_at"),
-    Column("how", BoundedString(20), nullable=False),  # rotation, administrator
-    text("rotation"),  # the signed change to its successor, as JSON; empty without one
-    text("acceptance"),  # our signed acceptance of the successor key; likewise
-)
 
-proposed_key = Table(  # a key that came with a one-time code but without the old one's signature
-    "proposed_key",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("key_id", BoundedString(40), nullable=False),
-    text("spki"),
-    at("proposed_at"),
-)
+peer = table("peer", PeerRow)
 
-peer_nonce = Table(  # of signed requests in the last minutes, so that none counts twice
-    "peer_nonce",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("nonce", BoundedString(64), primary_key=True),
-    at("at"),
-)
 
-enrolment_code = Table(
-    "enrolment_code",
-    metadata,
-    Column("code_hash", BoundedString(64), primary_key=True),
-    at("expires_at"),
-    at("used_at", nullable=True),
-    Column("body_id", BoundedString(40), nullable=False, server_default=""),  # the body to pair
-)
+# Peers' replaced keys.
+@dataclass(frozen=True, slots=True)
+class FormerKeyRow:
+    peer_id: Key
+    key_id: Key
+    spki: str
+    ended_at: dt.datetime
+    how: Annotated[str, Sql(20)]  # rotation, administrator
+    rotation: str  # the signed change to its successor, as JSON; empty without one
+    acceptance: str  # our signed acceptance of the successor key; likewise
 
-outbox = Table(  # queued messages to peers, and the failures of all other messages
+
+former_key = table("former_key", FormerKeyRow)
+
+
+# A key that came with a one-time code but without the old one's signature.
+@dataclass(frozen=True, slots=True)
+class ProposedKeyRow:
+    peer_id: Key
+    key_id: Id
+    spki: str
+    proposed_at: dt.datetime
+
+
+proposed_key = table("proposed_key", ProposedKeyRow)
+
+
+# Of signed requests in the last minutes, so that none counts twice.
+@dataclass(frozen=True, slots=True)
+class PeerNonceRow:
+    peer_id: Key
+    nonce: Annotated[str, Sql(64, primary_key=True)]
+    at: dt.datetime
+
+
+peer_nonce = table("peer_nonce", PeerNonceRow)
+
+
+@dataclass(frozen=True, slots=True)
+class EnrolmentCodeRow:
+    code_hash: Annotated[str, Sql(64, primary_key=True)]
+    expires_at: dt.datetime
+    used_at: dt.datetime | None
+    body_id: Annotated[str, Sql(40, default="")]  # the body to pair
+
+
+enrolment_code = table("enrolment_code", EnrolmentCodeRow)
+
+
+# Queued messages to peers, and the failures of all other messages.
+@dataclass(frozen=True, slots=True)
+class OutboxRow:
+    id: Key
+    peer_id: Annotated[str, ref("peer")]
+    kind: Annotated[str, Sql(20)]
+    session_id: Annotated[str | None, ref("session")]
+    blob: Annotated[str | None, Sql(120)]
+    body: str | None
+    sha256: Annotated[str, Sql(64)]
+    state: Annotated[str, Sql(20)]  # waiting, received, acknowledged
+    attempts: Annotated[int, Sql(default="0")]
+    created_at: dt.datetime
+    next_try_at: dt.datetime
+    error: str
+    receipt: str | None
+    fault: Flag  # the cause is on this side
+    subject: Annotated[str | None, Sql(64)]  # of a difference that a comparison found
+
+
+outbox = table(
     "outbox",
-    metadata,
-    Id(),
-    ref("peer_id", "peer"),
-    Column("kind", BoundedString(20), nullable=False),
-    ref("session_id", "session", nullable=True),
-    Column("blob", BoundedString(120)),
-    Column("body", Text),
-    Column("sha256", BoundedString(64), nullable=False),
-    Column("state", BoundedString(20), nullable=False),  # waiting, received, acknowledged
-    Column("attempts", Integer, nullable=False, server_default="0"),
-    at("created_at"),
-    at("next_try_at"),
-    text("error"),
-    Column("receipt", Text),
-    Column("fault", Boolean, nullable=False, server_default="0"),  # the cause is on this side
-    Column("subject", BoundedString(64)),  # of a difference that a comparison found
+    OutboxRow,
     Index("ix_outbox_sessions", "peer_id", "kind", "session_id", "state"),
     Index("ix_outbox_pending", "peer_id", "kind", "state", "session_id"),
+    Index("ix_outbox_due", "state", "next_try_at"),
 )
 
-peer_backoff = Table(  # peers that are unreachable
-    "peer_backoff",
-    metadata,
-    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
-    Column("failures", Integer, nullable=False),
-    at("since"),
-    at("retry_at"),
+
+# Peers that are unreachable.
+@dataclass(frozen=True, slots=True)
+class PeerBackoffRow:
+    peer_id: Annotated[str, ref("peer", index=False, primary_key=True)]
+    failures: int
+    since: dt.datetime
+    retry_at: dt.datetime
+
+
+peer_backoff = table("peer_backoff", PeerBackoffRow)
+
+
+@dataclass(frozen=True, slots=True)
+class ParcelPieceRow:
+    peer_id: Key
+    sha256: Annotated[str, Sql(64, primary_key=True)]  # of the whole
+    place: Annotated[int, Sql(primary_key=True)]
+    data: bytes
+    received_at: dt.datetime
+
+
+parcel_piece = table("parcel_piece", ParcelPieceRow)
+
+
+# Apart from `peer`, whose changes wake the outbox.
+@dataclass(frozen=True, slots=True)
+class PeerHealthRow:
+    peer_id: Key
+    seen_at: dt.datetime  # its last signed request
+    reported_at: dt.datetime | None
+    report: Any | None
+
+
+peer_health = table("peer_health", PeerHealthRow)
+
+
+# Sent down or replied, the same on both sides; never changed.
+@dataclass(frozen=True, slots=True)
+class DispatchRow:
+    id: Key
+    peer_id: Id  # the other side
+    cell_id: Id
+    session_id: Annotated[str, Sql(40, index=True)]  # empty: about none
+    kind: Annotated[str, Sql(20)]
+    about: Annotated[str, Sql(40, index=True)]
+    kept_at: dt.datetime
+    body: str  # JSON, exactly as signed
+    spki: str
+    signature: str
+    body_id: Annotated[str, Sql(40, default="")]  # the committee
+
+
+dispatch = table(
+    "dispatch",
+    DispatchRow,
+    Index("ix_dispatch_cell", "peer_id", "cell_id"),
+    Index("ix_dispatch_peer", "peer_id", "id"),
 )
 
-followed = Table(  # upper committee: each session of each cell installation, as last reported
-    "followed",
-    metadata,
-    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("cell_id", BoundedString(40), nullable=False),
-    text("cell_name"),
-    text("title"),
-    at("starts_at"),
-    Column("stage", BoundedString(20), nullable=False),
-    Column("status", JSON, nullable=False),
-    Column("seq", Integer, nullable=False, server_default="0"),
-    Column("head", BoundedString(64), nullable=False, server_default=""),
-    at("heard_at"),
+
+# A petition that was passed to a higher body.
+@dataclass(frozen=True, slots=True)
+class ReferralRow:
+    id: Key
+    peer_id: Id  # where the answer goes
+    cell_id: Id  # empty: from a lower committee
+    session_id: Annotated[str, Sql(40, index=True)]  # likewise
+    about: Id  # the petition, or the dispatch with it
+    cell_name: str
+    text: str
+    steps: list[dict[str, Any]]  # who passed it on, in order
+    body_id: Id  # that has it; empty: the higher peer
+    passed_at: dt.datetime
+    answer: str = ""
+    answered_by: str = ""
+    answered_in: str = ""  # the body, by name
+    answered_at: dt.datetime | None = None
+
+
+referral = table("referral", ReferralRow)
+
+
+# Whom a higher committee's dispatch was passed on to.
+@dataclass(frozen=True, slots=True)
+class ForwardedDispatchRow:
+    dispatch_id: Key
+    peer_id: Key
+    cell_id: Key  # empty: a lower committee
+
+
+forwarded_dispatch = table("forwarded_dispatch", ForwardedDispatchRow)
+
+
+# Upper committee: the cells that an installation says it serves.
+@dataclass(frozen=True, slots=True)
+class ToldCellRow:
+    peer_id: Key
+    cell_id: Key
+    name: str
+
+
+told_cell = table("told_cell", ToldCellRow)
+
+
+# Changed here, and not yet compared with that peer.
+@dataclass(frozen=True, slots=True)
+class ChangedSubjectRow:
+    peer_id: Key
+    subject: Annotated[str, Sql(64, primary_key=True)]
+    stamp: Annotated[int, Sql(type=BigInteger())]  # microseconds; 0 in a comparison of everything
+
+
+changed_subject = table(
+    "changed_subject", ChangedSubjectRow, Index("ix_changed_subject_stamp", "peer_id", "stamp")
 )
 
-followed_header = Table(  # the log headers that the committee countersigned
-    "followed_header",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("seq", Integer, primary_key=True),
-    Column("hash", BoundedString(64), nullable=False),
-    Column("header", Text, nullable=False),
-    at("told_at", nullable=True),  # null for entries that arrived before this column existed
-)
 
-received_file = Table(  # the recording files that each cell has sent; append-only
-    "received_file",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column(
-        "name", BoundedString(200), primary_key=True
-    ),  # as the manifest names it, or the manifest
-    Column("sha256", BoundedString(64), primary_key=True),  # empty: the cell had no such file
-    at("received_at"),  # the last time
-)
+# What the other side has destroyed, kept in case it is restored.
+@dataclass(frozen=True, slots=True)
+class PeerDestructionRow:
+    session_id: Key
+    item: Key  # such as "committee-recording"
+    sealed: str  # encrypted by the other side, for itself
 
-handed_file = Table(  # upper committee: each file of a recording that it wants to have itself
-    "handed_file",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column(
-        "name", BoundedString(200), primary_key=True
-    ),  # its last part in the manifest, or the manifest
-    Column(
-        "sha256", BoundedString(64), nullable=False
-    ),  # for the manifest: its final head, as the cell reported it
-    Column("bytes", Integer, nullable=False),
-    Column("turn", Integer, nullable=False),  # the lowest is wanted first
-    at("kept_at", nullable=True),  # null: it is not here
-    at("refused_at", nullable=True),  # the cell gave another one, or had none
-    at("damaged_at", nullable=True),  # it had come intact, and our copy no longer is
-)
 
-handover = Table(  # cell: each finished recording on its way to the upper committee
-    "handover",
-    metadata,
-    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
-    Column("state", BoundedString(10), nullable=False, index=True),  # waiting, done
-    Column("files_left", Integer, nullable=False, server_default="0"),
-    Column("bytes_left", BigInteger, nullable=False, server_default="0"),
-    at("changed_at"),
-)
+peer_destruction = table("peer_destruction", PeerDestructionRow)
 
-access_line = Table(  # the access log: an append-only hash chain for each session
-    "access_line",
-    metadata,
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("seq", Integer, primary_key=True),
-    Column("prev", BoundedString(64), nullable=False),
-    Column("hash", BoundedString(64), nullable=False),
-    Column("body", Text, nullable=False),  # canonical JSON, as hashed with `prev`
-    at("at", nullable=True),  # the entry's time, for queries; null in older entries
-    Index("ix_access_line_at", "at"),
-)
 
-key_directory = Table(  # device keys as each cell sent them while its session ran; never changed
-    "key_directory",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("seq", Integer, primary_key=True),
-    Column("type", BoundedString(30), nullable=False),  # of the event: device-certified, …-revoked
-    Column("person", BoundedString(12), nullable=False),
-    Column("key_id", BoundedString(40), nullable=False, index=True),
-    Column("spki", Text, nullable=False),
-    at("told_at"),
-)
+# Upper committee: each restore that an installation declared.
+@dataclass(frozen=True, slots=True)
+class DeclaredRestore:
+    peer_id: Key
+    restored: Annotated[str, Sql(32, primary_key=True)]  # both times exactly as signed
+    backup: Annotated[str, Sql(32)]
+    signature: str
+    received_at: dt.datetime
 
-inbox_former = Table(  # reports that were returned and have been corrected since; never changed
-    "inbox_former",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("sha256", BoundedString(64), primary_key=True),
-    text("blob"),
-    at("received_at"),
-    text("receipt"),
-    text("review_note"),
-    at("reviewed_at", nullable=True),
-)
 
-inbox = Table(
-    "inbox",
-    metadata,
-    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("number", Integer, nullable=False, unique=True),
-    Column("sha256", BoundedString(64), nullable=False),
-    Column("blob", BoundedString(120), nullable=False),
-    at("received_at"),
-    Column("receipt", Text, nullable=False),
-    Column("state", BoundedString(20), nullable=False, server_default="received"),
-    text("review_note"),
-    Column("reviewed_by", BoundedString(40)),
-    at("reviewed_at", nullable=True),
-)
+restore_statement = table("restore_statement", DeclaredRestore)
 
-Index("ix_followed_session_id", followed.c.session_id)
-Index("ix_followed_cell", *followed.c["peer_id", "cell_id", "starts_at"])
-Index("ix_inbox_session_id", inbox.c.session_id)
-Index("ix_outbox_due", outbox.c.state, outbox.c.next_try_at)
-Index("ix_handed_file_missing", handed_file.c.peer_id, handed_file.c.kept_at)
+
+# Cell: sessions whose log came back from the committee.
+@dataclass(frozen=True, slots=True)
+class RecoveredSessionRow:
+    session_id: Key
+    recording_lost: bool  # it had not ended at the backup
+    recovered_at: dt.datetime
+    missing_files: Any | None  # of a recording that came back: those the committee lacked
+
+
+recovered_session = table("recovered_session", RecoveredSessionRow)
+
+
+# This installation's own; never changed.
+@dataclass(frozen=True, slots=True)
+class RevocationRow:
+    # Peers compare their revocations month by month.
+    month: Annotated[str, Sql(7, primary_key=True)]
+    id: Key
+    kind: Annotated[RevocationKind, Sql(20)]
+    subject: Id  # the id of what has ended
+    detail: dict[str, str]
+    at: dt.datetime
+
+
+revocation = table("revocation", RevocationRow)
+
+
+# A peer's, which only that peer can decrypt.
+@dataclass(frozen=True, slots=True)
+class HeldRevocationRow:
+    peer_id: Key
+    month: Annotated[str, Sql(7, primary_key=True)]
+    id: Key
+    encrypted: str
+
+
+held_revocation = table("held_revocation", HeldRevocationRow)
+
+
+@dataclass(frozen=True, slots=True)
+class SentReport(OutboxRow):
+    """A report in the outbox, with its receiver's address and key."""
+
+    session_id: str
+    blob: str
+    url: str
+    spki: str

@@ -1,34 +1,170 @@
-"""The table of recording retention, at a cell's installation and at a committee's."""
+"""Tables of recordings, their handover to the committee and their retention."""
 
-from sqlalchemy import JSON, Column, Integer, Table
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
 
-from server.store.tables.columns import BoundedString, at, text
-from server.store.tables.federation import metadata
+from sqlalchemy import JSON, BigInteger, Index
 
-kept_recording = Table(
-    "kept_recording",
-    metadata,
-    Column("session_id", BoundedString(40), primary_key=True),
-    text("end_statement"),  # cell: the recorder's signed statement that it has finished, as JSON
-    text("deposited_for"),  # committee: the cell's and its own public key at the last deposit
-    Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest
-    at("moved_at", nullable=True),  # since when its segments are only in the blob store
+from server.store.columns import Id, Key, Sql, ref, table
+
+
+@dataclass(frozen=True, slots=True)
+class RecordingRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    started_at: dt.datetime
+    finished_at: dt.datetime | None
+    head: Annotated[str, Sql(64, default="")]
+    duration_ms: Annotated[int, Sql(default="0")]
+    segments: Annotated[int, Sql(default="0")]
+    bytes: Annotated[int, Sql(type=BigInteger(), default="0")]
+
+
+recording = table("recording", RecordingRow)
+
+
+# Every signed statement of the recorder, stored as posted.
+@dataclass(frozen=True, slots=True)
+class CheckpointRow:
+    n: Annotated[int, Sql(primary_key=True, autoincrement=True)]
+    session_id: Annotated[str, ref("session")]
+    received_at: dt.datetime
+    seq: int
+    head: Annotated[str, Sql(64)]
+    body: Annotated[str, Sql(default=None)]
+    key_id: Id
+    signature: Annotated[str, Sql(default=None)]
+
+
+checkpoint = table("checkpoint", CheckpointRow)
+
+
+# Cell: each finished recording on its way to the upper committee.
+@dataclass(frozen=True, slots=True)
+class HandoverRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    state: Annotated[str, Sql(10, index=True)]  # waiting, done
+    files_left: Annotated[int, Sql(default="0")]
+    bytes_left: Annotated[int, Sql(type=BigInteger(), default="0")]
+    changed_at: dt.datetime
+
+
+handover = table("handover", HandoverRow)
+
+
+# The recording files that each cell has sent; append-only.
+@dataclass(frozen=True, slots=True)
+class ReceivedFileRow:
+    peer_id: Key
+    session_id: Key
+    name: Annotated[str, Sql(200, primary_key=True)]  # as the manifest names it, or the manifest
+    sha256: Annotated[str, Sql(64, primary_key=True)]  # empty: the cell had no such file
+    received_at: dt.datetime  # the last time
+
+
+received_file = table("received_file", ReceivedFileRow)
+
+
+# Upper committee: each file of a recording that it wants to have itself.
+@dataclass(frozen=True, slots=True)
+class HandedFileRow:
+    peer_id: Key
+    session_id: Key
+    # Its last part in the manifest, or the manifest.
+    name: Annotated[str, Sql(200, primary_key=True)]
+    sha256: Annotated[str, Sql(64)]  # for the manifest: its final head, as the cell reported it
+    bytes: int
+    turn: int  # the lowest is wanted first
+    kept_at: dt.datetime | None  # null: it is not here
+    refused_at: dt.datetime | None  # the cell gave another one, or had none
+    damaged_at: dt.datetime | None  # it had come intact, and our copy no longer is
+
+
+handed_file = table(
+    "handed_file", HandedFileRow, Index("ix_handed_file_missing", "peer_id", "kept_at")
+)
+
+
+@dataclass(frozen=True, slots=True)
+class KeptRecordingRow:
+    session_id: Key
+    end_statement: str  # cell: the recorder's signed statement that it has finished, as JSON
+    deposited_for: str  # committee: the cell's and its own public key at the last deposit
+    uploaded: Annotated[int, Sql(default="0")]  # lines of the manifest
+    moved_at: dt.datetime | None  # since when its segments are only in the blob store
     # Each of these three: who, when and why.
-    Column("hold", JSON(none_as_null=True)),
-    Column("asked", JSON(none_as_null=True)),
-    Column("approved", JSON(none_as_null=True)),
-    text("waits"),  # why an approved destruction is delayed, for display
-    text("certificate"),  # of destruction, as JSON; never taken back
-    at("wiped_at", nullable=True),  # when the last file was gone
-    text("cells_certificate"),  # committee: of the cell's own copy, with our consent
-)
+    hold: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
+    asked: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
+    approved: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
+    waits: str  # why an approved destruction is delayed, for display
+    certificate: str  # of destruction, as JSON; never taken back
+    wiped_at: dt.datetime | None  # when the last file was gone
+    cells_certificate: str  # committee: of the cell's own copy, with our consent
 
-recording_sample = Table(  # committee: what a decoded sample of its copy held
-    "recording_sample",
-    metadata,
-    Column("peer_id", BoundedString(40), primary_key=True),
-    Column("session_id", BoundedString(40), primary_key=True),
-    Column("files", Integer, nullable=False),  # held when the sample was drawn
-    Column("results", JSON, nullable=False),  # one word by source and pseudonym
-    at("retry_at", nullable=True),  # after an attempt that failed
-)
+
+kept_recording = table("kept_recording", KeptRecordingRow)
+
+
+# Committee: what a decoded sample of its copy held.
+@dataclass(frozen=True, slots=True)
+class RecordingSampleRow:
+    peer_id: Key
+    session_id: Key
+    files: int  # held when the sample was drawn
+    results: Any  # one word by source and pseudonym
+    retry_at: dt.datetime | None  # after an attempt that failed
+
+
+recording_sample = table("recording_sample", RecordingSampleRow)
+
+
+@dataclass(frozen=True, slots=True)
+class FilmRow:
+    session_id: Key
+    kind: Key  # video, audio
+    state: Annotated[Literal["making", "stopped", "done"], Sql(40)]  # making, stopped, done
+    asked_by: str
+    asked_at: dt.datetime
+    source: str  # what the stored parts were made of
+    parts: int
+    parts_done: int
+    left_out: list[str]  # files that could not be had or decoded
+    why: str  # it stopped, unless somebody stopped it
+    parentage: str  # encrypted, once it is done
+
+
+film = table("film", FilmRow)
+
+
+@dataclass(frozen=True, slots=True)
+class TranscriptProgress:
+    """A transcript's row without its text."""
+
+    session_id: Key
+    peer_id: Id  # at a committee, who handed it over; else empty
+    cell_id: Id
+    held_at: dt.datetime
+    stage: Annotated[str, Sql(10, index=True)]  # open, made, logged; received
+    version: Annotated[int, Sql(default="0")]
+    places: dict[str, Any]  # by track: up to where it is recognised
+    revised_at: dt.datetime | None  # when the cell finished or last corrected it
+
+
+@dataclass(frozen=True, slots=True)
+class TranscriptRow(TranscriptProgress):
+    sealed: bytes | None  # null until something is said
+
+
+transcript = table("transcript", TranscriptRow)
+
+
+# The last few captions, from the recogniser to every instance of the application.
+@dataclass(frozen=True, slots=True)
+class CaptionRow:
+    session_id: Key
+    wanted_until: dt.datetime | None
+    heard_at: dt.datetime | None
+    sealed: bytes | None
+
+
+caption = table("caption", CaptionRow)

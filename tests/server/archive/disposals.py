@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime
 
-from server.store.tables import main as t
-from server.store.tables.federation import followed
+from server.store.tables.meeting import session
+from server.store.tables.oversight import followed
 
 KINDS = ("documents", "papers")
 
@@ -15,6 +15,6 @@ async def do(ask, base: str, act: str, kind: str = "papers") -> str:
 
 
 async def aged(cell, committee) -> None:
-    for site, table in ((cell, t.session), (committee, followed)):
+    for site, table in ((cell, session), (committee, followed)):
         long_ago = table.update().values(starts_at=datetime(2000, 1, 3, tzinfo=UTC))
         await site.services.database.write(lambda conn, query: conn.execute(query), long_ago)

@@ -16,9 +16,9 @@ from server.session.log.resolution import ResolutionText
 from server.store.attachment_blobs import file_blob
 from server.store.federation import peers
 from server.store.meeting import convening, sessions
-from server.store.meeting.rows import DocumentRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
+from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import Person, people_of
 from tests.server.documents.issuing.voted import due_soon
 from tests.server.recordings.retention.destruction import seconded, without_term

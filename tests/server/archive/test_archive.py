@@ -14,11 +14,11 @@ from server.ops.monitoring.health_checks import check_health
 from server.store.attachment_blobs import file_blob
 from server.store.federation import dispatch_envelopes
 from server.store.recordings import transcripts
-from server.store.tables import main as t
-from server.store.tables.assignments import cell_officer
-from server.store.tables.federation import followed_header
-from server.store.tables.oversight import dispatch
-from server.store.tables.transcripts import transcript
+from server.store.tables.access import cell_officer
+from server.store.tables.federation import dispatch
+from server.store.tables.meeting import event_payload
+from server.store.tables.oversight import followed_header
+from server.store.tables.recordings import transcript
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import flipped
@@ -102,7 +102,7 @@ async def test_scheduled_integrity_check_finds_damage_and_raises_alarm(pair, tmp
     (tmp_path / "dossier.zip").write_bytes((await chair("GET", f"{OURS}/dossier")).content)
     verdict = verify_dossier(tmp_path / "dossier.zip", Means())
     assert (verdict.word, "không còn tệp này" in verdict.reasons[0]) == ("gaps", True)
-    salted = t.event_payload.update().where(t.event_payload.c.seq == 9).values(salt="00")
+    salted = event_payload.update().where(event_payload.c.seq == 9).values(salt="00")
     await cell.services.database.write(lambda conn: conn.execute(salted))
     await run_due_fixity_checks(later(cell, days=29))
     assert not await alarmed(cell)

@@ -10,7 +10,7 @@ from server.federation.protocol.client import PeerClient
 from server.store.archive import disposals
 from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
-from server.store.tables.federation import inbox
+from server.store.tables.oversight import inbox
 from tests.support.installations import Installation, introduce, meeting_of
 from tests.support.voting_cell import rule
 

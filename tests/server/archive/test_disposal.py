@@ -10,7 +10,7 @@ from server.base.times import from_text
 from server.federation.protocol.client import PeerClient
 from server.store.documents import issuing
 from server.store.meeting import drafts
-from server.store.meeting.rows import DraftCommentRow
+from server.store.tables.meeting import DraftCommentRow
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.disposals import KINDS, aged, do

@@ -1,7 +1,7 @@
 """Sending a session's attachments to the committee."""
 
-from server.store.tables import main as t
-from server.store.tables.archive import received_paper
+from server.store.tables.meeting import agenda_item, document
+from server.store.tables.oversight import received_paper
 from server.verify.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.paths import THEIRS, faults
@@ -35,9 +35,9 @@ async def test_attachments_reach_committee_unless_about_personnel(pair):
 
         def declare(conn, of_paper: list[str], of_item: list[str], decision: str) -> None:
             item = {"id": "i1", "session_id": SESSION, "number": 1, "kind": "vote", "minutes": 5}
-            conn.execute(t.agenda_item.delete())
-            conn.execute(t.agenda_item.insert(), item | {"contents": of_item, "decision": decision})
-            conn.execute(t.document.update().values(contents=of_paper))
+            conn.execute(agenda_item.delete())
+            conn.execute(agenda_item.insert(), item | {"contents": of_item, "decision": decision})
+            conn.execute(document.update().values(contents=of_paper))
 
         await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
         for *declared, state in (
@@ -55,7 +55,7 @@ async def test_queued_attachment_marked_as_personnel_matter_is_not_sent(pair):
     cell, committee = pair
     await held(cell)
     await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
-    declared = t.document.update().values(contents=["discipline"])
+    declared = document.update().values(contents=["discipline"])
     await send_once(cell.services, "comparison")
     await cell.services.database.write(lambda conn: conn.execute(declared))
     async with outbox_of(cell.services, "attachment") as outbox:

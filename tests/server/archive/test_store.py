@@ -11,13 +11,15 @@ from server.base.texts import say
 from server.documents.issuing.signature_status import update_signature_summary
 from server.store.archive import disposals
 from server.store.archive import sessions as sessions_store
-from server.store.archive.rows import ArchiveTotals
+from server.store.archive.sessions import ArchiveTotals
 from server.store.blob_inventory import InventoriedBlobs
 from server.store.blobs import LocalBlobs
+from server.store.columns import whole_schema
 from server.store.database import Connection, Database
 from server.store.documents import issuing
 from server.store.recordings import films
-from server.store.tables import main as t
+from server.store.tables import meeting as meeting_tables
+from server.store.tables.people import cell
 
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 LATER = NOW + timedelta(days=1)
@@ -25,10 +27,10 @@ LATER = NOW + timedelta(days=1)
 
 async def test_damaged_archive_is_rechecked_sooner_and_requests_are_idempotent(database: Database):
     def work(conn: Connection) -> None:
-        conn.execute(t.cell.insert(), {"id": "c", "name": "Chi bộ", "created_at": NOW})
+        conn.execute(cell.insert(), {"id": "c", "name": "Chi bộ", "created_at": NOW})
         session = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
         session |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
-        conn.execute(t.session.insert(), session)
+        conn.execute(meeting_tables.session.insert(), session)
         assert sessions_store.due_for_fixity_check(conn, NOW, LATER, LATER) == []
         assert sessions_store.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
         sessions_store.record_fixity_check(conn, "s", 3, [], NOW)
@@ -74,7 +76,7 @@ def test_integrity_check_covers_every_signed_or_encrypted_table():
     otherwise |= {"peer_destruction"}  # only the peer that wrote it can decrypt it
     passing = {"box_secret", "caption", "list_import", "parcel_piece"}
     replaceable = {"factor", "member_device", "passkey", "signing_key"}  # owners make new ones
-    protected = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}
+    protected = {name for name, table in whole_schema().tables.items() if any(map(sealed, table.c))}
     assert protected == {*TABLE_CHECKS, *otherwise, *passing, *replaceable}
     assert all(say(f"archive.part.{name}") for name in TABLE_CHECKS)
 

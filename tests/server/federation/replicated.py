@@ -18,11 +18,11 @@ from server.session.log import events as e
 from server.store.accounts import accounts
 from server.store.attachment_blobs import file_blob
 from server.store.boxes import ballots
+from server.store.columns import whole_schema
 from server.store.federation import outbox
 from server.store.meeting import convening
-from server.store.meeting.rows import DocumentRow
 from server.store.recordings import transcripts
-from server.store.tables.federation import metadata
+from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import people_of
 from tests.server.federation.secret_vote import MOTION
 from tests.server.federation.trustees import secret_vote_between
@@ -54,7 +54,7 @@ class Case:
 
 
 def rows(table: str, *columns: str) -> Observe:
-    query = select(*metadata.tables[table].c[columns])
+    query = select(*whole_schema().tables[table].c[columns])
     return lambda side: side.services.database.read(lambda c: sorted(map(repr, c.execute(query))))
 
 
@@ -74,7 +74,7 @@ async def logged_decisions(cell: Installation) -> object:
 
 
 async def access_heads(cell: Installation) -> object:
-    query = select(metadata.tables["held_access_head"].c.body)
+    query = select(whole_schema().tables["held_access_head"].c.body)
     statements = await cell.services.database.read(lambda conn: conn.scalars(query).all())
     return [json.loads(body)["head"] for body in statements]
 

@@ -16,9 +16,10 @@ from server.federation.protocol.client import PeerAddress, PeerRefused
 from server.federation.protocol.comparison import PATH
 from server.federation.protocol.notices import NoticeReader, keep_readings
 from server.store import comparisons
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.federation import outbox
-from server.store.tables.federation import inbox, metadata
+from server.store.tables.oversight import inbox
 from tests.server.federation import replicated
 from tests.server.federation.replicated import OURS, THEIRS, sound
 from tests.support import retention
@@ -43,7 +44,7 @@ def copy_session(conn: Connection, numbers: range) -> None:
         "session", "outbox", "recording", "handover", "kept_recording", "followed", "inbox",
         "handed_file", "issued_document", "dispatch",
     ):  # fmt: skip
-        table = metadata.tables[name]
+        table = whole_schema().tables[name]
         key = "id" if name in ("session", "dispatch") else "session_id"
         for row in (
             conn.execute(table.select().where(~table.c[key].startswith("x"))).mappings().all()
@@ -161,9 +162,9 @@ async def test_sync_does_not_expose_other_installations_session(pair: Pair):
         )
 
     def give_away(conn: Connection) -> None:
-        peer = metadata.tables["peer"]
+        peer = whole_schema().tables["peer"]
         conn.execute(peer.insert(), {**conn.execute(peer.select()).mappings().one(), "id": "other"})
-        for table in (inbox, metadata.tables["followed"]):
+        for table in (inbox, whole_schema().tables["followed"]):
             conn.execute(table.update().values(peer_id="other"))
 
     assert await is_listed()
@@ -209,7 +210,7 @@ async def test_restored_partial_recording_does_not_replace_logged_recording_end(
     await retention.reported(pair, taping)
     (true_end,) = await cell.events("recording-finished")
     await restored(cell, backup)
-    convened = metadata.tables["session"].update().values(convened_at=true_end.time)
+    convened = whole_schema().tables["session"].update().values(convened_at=true_end.time)
     await cell.services.database.write(lambda conn: conn.execute(convened))
     resumed = SessionDisk(cell.config.recording_dir, SESSION, SESSION)
     resumed.open()

@@ -18,7 +18,7 @@ from server.store.accounts import people
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, dispatches
 from server.store.oversight import register
-from server.store.tables.main import cell, member
+from server.store.tables.people import cell, member
 from tests.support.installations import Installation, Pair
 
 

@@ -29,9 +29,9 @@ from server.federation.protocol.models import Holdings
 from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import outbox as store
-from server.store.federation.rows import PeerBackoffRow
 from server.store.ops import counts
-from server.store.tables.main import session
+from server.store.tables.federation import PeerBackoffRow
+from server.store.tables.meeting import session
 from tests.support.delivery import closed
 from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok
 from tests.support.waiting import until

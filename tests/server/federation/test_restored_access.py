@@ -19,14 +19,15 @@ from server.ops.recovery import revocations
 from server.oversight import peer_api
 from server.routes import ROUTES
 from server.store.accounts import accounts, assignments, outside_identities, people
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.federation import outbox, restore_waits
 from server.store.ops.reapplying import REAPPLY
 from server.store.ops.rosters import RosterWrites, write_rosters
 from server.store.oversight import register
-from server.store.revocations import RevocationKind
-from server.store.tables.main import factor, metadata, summons
-from server.store.tables.revocations import held_revocation
+from server.store.tables.accounts import factor
+from server.store.tables.federation import RevocationKind, held_revocation
+from server.store.tables.meeting import summons
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,
@@ -66,7 +67,7 @@ async def run(site: Installation, statement: Any) -> None:
 
 
 async def rows(site: Installation, table: str) -> list[Any]:
-    query = metadata.tables[table].select()
+    query = whole_schema().tables[table].select()
     return await site.services.database.read(lambda conn: conn.execute(query).all())
 
 

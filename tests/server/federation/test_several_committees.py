@@ -25,13 +25,13 @@ from server.session.log import events as e
 from server.store.accounts import people
 from server.store.bodies import tree
 from server.store.caller import Actor
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.documents import register
 from server.store.federation import dispatch_envelopes, dispatches, outbox, peers, permits, restores
 from server.store.meeting import events
 from server.store.oversight import register as committee_register
 from server.store.recordings import handovers
-from server.store.tables.main import metadata
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import SESSION, Installation, introduce, meeting_of, ok, send_once
 from tests.support.meeting import Meeting
@@ -134,7 +134,7 @@ async def everything_stored(side: Installation) -> bytes:
     """Returns an installation's database rows, file names and ZIP contents as one blob."""
 
     def rows(conn: Connection) -> bytes:
-        tables = [conn.execute(table.select()).all() for table in metadata.tables.values()]
+        tables = [conn.execute(table.select()).all() for table in whole_schema().tables.values()]
         return repr(tables).replace("'", '"').encode()
 
     parts = [await side.services.database.read(rows)]

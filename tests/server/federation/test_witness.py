@@ -17,7 +17,7 @@ from server.session.log import events as e
 from server.store import key_values
 from server.store.database import Connection
 from server.store.federation import peers as store
-from server.store.tables.federation import followed, followed_header
+from server.store.tables.oversight import followed, followed_header
 from server.worker import Worker
 from tests.support.installations import Pair, meeting_of, ok
 from tests.support.meeting import at_vote, meeting

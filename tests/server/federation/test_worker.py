@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from server.store import leases
 from server.store.database import Database
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 from tests.server.federation.worker_process import START_SECONDS, ended, started
 from tests.support.installations import Installation
 from tests.support.waiting import until

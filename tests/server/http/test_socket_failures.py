@@ -9,7 +9,7 @@ from websockets.asyncio.client import connect
 from server.config import Config
 from server.http import sockets
 from server.routes import ROUTES
-from server.store.tables.main import role
+from server.store.tables.people import role
 from tests.support.live_session import SESSION, inhabited
 from tests.support.settings import settings
 from tests.support.waiting import until

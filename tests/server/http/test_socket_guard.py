@@ -16,7 +16,8 @@ from server.config import Config
 from server.http.services import Services
 from server.meeting.live import socket as live_socket
 from server.store.database import Connection
-from server.store.tables.main import account, member, role, sign_in
+from server.store.tables.accounts import account, sign_in
+from server.store.tables.people import member, role
 from signaling.shared.sockets import CLOSING
 from tests.support.live_session import SESSION, Person, heard, inhabited, settle
 from tests.support.settings import settings

@@ -17,7 +17,7 @@ from server.store import leases
 from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 from server.worker import Worker
 from tests.support.waiting import until
 

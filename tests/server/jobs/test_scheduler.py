@@ -21,8 +21,8 @@ from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection, Database
 from server.store.ops import jobs as store
-from server.store.ops.jobs import JobStatus
-from server.store.tables.main import cell
+from server.store.tables.ops import JobStatus
+from server.store.tables.people import cell
 from tests.support.waiting import until
 
 QUIET = 0.4  # seconds in which a needless run would have happened

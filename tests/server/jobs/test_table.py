@@ -13,9 +13,9 @@ from server.archive.fixity_job import CHECK_REQUESTED_KEY
 from server.base.errors import Unavailable
 from server.base.texts import catalogue
 from server.store import changes, comparisons
+from server.store.columns import whole_schema
 from server.store.ops import jobs as store
 from server.store.oversight import verdicts
-from server.store.tables.main import metadata
 from server.worker import Worker
 from tests.support.site import Site
 from tests.support.waiting import until
@@ -27,7 +27,7 @@ async def test_every_job_has_title_and_valid_wake_topics(tmp_path: Path) -> None
         jobs = worker.scheduler.jobs
     assert {f"jobs.{name}" for name in jobs} == {c for c in catalogue() if c.startswith("jobs.")}
     topics = {CHECK_REQUESTED_KEY, verdicts.STALE, comparisons.RESTARTED}
-    published = {*metadata.tables, *topics} - changes.UNPUBLISHED
+    published = {*whole_schema().tables, *topics} - changes.UNPUBLISHED
     assert {topic for job in jobs.values() for topic in job.woken_by} <= published
 
 

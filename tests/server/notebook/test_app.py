@@ -20,7 +20,7 @@ from server.session.log.events import Declared
 from server.store.accounts import accounts, permissions, sign_ins
 from server.store.caller import Principal
 from server.store.meeting.convening import create_document
-from server.store.meeting.rows import DocumentRow
+from server.store.tables.meeting import DocumentRow
 from tests.server.meeting.convening.outgoing import Sent, sent
 from tests.server.notebook.pushing import Pushes, pushes, sign_in
 from tests.support.convening import SESSION, STARTS, Cell, cell, draft_body

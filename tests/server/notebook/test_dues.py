@@ -12,7 +12,8 @@ from server.session.law.refusal import Unlawful
 from server.store.meeting import convening, events
 from server.store.notebook.dues import paid_months
 from server.store.notebook.scores import score_prepared
-from server.store.tables import main as t
+from server.store.tables.meeting import session
+from server.store.tables.people import member
 from tests.support.desk import NOW, Desk
 from tests.support.working import concluded, full_marks
 
@@ -36,9 +37,9 @@ async def cell(desk: Desk, cell_id: str) -> str:
         row = {"cell_id": cell_id, "kind": "official", "created_at": NOW.replace(month=6)}
         for n, (name, more) in enumerate(MEMBERS.items()):
             who = {"id": name, "name": name, "phone": f"091200000{n}"}
-            conn.execute(t.member.insert(), row | who | more)
+            conn.execute(member.insert(), row | who | more)
         draft = {"id": "s", "title": "Tháng 11", "starts_at": NOW, "mode": "online"}
-        conn.execute(t.session.insert(), row | draft | {"kind": "monthly", "stage": "draft"})
+        conn.execute(session.insert(), row | draft | {"kind": "monthly", "stage": "draft"})
 
     await desk.administer()
     await desk.services.database.write(enter)
@@ -141,7 +142,7 @@ async def test_score_sheet_is_prefilled_from_last_agreed_score(desk: Desk, cell:
 
     def hold(conn) -> None:
         row = {"id": last, "cell_id": cell, "title": "Tháng 10", "mode": "online", "stage": "items"}
-        conn.execute(t.session.insert(), row | {"starts_at": NOW, "created_at": NOW})
+        conn.execute(session.insert(), row | {"starts_at": NOW, "created_at": NOW})
         events.append(conn, last, meeting.entries, "closed", NOW, NOW)
 
     await desk.services.database.write(hold)

@@ -11,9 +11,10 @@ from server.notebook.month.sources import needs_attention
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.oversight.enrolment.devices import signed_statement
 from server.store.accounts import assignments, audit_log
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.notebook import opinions as store
-from server.store.tables.federation import metadata, peer
+from server.store.tables.federation import peer
 from tests.server.notebook.villagers import (
     MARKUP,
     Village,
@@ -93,7 +94,9 @@ async def call(
 
 
 def row_counts(conn: Connection) -> dict[str, int]:
-    return {name: len(conn.execute(tab.select()).all()) for name, tab in metadata.tables.items()}
+    return {
+        name: len(conn.execute(tab.select()).all()) for name, tab in whole_schema().tables.items()
+    }
 
 
 async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(

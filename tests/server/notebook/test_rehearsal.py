@@ -14,12 +14,14 @@ from server.http.origin import csrf_token
 from server.http.routing import Who
 from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
 from server.routes import ROUTES
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.documents import issuing, reports
 from server.store.meeting import presence, sessions
 from server.store.recordings import retention
-from server.store.tables import main as t
+from server.store.tables import people as people_tables
 from server.store.tables.federation import peer
+from server.store.tables.meeting import session
 from tests.support.live_session import Device, enter
 from tests.support.site import Browser, Site
 from voting.signing import to_base64url
@@ -81,13 +83,13 @@ class Cell:
         return files, await self.site.services.database.read(_rows)
 
     async def summon(self, **values: Any) -> None:
-        change = t.session.update().filter_by(id="session1").values(**values)
+        change = session.update().filter_by(id="session1").values(**values)
         await self.site.services.database.write(lambda conn: conn.execute(change))
 
 
 def _rows(conn: Connection) -> dict[str, Any]:
     upkeep = ("sign_in", "upkeep")  # time of last use; the application's own heartbeat
-    tables = (table for table in t.metadata.sorted_tables if table.name not in upkeep)
+    tables = (table for table in whole_schema().sorted_tables if table.name not in upkeep)
     return {table.name: conn.execute(select(table)).all() for table in tables}
 
 
@@ -121,7 +123,7 @@ async def test_rehearsal_runs_without_quorum_and_leaves_no_data(cell: Cell) -> N
         assert await read(sessions.to_record) == await read(reports.running) == []
         assert await read(issuing.sessions_of, "member1") == []
         assert cell.id not in await read(retention.all_sessions)
-        row = await read(lambda conn: conn.execute(select(t.session).filter_by(id=cell.id)).one())
+        row = await read(lambda conn: conn.execute(select(session).filter_by(id=cell.id)).one())
         assert (row.stage, row.opened_at, row.closed_at) == ("rehearsal", None, None)
 
     assert (await cell.start())["id"] == (await cell.start(by=1))["id"]
@@ -207,7 +209,7 @@ async def test_real_sessions_take_priority_over_rehearsal(cell: Cell) -> None:
     assert "họp thật của chi bộ" in (await cell.shown())["end_reason"]
     assert "sắp đến giờ họp" in (await cell.browsers[0]("POST", URL)).text
 
-    other = t.cell.insert().values(id="other", created_at=cell.site.clock())
+    other = people_tables.cell.insert().values(id="other", created_at=cell.site.clock())
     await cell.site.services.database.write(lambda conn: conn.execute(other))
     await cell.summon(cell_id="other")
     assert "Máy chủ đang bận" in (await cell.browsers[0]("POST", URL)).text

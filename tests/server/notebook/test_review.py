@@ -15,8 +15,9 @@ from server.notebook.review import assessments
 from server.store.database import Connection
 from server.store.meeting import convening, events
 from server.store.notebook import dues
-from server.store.tables import main as t
-from server.store.tables.review import self_assessment
+from server.store.tables.accounts import audit
+from server.store.tables.meeting import session
+from server.store.tables.people import DuesMarkRow, member, self_assessment
 from tests.support.convening import SESSION, Cell, cell
 from tests.support.desk import NOW
 from tests.support.working import worked
@@ -55,7 +56,7 @@ async def rule(cell: Cell, barred: str, day: int) -> None:
 
 
 async def audited(cell: Cell) -> Any:
-    return await cell.desk.services.database.read(lambda c: c.execute(t.audit.select()).all())
+    return await cell.desk.services.database.read(lambda c: c.execute(audit.select()).all())
 
 
 async def missing(cell: Cell) -> list[str]:
@@ -112,7 +113,7 @@ async def test_online_self_assessment_is_editable_until_review_session_opens(cel
     draft = await cell.draft(kind="review", mode="in_room")
     await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
     await own(cell, 3, {"text": TEXT})
-    await execute(cell, lambda: t.session.update().values(stage="open", opened_at=NOW))
+    await execute(cell, lambda: session.update().values(stage="open", opened_at=NOW))
     with pytest.raises(Conflict, match="assessment_closed"):
         await own(cell, 3, {"text": TEXT})
     assert await missing(cell) == []
@@ -158,8 +159,8 @@ def enter_year(conn: Connection, cell: Cell) -> None:
         ]
         convening.put_summonses(conn, f"s{year}", summoned)
     for row in cell.members[:5]:
-        dues.put_mark(conn, dues.DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
-    left = t.member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())
+        dues.put_mark(conn, DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
+    left = member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())
     conn.execute(left)
 
 

@@ -11,7 +11,7 @@ import pytest
 from server.accounts.messages.sender import send_due
 from server.base.times import VIETNAM
 from server.store.database import Connection
-from server.store.tables import main as t
+from server.store.tables import people as people_tables
 from tests.support.post_office import PostOffice
 from tests.support.site import Browser, Site
 
@@ -38,7 +38,7 @@ class Village(Site):
         def cells(conn: Connection) -> None:
             for cell in "ab":
                 values = {"id": cell, "name": f"Chi bộ {cell}", "created_at": self.clock()}
-                conn.execute(t.cell.insert().values(**values))
+                conn.execute(people_tables.cell.insert().values(**values))
 
         await self.services.database.write(cells)
         self.who = {}
@@ -48,12 +48,14 @@ class Village(Site):
             row = {"id": name, "cell_id": cell, "account_id": account, "name": name, "phone": phone}
             more = {"kind": "official", "email": f"{name}@example.vn", "created_at": self.clock()}
             await self.services.database.write(
-                Connection.execute, t.member.insert().values(row | more)
+                Connection.execute, people_tables.member.insert().values(row | more)
             )
             self.who[name] = await self.signed_in(phone)
 
     async def leaves(self, name: str) -> None:
-        change = t.member.update().filter_by(id=name).values(left_at=self.clock().date())
+        change = (
+            people_tables.member.update().filter_by(id=name).values(left_at=self.clock().date())
+        )
         await self.services.database.write(Connection.execute, change)
 
 

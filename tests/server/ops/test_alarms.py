@@ -37,7 +37,8 @@ from server.ops.monitoring.monitor import Monitor
 from server.ops.setup.checks import check_machine
 from server.store.database import Connection
 from server.store.tables import federation
-from server.store.tables import main as main_store
+from server.store.tables import people as people_tables
+from server.store.tables.meeting import session
 from signaling.shared import overload
 from tests.server.ops.answering import answering
 from tests.server.ops.setup.names import know
@@ -361,9 +362,9 @@ async def test_long_undelivered_report_raises_warning(tmp_path: Path) -> None:
             upper = {"id": "upper", "kind": "committee", "spki": "", "key_id": "", "url": ""}
             conn.execute(federation.peer.insert().values(**upper, enrolled_at=now))
             cell = {"id": "a", "name": "Chi bộ", "committee": "", "created_at": now}
-            conn.execute(main_store.cell.insert().values(**cell))
+            conn.execute(people_tables.cell.insert().values(**cell))
             row = {"id": "s", "cell_id": "a", "title": "", "mode": "online", "stage": "closed"}
-            conn.execute(main_store.session.insert().values(**row, starts_at=now, created_at=now))
+            conn.execute(session.insert().values(**row, starts_at=now, created_at=now))
             report = {"id": "m", "peer_id": "upper", "kind": "report", "session_id": "s"}
             times = {"created_at": now, "next_try_at": now}
             conn.execute(

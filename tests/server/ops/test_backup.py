@@ -17,7 +17,7 @@ from server.store import schema
 from server.store.boxes import ballots, secrets
 from server.store.database import Database
 from server.store.federation import receipts
-from server.store.tables.main import account
+from server.store.tables.accounts import account
 from tests.support.postgres import Cluster
 from tests.support.postgres import program as postgres_program
 from tests.support.settings import SECRETS

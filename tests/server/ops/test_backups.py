@@ -43,7 +43,7 @@ from server.store.database import Connection, Database
 from server.store.federation import attachments, peers, subjects
 from server.store.meeting.sessions import GOING_ON
 from server.store.ops.integrity import check_integrity
-from server.store.tables.main import session
+from server.store.tables.meeting import session
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.ops.installed import installation

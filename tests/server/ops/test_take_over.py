@@ -7,8 +7,8 @@ import pytest
 
 from server.base.times import hour_vi
 from server.ops.backup.restored_copy import mark_copy, take_over
+from server.store.columns import whole_schema
 from server.store.ops.credentials import ending_statements
-from server.store.tables.main import metadata
 from tests.support.site import PASSWORD
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village, village
 
@@ -35,7 +35,7 @@ OPENS_NOTHING = {
 def test_take_over_revokes_or_exempts_every_credential_table() -> None:
     suspects = {
         name
-        for name, table in metadata.tables.items()
+        for name, table in whole_schema().tables.items()
         if any(map(CREDENTIAL.search, [name, *table.c.keys()]))
     }
     assert suspects - ENDED == LASTING | OPENS_NOTHING

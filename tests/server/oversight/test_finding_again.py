@@ -2,7 +2,7 @@
 
 from server.base.times import VIETNAM
 from server.store.database import Connection
-from server.store.tables.federation import followed
+from server.store.tables.oversight import followed
 from tests.support.delivery import closed
 from tests.support.installations import AN_HOUR_AGO, SESSION, Installation, ok, report_delivered
 from tests.support.peers import cell_side, committee, pair

@@ -8,7 +8,7 @@ from sqlalchemy import event, insert, select
 from server.store.batching import Batcher
 from server.store.changes import current_writer
 from server.store.database import Connection, Database
-from server.store.tables.main import cell
+from server.store.tables.people import cell
 from tests.support.desk import NOW
 
 

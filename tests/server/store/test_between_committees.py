@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 from server.store.database import Connection, Database
 from server.store.federation import committee_dispatches, dispatches, health, peers, referrals
-from server.store.federation.referrals import ReferralRow
+from server.store.tables.federation import ReferralRow
 
 NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
 EARLIER = NOW - timedelta(hours=3)

@@ -5,7 +5,7 @@ from sqlalchemy import select
 from server.store import changes
 from server.store.database import Connection, Database
 from server.store.inserting import insert_if_absent
-from server.store.tables.archive import stored_file
+from server.store.tables.ops import stored_file
 
 
 async def test_duplicate_insert_keeps_first_row_and_signals_no_change(database: Database) -> None:

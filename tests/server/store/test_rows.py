@@ -11,10 +11,10 @@ import pytest
 from sqlalchemy import JSON, Column, literal, select
 
 import server.store
+from server.store.columns import whole_schema
 from server.store.database import Database
-from server.store.meeting.rows import ReadMark
+from server.store.meeting.sessions import ReadMark
 from server.store.rows import fetch_all, fetch_first
-from server.store.tables.main import metadata
 
 MODULES = [
     importlib.import_module(f"server.store.{path.parent.name}.rows")
@@ -44,7 +44,7 @@ def declared_type(hint: Any) -> tuple[object, bool]:
 @pytest.mark.parametrize("row_class", WHOLE_TABLES, ids=lambda cls: cls.__name__)
 def test_row_class_matches_table_columns_types_and_nullability(row_class: type) -> None:
     name = re.sub(r"(?<=.)(?=[A-Z])", "_", row_class.__name__.removesuffix("Row")).lower()
-    stored = {c.name: (stored_type(c), c.nullable) for c in metadata.tables[name].columns}
+    stored = {c.name: (stored_type(c), c.nullable) for c in whole_schema().tables[name].columns}
     declared = {field: declared_type(hint) for field, hint in get_type_hints(row_class).items()}
     assert declared == stored
 

@@ -5,9 +5,9 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from server.store.accounts import people, rulings
-from server.store.accounts.rows import RulingRow
 from server.store.bodies.tree import own_body
 from server.store.database import Connection, Database
+from server.store.tables.bodies import RulingRow
 from voting.rules import RuleValue
 
 NOW = datetime(2027, 1, 5, 2, tzinfo=UTC)

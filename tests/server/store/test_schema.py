@@ -10,11 +10,10 @@ from server.base.errors import BadInput
 from server.store.accounts.factors import passkeys
 from server.store.accounts.people import create_account
 from server.store.accounts.permissions import sign_ins_by_token
+from server.store.columns import UtcDateTime, whole_schema
 from server.store.database import Connection, Database
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
-from server.store.tables.columns import UtcDateTime
-from server.store.tables.main import metadata
-from server.store.tables.oversight import FULL_TEXT
+from server.store.tables.documents import FULL_TEXT
 
 
 async def test_migrated_schema_matches_table_definitions(
@@ -26,7 +25,7 @@ async def test_migrated_schema_matches_table_definitions(
 
         options = {"compare_type": True, "include_name": declared}
         context = MigrationContext.configure(conn, opts=options)
-        return compare_metadata(context, metadata)
+        return compare_metadata(context, whole_schema())
 
     assert await database.read(differences) == []
 
@@ -65,7 +64,7 @@ async def test_nul_character_raises_bad_input_on_postgresql(postgres_url: str) -
 
 
 async def test_integer_overflow_raises_bad_input(database: Database) -> None:
-    audit = metadata.tables["audit"]
+    audit = whole_schema().tables["audit"]
     line = audit.insert().values(n=-(2**86), at=datetime.now(UTC), action="x")
     with pytest.raises(BadInput, match="not_storable"):
         await database.write(lambda conn: conn.execute(line))
@@ -92,7 +91,7 @@ async def test_sign_ins_survive_passkey_migration(bare_database: Database) -> No
     assert await database.read(passkeys, "a") == []
 
 
-CODES = metadata.tables["enrolment_code"]
+CODES = whole_schema().tables["enrolment_code"]
 
 
 async def test_failed_write_is_rolled_back(database: Database) -> None:

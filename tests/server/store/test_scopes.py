@@ -9,9 +9,11 @@ from server.base.tree import ALWAYS, Body
 from server.store.accounts import assignments, scopes
 from server.store.bodies import tree
 from server.store.database import Database
-from server.store.tables.assignments import reading_grant
-from server.store.tables.federation import followed, peer
-from server.store.tables.main import account, installation, role
+from server.store.tables.access import reading_grant
+from server.store.tables.accounts import account, installation
+from server.store.tables.federation import peer
+from server.store.tables.oversight import followed
+from server.store.tables.people import role
 
 NOW, TODAY = datetime(2027, 6, 1, 5, tzinfo=UTC), date(2027, 6, 1)
 BODIES = ["root", *(f"b{n}" for n in range(7))]

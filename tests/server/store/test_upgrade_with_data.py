@@ -8,18 +8,18 @@ from sqlalchemy import column, select, table
 from server.base.account_control import Giver, may
 from server.store.accounts import control, permissions
 from server.store.accounts.rulings import standing_rulings
+from server.store.columns import whole_schema
 from server.store.database import Connection, Database
 from server.store.federation.holdings import finished_transcripts
 from server.store.notebook import notices
 from server.store.schema import upgrade
-from server.store.tables.main import metadata
 
 NOW, DAY = datetime(2025, 3, 3, tzinfo=UTC), date(2025, 3, 3)
 
 
 def put(conn: Connection, name: str, **values: Any) -> None:
     """Inserts a row using only the given columns, so that it works on an older schema."""
-    columns = [column(key, metadata.tables[name].c[key].type) for key in values]
+    columns = [column(key, whole_schema().tables[name].c[key].type) for key in values]
     conn.execute(table(name, *columns).insert().values(values))
 
 
@@ -55,7 +55,7 @@ async def test_migration_keeps_rows_and_backfills_new_columns(bare_database: Dat
     upgrade(bare_database)
 
     async def rows(name: str, *columns: str) -> set[tuple[Any, ...]]:
-        query = select(*metadata.tables[name].c[columns])
+        query = select(*whole_schema().tables[name].c[columns])
         return await bare_database.read(lambda conn: {tuple(row) for row in conn.execute(query)})
 
     assert [ruling.id for ruling in await bare_database.read(standing_rulings)] == ["r"]

@@ -6,7 +6,7 @@ from datetime import date
 
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching, normalise_phone, same_name
-from server.store.accounts.rows import Temporary
+from server.store.tables.people import Temporary
 from voting.eligibility import Circumstance
 
 KINDS: Mapping[str, MemberKind] = {

@@ -11,7 +11,7 @@ from server.meeting.convening.preparation import Preparation
 from server.session.log.resolution import ResolutionText
 from server.store.database import Connection
 from server.store.meeting import convening, drafts
-from server.store.meeting.rows import AgendaItemRow
+from server.store.tables.meeting import AgendaItemRow
 from voting.decision import Content, DecisionKind
 from voting.kinds import may_decide
 

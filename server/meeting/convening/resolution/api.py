@@ -23,7 +23,7 @@ from server.session.log.state import State
 from server.store.database import Connection
 from server.store.meeting import convening, sessions
 from server.store.meeting import drafts as store
-from server.store.meeting.rows import DraftCommentRow
+from server.store.tables.meeting import DraftCommentRow
 
 
 async def state_of(call: Call) -> State | None:

@@ -29,7 +29,7 @@ from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
 from server.session.log.state import State
 from server.store.blobs import translate_os_errors
 from server.store.meeting import drafts
-from server.store.meeting.rows import CellSession, SessionRow
+from server.store.tables.meeting import CellSession, SessionRow
 from voting.kinds import PARTIAL
 
 MAX_INPUT = 2 * MAX_CHARACTERS  # with what is left out

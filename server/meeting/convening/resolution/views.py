@@ -16,7 +16,8 @@ from server.session.log.state import State
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening, drafts
-from server.store.meeting.rows import CellSession, NamedComment
+from server.store.meeting.drafts import NamedComment
+from server.store.tables.meeting import CellSession
 from voting.electorate import barred_from_attending
 from voting.kinds import PARTIAL
 

@@ -8,8 +8,8 @@ from server.store.bodies.tree import body_of_cell
 from server.store.bodies.tree_changes import names_on
 from server.store.database import Connection
 from server.store.federation.peers import put_code
-from server.store.tables.federation import inbox, peer
-from server.store.tables.oversight import told_cell
+from server.store.tables.federation import peer, told_cell
+from server.store.tables.oversight import inbox
 from tests.server.accounts.bodies.province import BODIES, NHUNG, THA, Province, refusal
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from server.base.keys import new_id
 from server.store.database import Connection
-from server.store.tables.main import session
+from server.store.tables.meeting import session
 from tests.server.accounts.bodies.province import Province
 from tests.server.accounts.identity.links import enrol_app, use
 from tests.support.site import Browser

@@ -15,7 +15,7 @@ from server.base.texts import say
 from server.routes import ROUTES
 from server.store.accounts import accounts, people
 from server.store.database import Connection
-from server.store.tables.main import notice
+from server.store.tables.messages import notice
 from tests.server.accounts.identity.links import NEW, token_of
 from tests.support.site import HASHED, Browser
 from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village

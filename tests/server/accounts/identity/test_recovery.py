@@ -181,7 +181,7 @@ async def test_first_administrator_registers_with_single_use_link(village: Villa
 
 
 def without_administrators(conn: object) -> None:
-    from server.store.tables.main import role
+    from server.store.tables.people import role
 
     conn.execute(role.delete())  # type: ignore[attr-defined]
 

@@ -7,8 +7,9 @@ import pytest
 
 from server.store.accounts import assignments, people, permissions
 from server.store.database import Connection
-from server.store.tables.main import role, session
-from server.store.tables.oversight import told_cell
+from server.store.tables.federation import told_cell
+from server.store.tables.meeting import session
+from server.store.tables.people import role
 from tests.support.site import Browser
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 

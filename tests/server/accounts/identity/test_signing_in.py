@@ -7,6 +7,7 @@ import pytest
 
 from server.accounts.identity import passwords
 from server.store.accounts import accounts, people
+from server.store.columns import whole_schema
 from server.store.database import Connection
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import MEMBER, SECRETARY, Village
@@ -228,9 +229,8 @@ async def test_database_holds_no_plaintext_tokens_or_secrets(village: Village) -
 
 
 def everything(conn: object) -> str:
-    from server.store.tables.main import metadata
 
-    tables = metadata.sorted_tables
+    tables = whole_schema().sorted_tables
     return "\n".join(repr(conn.execute(table.select()).all()) for table in tables)  # type: ignore[attr-defined]
 
 

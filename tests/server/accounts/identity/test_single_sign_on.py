@@ -16,7 +16,7 @@ from server.config import Config
 from server.ops.setup.single_sign_on import check_single_sign_on
 from server.store.accounts import accounts, factors
 from server.store.caller import Actor
-from server.store.tables.main import account
+from server.store.tables.accounts import account
 from tests.oidc.provider import OpenIdProvider, openid_provider
 from tests.support.ports import free_port
 from tests.support.site import ORIGIN, Browser, Site

@@ -13,7 +13,9 @@ from server.oversight.document_rechecks import recheck_next_document
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
 from server.store.meeting import convening
-from server.store.tables import main as t
+from server.store.tables import people as people_tables
+from server.store.tables.accounts import account, sign_in
+from server.store.tables.meeting import summons
 from tests.support.delivery import closed
 from tests.support.installations import SESSION, Installation, ok, send_once
 from tests.support.meeting import Meeting
@@ -73,14 +75,17 @@ async def people_of(site: Installation, meeting: Meeting) -> list[Person]:
             ids = {"id": line.id, "account_id": line.id}
             summoned = {"session_id": SESSION, "member_id": line.member_id, "person": line.id}
             token = {"token_hash": token_hash(line.id), "expires_at": now + timedelta(hours=1)}
-            conn.execute(t.account.insert(), profile | {"id": line.id, "password_hash": hashed})
+            conn.execute(account.insert(), profile | {"id": line.id, "password_hash": hashed})
             conn.execute(
-                t.member.insert(), profile | ids | cell | {"id": line.member_id, "kind": "official"}
+                people_tables.member.insert(),
+                profile | ids | cell | {"id": line.member_id, "kind": "official"},
             )
-            conn.execute(t.summons.insert(), summoned | {"sent_at": now})
-            conn.execute(t.sign_in.insert(), ids | times | token)
+            conn.execute(summons.insert(), summoned | {"sent_at": now})
+            conn.execute(sign_in.insert(), ids | times | token)
             if role:
-                conn.execute(t.role.insert(), ids | cell | {"role": role, "granted_at": now})
+                conn.execute(
+                    people_tables.role.insert(), ids | cell | {"role": role, "granted_at": now}
+                )
 
     await site.services.database.write(write)
     site.services.rate_limiter.enforced = False
@@ -109,5 +114,9 @@ async def tended(services: CoreServices) -> None:
 
 async def leaves(who: Person, reason: str = "transferred") -> None:
     today = datetime.now(UTC).date()
-    left = t.member.update().filter_by(account_id=who.id).values(left_at=today, left_reason=reason)
+    left = (
+        people_tables.member.update()
+        .filter_by(account_id=who.id)
+        .values(left_at=today, left_reason=reason)
+    )
     await who.site.services.database.write(lambda conn: conn.execute(left))

@@ -20,7 +20,8 @@ from server.store.accounts import messages
 from server.store.caller import Actor
 from server.store.documents import issuing as store
 from server.store.federation import receipts
-from server.store.tables import main as t
+from server.store.tables.accounts import sign_in
+from server.store.tables.people import role
 from server.verify.enclosed import unzipped
 from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
 from tests.server.documents.issuing.office import (
@@ -192,10 +193,10 @@ async def test_invalid_edit_or_signing_is_refused_without_effect(pair):
     ):
         assert code(await answer) == wanted
     assert await chair.documents() == before
-    await write(lambda conn: conn.execute(t.role.update().filter_by(id="p01").values(ended_at=NOW)))
+    await write(lambda conn: conn.execute(role.update().filter_by(id="p01").values(ended_at=NOW)))
     assert code(await chair.sign("notice")) == "sign_no_authority"
     assert by_name(await deputy.issue("notice", "Đổi người ký"))["notice"]["versions"][0]["mine"]
-    await write(lambda conn: conn.execute(t.sign_in.update().values(stepped_up_at=in_years(-1))))
+    await write(lambda conn: conn.execute(sign_in.update().values(stepped_up_at=in_years(-1))))
     assert code(await scribe.sign("minutes")) == "step_up_needed"
 
 

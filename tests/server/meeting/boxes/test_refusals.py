@@ -14,7 +14,7 @@ from server.demo.headless import ServerRefused
 from server.federation.cell import boxes as committee_client
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.boxes import ballots, cell_boxes, secrets
-from server.store.tables.boxes import box_ballot
+from server.store.tables.meeting import box_ballot
 from tests.support.installations import Installation, send_once
 from tests.support.voting_cell import ALLOWED, VotingCell, rule, voting_cell
 from voting import belenios

@@ -12,7 +12,7 @@ from server.base.errors import NotFound, Refused
 from server.session.law.bodies import Command
 from server.store.accounts import messages
 from server.store.meeting import convening
-from server.store.tables.main import message
+from server.store.tables.messages import message
 from tests.server.meeting.convening.changes import held, log_of, move, told
 from tests.support.convening import SESSION, STARTS, Cell
 from tests.support.desk import NOW

@@ -14,7 +14,7 @@ from server.base.settings.messages import MailServer
 from server.demo import people as demo_people
 from server.demo.people import FictionalPerson
 from server.store.accounts import messages as store
-from server.store.tables.main import message
+from server.store.tables.messages import message
 from tests.server.meeting.convening.outgoing import Sent, sent
 from tests.support.convening import SESSION, STARTS
 from tests.support.desk import NOW

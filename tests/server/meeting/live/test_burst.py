@@ -16,7 +16,7 @@ from server.meeting.live.service import session_service
 from server.session.log.events import Removed
 from server.store.database import Connection
 from server.store.meeting.presence import remind
-from server.store.tables.main import sign_in
+from server.store.tables.accounts import sign_in
 from tests.support.live_session import enter, settle
 from tests.support.meeting import convened
 from tests.support.settings import settings

@@ -18,7 +18,8 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.store.database import Connection
 from server.store.meeting import events as event_store
-from server.store.tables.main import account, role, sign_in
+from server.store.tables.accounts import account, sign_in
+from server.store.tables.people import role
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session

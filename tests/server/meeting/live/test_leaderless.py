@@ -10,7 +10,7 @@ from server.config import Config
 from server.session.law import leaderless
 from server.session.log import events as e
 from server.session.log.stages import ENDED, Stage
-from server.store.tables.main import notice
+from server.store.tables.messages import notice
 from tests.support.live_session import SESSION
 from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 from voting.rules import RuleSet

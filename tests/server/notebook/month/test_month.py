@@ -10,7 +10,7 @@ from sqlalchemy import select
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.times import VIETNAM
 from server.session.log.state import Attendance
-from server.store.tables.main import message
+from server.store.tables.messages import message
 from tests.server.meeting.convening.drafts import LEVY, save
 from tests.server.meeting.convening.sessions import SECRET, TALK, convened, hold
 from tests.support.convening import SESSION, STARTS, Cell

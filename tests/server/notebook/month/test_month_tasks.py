@@ -10,7 +10,7 @@ from server.base.times import VIETNAM
 from server.notebook.dues.ledger import DuesCount
 from server.notebook.month import schedule
 from server.notebook.month.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
-from server.store.meeting.rows import SessionRow
+from server.store.tables.meeting import SessionRow
 from voting.rules import rules_at
 
 PAID = DuesCount(paid=30, exempt=0, unpaid=0)

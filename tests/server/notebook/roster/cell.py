@@ -8,7 +8,7 @@ from server.store.accounts import permissions
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import events
-from server.store.tables.main import session, summons
+from server.store.tables.meeting import session, summons
 from tests.support.desk import Desk
 from tests.support.hall import Hall
 from tests.support.meeting import START

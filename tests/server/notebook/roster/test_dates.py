@@ -7,7 +7,7 @@ import pytest
 from server.base.errors import BadInput
 from server.notebook.month.sources import needs_attention
 from server.notebook.roster.reminders import remind_of_probations
-from server.store.tables.main import notice
+from server.store.tables.messages import notice
 from tests.server.notebook.roster.cell import Cell
 
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}

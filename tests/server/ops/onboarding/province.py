@@ -7,7 +7,9 @@ from sqlalchemy import select
 from server.base.keys import new_id
 from server.ops.onboarding.stored_lists import handle_list
 from server.store.database import Connection
-from server.store.tables import main as t
+from server.store.tables.accounts import account
+from server.store.tables.meeting import session
+from server.store.tables.people import cell, member, role
 from tests.support.site import Browser, Site
 
 ADMINISTRATOR = "0900000131"
@@ -70,12 +72,12 @@ class Province(Site):
 
     async def roster(self) -> set[tuple[str, str, str, str | None]]:
         """Returns the commune, name, phone number and role of every current member."""
-        held = (t.role.c.account_id == t.member.c.account_id) & t.role.c.ended_at.is_(None)
+        held = (role.c.account_id == member.c.account_id) & role.c.ended_at.is_(None)
         query = (
-            select(t.cell.c.committee, t.member.c.name, t.account.c.phone, t.role.c.role)
-            .select_from(t.member.join(t.cell).join(t.account))
-            .outerjoin(t.role, held & (t.role.c.cell_id == t.cell.c.id))
-            .where(t.member.c.left_at.is_(None))
+            select(cell.c.committee, member.c.name, account.c.phone, role.c.role)
+            .select_from(member.join(cell).join(account))
+            .outerjoin(role, held & (role.c.cell_id == cell.c.id))
+            .where(member.c.left_at.is_(None))
         )
         rows = await self.services.database.read(lambda conn: conn.execute(query).all())
         return {(body.removeprefix("Đảng ủy xã "), *rest) for body, *rest in rows}
@@ -89,10 +91,10 @@ class Province(Site):
         """Stores a session for this secretary's cell, and gives the secretary a password."""
 
         def write(conn: Connection) -> None:
-            cell_id = conn.scalar(select(t.member.c.cell_id).filter_by(phone=secretary))
+            cell_id = conn.scalar(select(member.c.cell_id).filter_by(phone=secretary))
             times = {"starts_at": self.clock(), "created_at": self.clock()}
             values = {"id": new_id(), "cell_id": cell_id, "mode": "online", "stage": stage}
-            conn.execute(t.session.insert().values(**values, **times))
+            conn.execute(session.insert().values(**values, **times))
 
         await self.services.database.write(write)
         await self.person(secretary, NAMES[secretary])

@@ -4,7 +4,7 @@ import pytest
 
 from server.ops.onboarding import importing
 from server.ops.onboarding.job import handle_next_list
-from server.store.tables import main as t
+from server.store.tables.people import cell
 from tests.server.ops.onboarding.province import (
     ADMINISTRATOR,
     AN,
@@ -260,7 +260,7 @@ async def test_import_distinguishes_same_named_cells_by_members(
 ) -> None:
     merged = LIST.replace("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 2")
     await province.imported(merged)
-    namesakes = t.cell.update().values(name="Chi bộ 1")
+    namesakes = cell.update().values(name="Chi bộ 1")
     await province.services.database.write(lambda conn: conn.execute(namesakes))
     for other in ("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 1"):
         one_cell = without(other).replace("Nà Tấu", "Mường Tha")

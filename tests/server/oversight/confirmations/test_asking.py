@@ -11,10 +11,14 @@ from server.store.database import Connection, Database
 from server.store.oversight import confirmations as store
 from server.store.oversight import verdicts
 from server.store.schema import upgrade
-from server.store.tables import confirmations as tables
-from server.store.tables.federation import followed, inbox, peer
-from server.store.tables.oversight import verdict_summary
-from server.store.tables.register import registered_member
+from server.store.tables.federation import peer
+from server.store.tables.oversight import (
+    confirmation_link,
+    followed,
+    inbox,
+    registered_member,
+    verdict_summary,
+)
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
@@ -72,9 +76,7 @@ async def test_members_get_one_confirmation_link_and_reminder_if_silent(
         assert (await officer.post(f"{WITNESSES}/reminder")).json()["code"] == "reminded_lately"
 
         past = datetime.now(UTC) - timedelta(seconds=1)
-        await write(
-            lambda conn: conn.execute(tables.confirmation_link.update().values(expires_at=past))
-        )
+        await write(lambda conn: conn.execute(confirmation_link.update().values(expires_at=past)))
         for token, code in ((links["1"], "expired"), ("0" * 32, "unknown")):
             answer = await http.post("confirmations/open", json={"token": token})
             assert answer.json()["code"] == f"confirmation_link_{code}"

@@ -5,7 +5,7 @@ import pytest
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.verdict.summaries import VerdictChecker
 from server.store.oversight import verdicts
-from server.store.tables.federation import inbox
+from server.store.tables.oversight import inbox
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,

@@ -4,7 +4,7 @@ import pytest
 
 from server.oversight.confirmations import asking
 from server.store.database import Connection
-from server.store.tables.confirmations import confirmation, confirmation_round
+from server.store.tables.oversight import confirmation, confirmation_round
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,

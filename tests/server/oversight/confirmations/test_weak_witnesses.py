@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 from server.oversight.confirmations.asking import ask_members
 from server.store.database import Connection
-from server.store.tables.register import registered_member
+from server.store.tables.oversight import registered_member
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 from server.oversight.confirmations.asking import ask_members
-from server.store.tables.register import registered_member
+from server.store.tables.oversight import registered_member
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,

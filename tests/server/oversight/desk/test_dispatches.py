@@ -7,7 +7,7 @@ from sqlalchemy import func
 
 from server.store.accounts import people
 from server.store.federation import dispatch_envelopes, dispatches
-from server.store.tables.oversight import dispatch
+from server.store.tables.federation import dispatch
 from tests.server.oversight.desk.dispatches import OURS, REMARKS, send, tasks
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import CELL, exchange, of_cell

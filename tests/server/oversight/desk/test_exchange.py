@@ -12,9 +12,8 @@ from server.store.bodies.tree import create_body, place_cell
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch
-from server.store.tables.fleet import referral
-from server.store.tables.main import role
-from server.store.tables.oversight import dispatch
+from server.store.tables.federation import dispatch, referral
+from server.store.tables.people import role
 from tests.support.correspondence import DOSSIER, exchange, of_cell
 from tests.support.installations import (
     Installation,

@@ -10,7 +10,7 @@ from sqlalchemy import delete
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
 from server.session.log import events as e
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import exchange, of_cell
 from tests.support.evidence import faults

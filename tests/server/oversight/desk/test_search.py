@@ -14,9 +14,9 @@ from server.oversight.desk.indexing import Indexer
 from server.store.database import Connection, Database
 from server.store.documents import search_index
 from server.store.oversight import summaries
-from server.store.oversight.rows import UnsummarisedSession
-from server.store.tables.main import member
+from server.store.oversight.summaries import UnsummarisedSession
 from server.store.tables.oversight import summary
+from server.store.tables.people import member
 from tests.server.oversight.portal.grants import CASES, standing
 from tests.support.correspondence import DOSSIER, OPINION, of_cell
 from tests.support.installations import Pair, ok

@@ -7,7 +7,7 @@ import pytest
 
 from server.oversight.enrolment import devices
 from server.store.accounts import assignments
-from server.store.tables.main import metadata
+from server.store.columns import whole_schema
 from tests.server.oversight.enrolment.proofs import OFFER, proves
 from tests.support.enrolment import CELL, NAMES, Committee, MemberPhone
 from tests.support.phone import Phone
@@ -33,7 +33,9 @@ async def test_enrolment_code_is_single_use_and_not_stored(above: Committee) -> 
     lock.counter = 0  # a copy of the passkey
     assert not await proves(above, 0, lock)
     stored = await above.services.database.read(
-        lambda conn: repr([conn.execute(tab.select()).all() for tab in metadata.tables.values()])
+        lambda conn: repr(
+            [conn.execute(tab.select()).all() for tab in whole_schema().tables.values()]
+        )
     )
     assert "enrolment.device" in stored
     assert code not in stored

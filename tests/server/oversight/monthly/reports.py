@@ -18,10 +18,11 @@ from server.store.bodies import tree
 from server.store.database import Connection
 from server.store.inserting import insert_if_absent
 from server.store.oversight import summaries
-from server.store.oversight.rows import UnsummarisedSession
-from server.store.tables.federation import followed, inbox, peer
-from server.store.tables.main import account, role
-from server.store.tables.oversight import told_cell, verdict_summary
+from server.store.oversight.summaries import UnsummarisedSession
+from server.store.tables.accounts import account
+from server.store.tables.federation import peer, told_cell
+from server.store.tables.oversight import followed, inbox, verdict_summary
+from server.store.tables.people import role
 from tests.support.installations import Installation, ok
 
 MONTH, PEER, PASSWORD = "2025-03", "cells", "hoa ban trang 1954"

@@ -15,9 +15,9 @@ from server.oversight.monthly.views import earlier_months
 from server.store.bodies import tree
 from server.store.database import Connection, Database
 from server.store.oversight import months
-from server.store.tables.confirmations import confirmation, confirmation_answer
-from server.store.tables.federation import inbox
-from server.store.tables.main import account, installation, role
+from server.store.tables.accounts import account, installation
+from server.store.tables.oversight import confirmation, confirmation_answer, inbox
+from server.store.tables.people import role
 from tests.server.oversight.monthly.reports import (
     ABSENT,
     LONG_AGO,

@@ -12,9 +12,9 @@ from server.oversight.monthly import views
 from server.oversight.monthly.record import SummaryRecord, blob_name, seal, sha256_of
 from server.store.archive import stored_files
 from server.store.database import Connection
-from server.store.tables.assignments import cell_officer
-from server.store.tables.main import sign_in
-from server.store.tables.monthly import monthly_summary
+from server.store.tables.access import cell_officer
+from server.store.tables.accounts import sign_in
+from server.store.tables.oversight import monthly_summary
 from tests.server.documents.issuing.authorities import SCRIBE, authorities
 from tests.server.oversight.monthly.pdf_text import text_of
 from tests.server.oversight.monthly.reports import (

@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 from server.base.times import VIETNAM
 from server.store.database import Connection
-from server.store.tables.assignments import cell_officer, reading_grant
-from server.store.tables.main import role
+from server.store.tables.access import cell_officer, reading_grant
+from server.store.tables.people import role
 from tests.support.installations import SESSION, Installation, ok
 
 GRANTS = ("none", "asked", "refused", "cell", "session", "another session", "ended", "cut short")

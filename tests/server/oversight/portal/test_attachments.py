@@ -24,7 +24,7 @@ from server.documents.reports.report import report_document
 from server.oversight.verdict.documents import check_documents_against_log
 from server.session.log.chain import Entry
 from server.session.log.events import LAW
-from server.store.tables.federation import followed_header
+from server.store.tables.oversight import followed_header
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise

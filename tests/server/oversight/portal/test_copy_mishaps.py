@@ -16,7 +16,7 @@ from server.recordings.committee import decryption_check, evidence
 from server.recordings.committee.assessment import check_recording_evidence
 from server.store.federation import peers
 from server.store.federation.restores import Restore
-from server.store.tables.federation import followed
+from server.store.tables.oversight import followed
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.support.handover import (

@@ -22,8 +22,8 @@ from server.store.database import Connection
 from server.store.federation import outbox
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
-from server.store.tables.federation import handed_file, handover
-from server.store.tables.main import session
+from server.store.tables.meeting import session
+from server.store.tables.recordings import handed_file, handover
 from server.verify.command import verify
 from tests.support.handover import (
     OFFICER,

@@ -12,8 +12,8 @@ from server.base.times import VIETNAM
 from server.http.routing import Who
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.tables.federation import access_line
-from server.store.tables.main import role
+from server.store.tables.access import access_line
+from server.store.tables.people import role
 from tests.server.oversight.portal.grants import CASES, standing
 from tests.server.oversight.portal.playable import recorded
 from tests.support.installations import SESSION, Installation, Pair, ok

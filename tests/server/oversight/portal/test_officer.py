@@ -16,7 +16,8 @@ from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.meeting import convening
-from server.store.tables.main import account, member, role
+from server.store.tables.accounts import account
+from server.store.tables.people import member, role
 from tests.support.installations import (
     SESSION,
     Pair,

@@ -12,7 +12,7 @@ from server.federation.protocol.client import PeerClient
 from server.oversight.portal import api
 from server.recordings.committee.evidence import FetchBudget, ManifestCollector
 from server.store.database import Connection
-from server.store.tables.federation import received_file
+from server.store.tables.recordings import received_file
 from tests.support.installations import SESSION, Pair, as_it_ran, meeting_of, ok
 from tests.support.recorded_report import Record, anew, held, without_end
 from tests.support.reported import delivered, get_verdict, sentences

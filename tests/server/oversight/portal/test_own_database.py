@@ -7,10 +7,10 @@ from sqlalchemy import Executable, func, select
 
 from server.archive.fixity import SessionFixityCheck
 from server.oversight.desk.indexing import Indexer
-from server.store.tables.federation import access_line, inbox
-from server.store.tables.main import account
-from server.store.tables.oversight import passage, summary
-from server.store.tables.recovery import access_head, database_fault, signed_decision
+from server.store.tables.access import access_head, access_line
+from server.store.tables.accounts import account
+from server.store.tables.documents import passage
+from server.store.tables.oversight import database_fault, inbox, signed_decision, summary
 from tests.support.delivery import closed
 from tests.support.installations import (
     SESSION,

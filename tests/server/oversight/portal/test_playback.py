@@ -12,8 +12,8 @@ from server.recordings.models import Recording, SegmentListed, TrackListed
 from server.recordings.playback.committee import rebase_urls
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.tables.federation import access_line
-from server.store.tables.main import sign_in
+from server.store.tables.access import access_line
+from server.store.tables.accounts import sign_in
 from tests.server.oversight.portal.playable import recorded
 from tests.support.installations import SESSION, Pair, ok, review
 from tests.support.recorded import Recorded, media

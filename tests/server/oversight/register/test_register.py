@@ -10,7 +10,7 @@ from server.oversight import peer_api
 from server.store import key_values
 from server.store.federation import outbox
 from server.store.oversight import register as store
-from server.store.tables.register import register_entry, registered_cell, registered_member
+from server.store.tables.oversight import register_entry, registered_cell, registered_member
 from tests.server.oversight.portal.grants import standing
 from tests.support.installations import Pair, ok, signed_post
 from tests.support.register import CELL, change, page, synchronise, with_members

@@ -7,8 +7,8 @@ import httpx
 
 from server.config import Config
 from server.store.federation import dispatch_envelopes, dispatches
-from server.store.tables.main import sign_in
-from server.store.tables.oversight import dispatch
+from server.store.tables.accounts import sign_in
+from server.store.tables.federation import dispatch
 from tests.server.meeting.live.messages import stage_of
 from tests.server.oversight.desk.dispatches import send
 from tests.server.oversight.portal.grants import standing

@@ -10,7 +10,7 @@ from server.federation.protocol.register import CellRoster, RosterBody
 from server.oversight.desk.indexing import Indexer
 from server.store.database import Connection
 from server.store.federation import dispatches
-from server.store.tables.federation import followed
+from server.store.tables.oversight import followed
 from tests.server.oversight.register.members import MEMBERS
 from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, meeting_of, ok
 from tests.support.register import first_answer

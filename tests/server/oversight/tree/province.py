@@ -25,12 +25,20 @@ from server.routes import ROUTES
 from server.store.bodies import tree
 from server.store.database import Connection
 from server.store.documents import search_index
-from server.store.tables import main as t
-from server.store.tables.assignments import reading_grant
-from server.store.tables.federation import followed, inbox, peer
-from server.store.tables.opinions import committee_opinion
-from server.store.tables.oversight import petition, summary, told_cell, verdict_summary
-from server.store.tables.register import registered_cell, registered_member
+from server.store.tables import people as people_tables
+from server.store.tables.access import reading_grant
+from server.store.tables.accounts import account
+from server.store.tables.federation import peer, told_cell
+from server.store.tables.oversight import (
+    followed,
+    inbox,
+    petition,
+    registered_cell,
+    registered_member,
+    summary,
+    verdict_summary,
+)
+from server.store.tables.people import committee_opinion
 from tests.server.route_walk import reached
 from tests.support.site import Browser, Site
 from voting.signing import to_base64url
@@ -73,13 +81,15 @@ class Province(Site):
         conn.execute(peer.insert().values(id=PEER, name="Máy chủ chung", kind="cell", **paired))
         for phone, (role, key) in enumerate(_staff(), 900000200):
             user = {"id": f"{role}-{key}", "name": f"{role} {key}", "phone": f"0{phone}"}
-            conn.execute(t.account.insert().values(**user, created_at=now))
+            conn.execute(account.insert().values(**user, created_at=now))
             limited = key != "province"
             name = "body_administrator" if role == "administrator" and limited else role
             grant = {"id": user["id"], "account_id": user["id"], "role": name, "granted_at": now}
             body_id = self.body("east" if key == "merged" else key)  # a merger moves the staff
-            conn.execute(t.role.insert().values(**grant, body_id=body_id if limited else None))
-        conn.execute(t.account.insert().values(id="asker", phone="0900000299", created_at=now))
+            conn.execute(
+                people_tables.role.insert().values(**grant, body_id=body_id if limited else None)
+            )
+        conn.execute(account.insert().values(id="asker", phone="0900000299", created_at=now))
         for number, key in enumerate(CELLS):
             for peer_id in (PEER, ""):
                 cell = peer_id, f"cell-{key}"
@@ -115,9 +125,9 @@ def _seed_cell(conn: Connection, key: str, phone: str, now: datetime) -> None:
         (registered_member, {"id": member, **ids, **person, **on_roster}),
         (committee_opinion, {"id": f"opinion-{key}", "member_id": member, "sent_at": now}),
         (reading_grant, {"id": f"grant-{key}", **ids, "account_id": "asker", "asked_at": now}),
-        (t.cell, {"id": cell_id, "name": name, "committee": "", "created_at": now}),
-        (t.account, {"id": member, "phone": phone, **person, "created_at": now}),
-        (t.member, {"id": member, **local, **person, "created_at": now}),
+        (people_tables.cell, {"id": cell_id, "name": name, "committee": "", "created_at": now}),
+        (account, {"id": member, "phone": phone, **person, "created_at": now}),
+        (people_tables.member, {"id": member, **local, **person, "created_at": now}),
     ):
         conn.execute(table.insert().values(**values))
 

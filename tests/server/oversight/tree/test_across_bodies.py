@@ -13,6 +13,7 @@ from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import has_valid_signature, parse_dispatch
 from server.store.federation.dispatch_models import Dispatch
 from server.store.notebook import notices
+from server.store.tables.messages import NoticeReportRow
 from tests.server.oversight.tree.province import ONLY_PERMISSION, PEER, Province, running_province
 from tests.server.route_walk import REACHED
 from tests.support.site import Browser
@@ -209,7 +210,7 @@ async def test_province_sees_only_read_totals_of_its_notice(province: Province) 
 
     url, now = f"{path}/{notice['id']}", province.clock()
     readers = [{"name": "Lò Văn An", "read_at": now.isoformat()}, {"name": "B", "read_at": None}]
-    report = notices.NoticeReportRow((await sent(province, "notice"))["merged"].id, readers, now)
+    report = NoticeReportRow((await sent(province, "notice"))["merged"].id, readers, now)
     await province.services.database.write(notices.put_report, report)
     sums = {"name": "Đảng ủy east", "cells": 3, "received": 0, "recipients": 2, "read": 1}
     assert await top.ok("GET", f"{url}/readers") == {"cells": [], "bodies": [sums]}

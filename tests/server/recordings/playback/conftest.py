@@ -8,7 +8,8 @@ from recording.disk import SessionDisk
 from recording.signing import Signer
 from server.session.log import events as e
 from server.store.meeting import events, sessions
-from server.store.tables import main as main_store
+from server.store.tables import people as people_tables
+from server.store.tables.meeting import session
 from tests.support.desk import NOW, Desk
 from tests.support.meeting import Meeting, meeting
 from tests.support.recorded import SESSION, Recorded, StateOf, media
@@ -59,9 +60,9 @@ async def recorded(desk: Desk, held: Meeting, media: dict[str, bytes]) -> Record
 
     def keep(conn: Any) -> None:
         cell = {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": NOW}
-        conn.execute(main_store.cell.insert().values(**cell))
+        conn.execute(people_tables.cell.insert().values(**cell))
         conn.execute(
-            main_store.session.insert().values(
+            session.insert().values(
                 id=SESSION,
                 cell_id="cell1",
                 starts_at=NOW,

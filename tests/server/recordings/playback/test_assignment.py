@@ -12,7 +12,7 @@ from server.ops.supervisor import Program, Supervisor
 from server.recordings import assignment
 from server.recordings.assignment import assign_sessions, fair_share
 from server.store.database import Connection, Database
-from server.store.tables.main import job_lease
+from server.store.tables.ops import job_lease
 from tests.support.desk import Desk
 
 ONE, TWO = "a.recorder/11111111", "b.recorder/22222222"

@@ -15,7 +15,8 @@ from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.meeting import events, sessions
 from server.store.recordings import status as status_store
-from server.store.tables import main as main_store
+from server.store.tables import people as people_tables
+from server.store.tables.meeting import session
 from tests.support.desk import NOW, Desk
 from tests.support.meeting import Meeting, convened
 
@@ -71,10 +72,10 @@ async def running(desk: Desk) -> Meeting:
 
     def keep(conn: Any) -> None:
         cell = {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": NOW}
-        conn.execute(main_store.cell.insert().values(**cell))
+        conn.execute(people_tables.cell.insert().values(**cell))
         common = {"cell_id": "cell1", "starts_at": NOW, "created_at": NOW, "mode": "hybrid"}
         for name in (SESSION, "draft"):
-            conn.execute(main_store.session.insert().values(id=name, stage="draft", **common))
+            conn.execute(session.insert().values(id=name, stage="draft", **common))
         stage = running.state.stage.value
         events.append(conn, SESSION, running.entries, stage, running.now, None)
 

@@ -9,15 +9,16 @@ from server.store.caller import Actor
 from server.store.database import Connection, Database
 from server.store.recordings import retention
 from server.store.recordings import status as status_store
-from server.store.tables import main as main_store
+from server.store.tables.meeting import session
+from server.store.tables.people import cell, member
 from tests.support.desk import NOW
 
 
 def seed(conn: Connection) -> None:
-    conn.execute(main_store.cell.insert().values(id="c", name="Chi bộ bản Thử", created_at=NOW))
+    conn.execute(cell.insert().values(id="c", name="Chi bộ bản Thử", created_at=NOW))
     for n in range(10):
         who = {"id": f"m{n}", "cell_id": "c", "phone": str(n), "kind": "official"}
-        conn.execute(main_store.member.insert().values(**who, created_at=NOW))
+        conn.execute(member.insert().values(**who, created_at=NOW))
     for name, days, stage, mode in (
         ("old", -2000, "closed", "online"),
         ("running", 0, "items", "online"),
@@ -27,9 +28,7 @@ def seed(conn: Connection) -> None:
         ("late", 30, "convened", "online"),
     ):
         when = {"starts_at": NOW + timedelta(days=days), "created_at": NOW}
-        conn.execute(
-            main_store.session.insert().values(id=name, cell_id="c", stage=stage, mode=mode, **when)
-        )
+        conn.execute(session.insert().values(id=name, cell_id="c", stage=stage, mode=mode, **when))
     status_store.finish(conn, "old", {"head": ""}, NOW - timedelta(days=2000))
     status_store.begin(conn, "running", NOW)
 

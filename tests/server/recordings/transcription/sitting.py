@@ -22,7 +22,7 @@ from server.recordings.transcription import jobs
 from server.recordings.transcription.protocol import START, Recognised, TrackText
 from server.session.log import events as e
 from server.store.meeting import events
-from server.store.tables import main as main_store
+from server.store.tables.meeting import session, summons
 from tests.support.installations import SESSION, Installation, ok
 from tests.support.live_session import enter
 from tests.support.meeting import Meeting, convened
@@ -107,9 +107,9 @@ async def sitting(tmp_path: Path) -> AsyncIterator[Sitting]:
 
     def settle(conn: Any) -> None:
         enter(conn, {person: person for person in meeting.state.members}, now)
-        draft = conn.execute(main_store.session.select()).mappings().one()
-        conn.execute(main_store.session.insert().values({**draft, "id": SESSION}))
-        conn.execute(main_store.summons.update().values(session_id=SESSION))
+        draft = conn.execute(session.select()).mappings().one()
+        conn.execute(session.insert().values({**draft, "id": SESSION}))
+        conn.execute(summons.update().values(session_id=SESSION))
         events.append(conn, SESSION, meeting.entries, "items", meeting.state.opened_at, None)
 
     await services.database.write(settle)

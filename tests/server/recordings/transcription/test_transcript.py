@@ -26,7 +26,7 @@ from server.recordings.transcription.protocol import HeardLine
 from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments, audit_log
 from server.store.recordings import transcripts
-from server.store.tables import main as main_store
+from server.store.tables.accounts import account
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import SAID, clip, speak
 from tests.support.installations import SESSION, Installation, introduce, ok
@@ -164,7 +164,7 @@ async def test_transcript_is_logged_sent_searchable_and_stored_encrypted(
 
 
 def followed_by_another(conn: Any) -> None:
-    others = [row.id for row in conn.execute(main_store.account.select()) if row.name != "officer"]
+    others = [row.id for row in conn.execute(account.select()) if row.name != "officer"]
     assignments.assign(conn, assignments.cell_of(conn, SESSION), others, datetime.now(UTC))
 
 

@@ -1,1 +1,0 @@
-"""Queries and rows of members' confirmations."""

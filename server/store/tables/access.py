@@ -1,0 +1,88 @@
+"""Tables of officers' access to cells, and of the access log."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated
+
+from sqlalchemy import Index
+
+from server.store.columns import Id, Key, Sql, ref, table
+
+
+# A cell that has none is followed by every officer of its body.
+@dataclass(frozen=True, slots=True)
+class CellOfficerRow:
+    peer_id: Key
+    cell_id: Key
+    account_id: Key
+    assigned_at: dt.datetime
+    body_id: Annotated[str, Sql(40, default="")]  # empty: the root
+
+
+cell_officer = table("cell_officer", CellOfficerRow)
+
+
+# What an officer who does not follow a cell asked to see; never removed.
+@dataclass(frozen=True, slots=True)
+class ReadingGrantRow:
+    id: Key
+    peer_id: Id
+    cell_id: Id
+    session_id: Annotated[str, Sql(40, default="")]  # empty: all of the cell
+    account_id: Annotated[str, ref("account")]
+    purpose: str
+    asked_at: dt.datetime
+    decided_by: Annotated[str | None, ref("account")]
+    decided_at: dt.datetime | None
+    until: dt.date | None  # the last day; null when decided: refused
+    ended_at: dt.datetime | None  # before its last day was over
+
+
+reading_grant = table("reading_grant", ReadingGrantRow)
+
+
+# The purpose that an officer last stated for opening a recording.
+@dataclass(frozen=True, slots=True)
+class StatedPurposeRow:
+    session_id: Key
+    account_id: Key
+    purpose: str
+    stated_at: dt.datetime
+
+
+stated_purpose = table("stated_purpose", StatedPurposeRow)
+
+
+# The access log: an append-only hash chain for each session.
+@dataclass(frozen=True, slots=True)
+class AccessLineRow:
+    session_id: Key
+    seq: Annotated[int, Sql(primary_key=True)]
+    prev: Annotated[str, Sql(64)]
+    hash: Annotated[str, Sql(64)]
+    body: Annotated[str, Sql(default=None)]  # canonical JSON, as hashed with `prev`
+    at: dt.datetime | None  # the entry's time, for queries; null in older entries
+
+
+access_line = table("access_line", AccessLineRow, Index("ix_access_line_at", "at"))
+
+
+# The last entry of each access log, as long as none was lost.
+@dataclass(frozen=True, slots=True)
+class AccessHeadRow:
+    session_id: Key
+    seq: int
+    head: Annotated[str, Sql(64)]
+
+
+access_head = table("access_head", AccessHeadRow)
+
+
+# Cell: the signed head of the committee's access log.
+@dataclass(frozen=True, slots=True)
+class HeldAccessHeadRow:
+    session_id: Key
+    body: str  # an AccessHead as JSON
+
+
+held_access_head = table("held_access_head", HeldAccessHeadRow)

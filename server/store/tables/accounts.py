@@ -1,0 +1,212 @@
+"""Tables of accounts, their second factors and their sign-ins."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
+
+from sqlalchemy import BigInteger
+
+from server.store.columns import Flag, Id, Key, Sql, ref, table
+
+FactorKind = Literal["totp", "card", "recovery", "passkey"]
+ApprovalKind = Literal[
+    "role",
+    "invitation",
+    "assignment",
+    "office",
+    "staff",
+    "tree",
+    "reset",
+    "listed",
+    "return",
+    "consent",
+    "confirm",
+]
+ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
+
+
+@dataclass(frozen=True, slots=True)
+class InstallationRow:
+    id: Key
+    name: str
+    kind: str
+    operator: str
+    place: str
+    helper_name: str
+    helper_phone: str
+    created_at: dt.datetime
+
+
+installation = table("installation", InstallationRow)
+
+
+@dataclass(frozen=True, slots=True)
+class AccountRow:
+    id: Key
+    phone: Annotated[str, Sql(20, unique=True)]
+    name: str
+    password_hash: str | None  # argon2id; null until the one-time link is used
+    disabled: Flag
+    created_at: dt.datetime
+
+
+account = table("account", AccountRow)
+
+
+@dataclass(frozen=True, slots=True)
+class FactorRow:
+    id: Key
+    account_id: Annotated[str, ref("account")]
+    kind: Annotated[FactorKind, Sql(20)]  # totp, card, recovery, passkey
+    secret: bytes  # Encrypted under the key kept outside; empty for a passkey.
+    counter: Annotated[int, Sql(default="-1")]  # last one used
+    label: str
+    created_at: dt.datetime
+    confirmed_at: dt.datetime | None
+    revoked_at: dt.datetime | None
+
+
+factor = table("factor", FactorRow)
+
+
+@dataclass(frozen=True, slots=True)
+class RecoveryCodeRow:
+    id: Key
+    factor_id: Annotated[str, ref("factor")]
+    code_hash: Annotated[str, Sql(64)]
+    used_at: dt.datetime | None
+
+
+recovery_code = table("recovery_code", RecoveryCodeRow)
+
+
+@dataclass(frozen=True, slots=True)
+class PasskeyRow:
+    factor_id: Annotated[str, ref("factor", index=False, primary_key=True)]
+    credential_id: Annotated[str, Sql(unique=True)]  # base64url, by the phone
+    public_key: bytes  # COSE
+    host: str  # it works under this name alone
+    counter: Annotated[int, Sql(type=BigInteger())]  # of the phone's signatures; many always send 0
+
+
+passkey = table("passkey", PasskeyRow)
+
+
+@dataclass(frozen=True, slots=True)
+class SignInRow:
+    id: Key
+    token_hash: Annotated[str, Sql(64, unique=True)]
+    account_id: Annotated[str, ref("account")]
+    device: str
+    created_at: dt.datetime
+    last_seen_at: dt.datetime
+    expires_at: dt.datetime
+    factor_at: dt.datetime | None
+    stepped_up_at: dt.datetime | None
+    revoked_at: dt.datetime | None
+    challenge: Annotated[str | None, Sql(60)]  # what a passkey is to sign next
+    challenge_until: dt.datetime | None
+    sso_issuer: str  # the OpenID provider that stood in for the password
+    provider_factor: Flag  # and gave `factor_at`
+
+
+sign_in = table("sign_in", SignInRow)
+
+
+@dataclass(frozen=True, slots=True)
+class ThrottleRow:
+    key: Annotated[str, Sql(80, primary_key=True)]  # hash of source, or of source and account
+    failures: int
+    last_at: dt.datetime
+    blocked_until: dt.datetime | None
+
+
+throttle = table("throttle", ThrottleRow)
+
+
+@dataclass(frozen=True, slots=True)
+class OneTimeLinkRow:
+    id: Key
+    token_hash: Annotated[str, Sql(64, unique=True)]
+    purpose: Annotated[str, Sql(20)]  # first_administrator, reset
+    account_id: Annotated[str | None, ref("account")]
+    given_by: Id | None  # the issuer, whose rights are checked again on use
+    created_at: dt.datetime
+    expires_at: dt.datetime
+    used_at: dt.datetime | None
+
+
+one_time_link = table("one_time_link", OneTimeLinkRow)
+
+
+@dataclass(frozen=True, slots=True)
+class ResetRow:
+    id: Key
+    account_id: Annotated[str, ref("account")]
+    reason: str
+    requested_at: dt.datetime
+    secretary_id: Id | None
+    administrator_id: Id | None
+    approved_at: dt.datetime | None
+
+
+reset = table("reset", ResetRow)
+
+
+@dataclass(frozen=True, slots=True)
+class OutsideIdentityRow:
+    account_id: Annotated[str, ref("account", index=False, primary_key=True)]
+    issuer: str
+    # Keyed, because the subject may be a citizen's number, which a plain hash would not hide.
+    subject_hash: Annotated[str, Sql(64, unique=True)]
+    linked_at: dt.datetime
+
+
+outside_identity = table("outside_identity", OutsideIdentityRow)
+
+
+# Outlasts the expiry of its sign-in, but not its end.
+@dataclass(frozen=True, slots=True)
+class AppDeviceRow:
+    id: Annotated[str, Sql(64, primary_key=True)]  # hash of the key that the browser keeps
+    sign_in_id: Annotated[str, ref("sign_in")]  # the latest on this device
+    endpoint: str | None  # of its push subscription; null: it only reads offline
+    p256dh: str | None
+    auth: str | None
+    seen_at: dt.datetime
+
+
+app_device = table("app_device", AppDeviceRow)
+
+
+# Never removed.
+@dataclass(frozen=True, slots=True)
+class ApprovalRow:
+    id: Key
+    kind: Annotated[ApprovalKind, Sql(20)]
+    account_id: Annotated[str, Sql(40, index=True)]  # who would gain
+    cell_id: Id  # whose leaders decide; empty: nobody's
+    change: dict[str, Any]
+    subject: str  # what is asked, as the second person reads it
+    asked_by: Annotated[str, ref("account")]
+    asked_at: dt.datetime
+    state: Annotated[ApprovalState, Sql(10)] = "waiting"
+    decided_by: Annotated[str | None, ref("account")] = None
+    decided_at: dt.datetime | None = None
+    # Without a cell, the staff of this body and of those above it decide. Empty: the root.
+    body_id: Annotated[str, Sql(40, default="")] = ""
+
+
+approval = table("approval", ApprovalRow)
+
+
+@dataclass(frozen=True, slots=True)
+class AuditRow:
+    n: Annotated[int, Sql(primary_key=True, autoincrement=True)]
+    at: dt.datetime
+    account_id: Id | None
+    action: Annotated[str, Sql(60)]
+    subject: str
+
+
+audit = table("audit", AuditRow)

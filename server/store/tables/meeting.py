@@ -1,0 +1,310 @@
+"""Tables of sessions: their preparation, their log, and who is connected."""
+
+import datetime as dt
+import json
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
+
+from sqlalchemy import Index
+
+from server.session.log.events_convened import Declared, SessionMode
+from server.session.view.agenda_models import ItemKind
+from server.store.columns import Flag, Id, Key, Sql, ref, table
+from voting.kinds import SessionKind
+from voting.paper import Slip
+
+# keying: it has a key part. signed: it has signed the election. Then the part is erased.
+Stage = Literal["keying", "signed", "counted", "void"]
+
+
+@dataclass(frozen=True, slots=True)
+class SessionRow:
+    id: Key
+    cell_id: Annotated[str, ref("cell")]
+    title: str
+    starts_at: dt.datetime
+    place: str
+    mode: Annotated[SessionMode, Sql(20)]
+    kind: Annotated[SessionKind, Sql(20, default="monthly")]
+    participants: Annotated[list[str], Sql(default="[]")]  # of a committee or group
+    stage: Annotated[str, Sql(20)]  # copy of the fold, for lists
+    created_at: dt.datetime
+    convened_at: dt.datetime | None
+    opened_at: dt.datetime | None
+    closed_at: dt.datetime | None
+    head_seq: Annotated[int, Sql(default="0")]
+    head_hash: Annotated[str, Sql(64, default="")]
+    witnessed_seq: Annotated[int, Sql(default="0")]
+    corrections: Annotated[int, Sql(default="0")]  # copy of the fold
+    # The peer that it reports to; empty until one has heard of it.
+    committee_id: Annotated[str, Sql(40, default="")]
+
+
+session = table(
+    "session",
+    SessionRow,
+    Index("ix_session_committee_id", "committee_id", "cell_id"),
+    Index("ix_session_stage", "stage", "starts_at"),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class AgendaItemRow:
+    id: Key
+    session_id: Annotated[str, ref("session")]
+    number: int
+    kind: Annotated[ItemKind, Sql(20)]
+    title: str
+    minutes: int
+    motion: str | None
+    decision: Annotated[str, Sql(40, default="ordinary")]
+    contents: Annotated[list[Declared], Sql(default="[]")]
+
+
+agenda_item = table("agenda_item", AgendaItemRow)
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentRow:
+    id: Key
+    session_id: Annotated[str, ref("session")]
+    item_id: Id | None
+    name: str
+    pages: int
+    size: int
+    sha256: Annotated[str, Sql(64)]
+    uploaded_at: dt.datetime
+    uploaded_by: Id
+    late_reason: str | None
+    contents: Annotated[list[Declared], Sql(default="[]")]
+    stays: Flag  # predates uploading
+
+
+document = table("document", DocumentRow)
+
+
+@dataclass(frozen=True, slots=True)
+class ReadMarkRow:
+    document_id: Annotated[str, ref("document", index=False, primary_key=True)]
+    member_id: Annotated[str, ref("member", index=False, primary_key=True)]
+    last_page: int
+    at: dt.datetime
+
+
+read_mark = table("read_mark", ReadMarkRow)
+
+
+# Until the session is convened; then its versions are in the log.
+@dataclass(frozen=True, slots=True)
+class ResolutionDraftRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    item_id: Key
+    text: Any
+
+
+resolution_draft = table("resolution_draft", ResolutionDraftRow)
+
+
+# A member's comment on one part of a draft resolution.
+@dataclass(frozen=True, slots=True)
+class DraftCommentRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    item_id: Key
+    part_id: Key
+    member_id: Annotated[str, ref("member", index=False, primary_key=True)]
+    quote: str  # the part as the member read it
+    text: str
+    at: dt.datetime
+
+
+draft_comment = table("draft_comment", DraftCommentRow)
+
+
+@dataclass(frozen=True, slots=True)
+class SummonsRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    member_id: Annotated[str, ref("member", index=False, primary_key=True)]
+    person: Annotated[str, Sql(12)]  # pseudonym in this session
+    sent_at: dt.datetime
+    seen_at: dt.datetime | None
+    reply: Annotated[str, Sql(10, default="none")]
+    reason: str
+    # A leader's, to an absence request: none, accepted, refused.
+    answer: Annotated[str, Sql(10, default="none")]
+    entered_by: str  # the name of the leader who entered the reply for the member
+    reminded_at: dt.datetime | None
+
+
+summons = table("summons", SummonsRow)
+
+
+# A proposal; the score that counts is in the session's log.
+@dataclass(frozen=True, slots=True)
+class PreparedScoreRow:
+    session_id: Annotated[str, ref("session", primary_key=True)]
+    points: Any  # by the key of the criterion
+
+
+prepared_score = table("prepared_score", PreparedScoreRow)
+
+
+@dataclass(frozen=True, slots=True)
+class EventRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    seq: Annotated[int, Sql(primary_key=True)]
+    prev: Annotated[str, Sql(64)]
+    type: Id
+    time: Annotated[str, Sql(32)]  # ISO 8601 UTC, exactly as hashed
+    actor: Id
+    payload_hash: Annotated[str, Sql(64)]
+    hash: Annotated[str, Sql(64)]
+
+
+event = table("event", EventRow, Index("ix_event_type", "session_id", "type"))
+
+
+@dataclass(frozen=True, slots=True)
+class EventPayloadRow:
+    session_id: Key
+    seq: Annotated[int, Sql(primary_key=True)]
+    salt: Annotated[str, Sql(64)]
+    body: Annotated[str, Sql(default=None)]  # canonical JSON, exactly as hashed
+
+
+event_payload = table("event_payload", EventPayloadRow)
+
+
+# A lease: expired in database time means gone.
+@dataclass(frozen=True, slots=True)
+class PresenceRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    person: Annotated[str, Sql(12, primary_key=True)]
+    device: Key
+    instance: Id
+    line: Annotated[str, Sql(8, default="none")]
+    microphone: Flag
+    camera: Flag
+    expires_at: dt.datetime
+
+
+presence = table("presence", PresenceRow)
+
+
+# To vote: screens show it until the ballot is there.
+@dataclass(frozen=True, slots=True)
+class ReminderRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    person: Annotated[str, Sql(12, primary_key=True)]
+    reminded_at: dt.datetime
+
+
+reminder = table("reminder", ReminderRow)
+
+
+@dataclass(frozen=True, slots=True)
+class DeviceKeyRow:
+    key_id: Key
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    member_id: Annotated[str, ref("member")]
+    sign_in_id: Annotated[str, ref("sign_in")]
+    spki: str
+    label: str
+    certified_at: dt.datetime
+    revoked_at: dt.datetime | None
+
+
+device_key = table("device_key", DeviceKeyRow)
+
+
+@dataclass(frozen=True, slots=True)
+class RoomDeviceRow:
+    id: Key
+    session_id: Annotated[str, ref("session")]
+    code_hash: Annotated[str, Sql(64)]
+    expires_at: dt.datetime
+    paired_at: dt.datetime | None
+    person: Annotated[str | None, Sql(12)]  # who made the code; null in rows older than this column
+    ended_at: dt.datetime | None
+
+
+room_device = table("room_device", RoomDeviceRow)
+
+
+# A person's device has reported that it sends from this source.
+@dataclass(frozen=True, slots=True)
+class RehearsalDeviceRow:
+    session_id: Annotated[str, ref("session", primary_key=True)]
+    person: Annotated[str, Sql(12, primary_key=True)]
+    source: Annotated[str, Sql(12, primary_key=True)]  # connection, camera, microphone
+
+
+rehearsal_device = table("rehearsal_device", RehearsalDeviceRow)
+
+
+# Cell: a box whose work is unfinished.
+@dataclass(frozen=True, slots=True)
+class CellBoxRow:
+    id: Key
+    session_id: Annotated[str, Sql(40, index=True)]
+    problem: str  # what holds it up, as a sentence for the chair
+    without_part: str  # board members whose device lacks their key part, separated by spaces
+
+
+cell_box = table("cell_box", CellBoxRow)
+
+
+@dataclass(frozen=True, slots=True)
+class BoxBallotRow:
+    box: Key
+    hash: Annotated[str, Sql(64, primary_key=True)]  # SHA-256 of `text`
+    session_id: Annotated[str, Sql(40, index=True)]
+    text: str
+    received_at: dt.datetime
+    counted: bool  # part of a result
+
+
+box_ballot = table("box_ballot", BoxBallotRow)
+
+
+# A trustee's key part and the messages of the key rounds; never backed up.
+@dataclass(frozen=True, slots=True)
+class BoxSecretRow:
+    box: Key
+    name: Annotated[str, Sql(100, primary_key=True)]
+    session_id: Annotated[str, Sql(40, index=True)]
+    encrypted: bytes
+    stored_at: dt.datetime
+
+
+box_secret = table("box_secret", BoxSecretRow)
+
+
+# Holds nothing secret: the key part is in `box_secret`.
+@dataclass(frozen=True, slots=True)
+class CommitteeBox:
+    id: Key
+    peer_id: Id
+    session_id: Annotated[str, Sql(40, index=True)]
+    motion: str
+    stage: Annotated[Stage, Sql(20)]
+    created_at: dt.datetime
+    public_key: str
+    description: str
+    slip: str  # JSON
+    election: str = ""
+    trustees: str = ""
+    answer: str = ""  # JSON: the count, exactly as the cell received it
+    counted_at: dt.datetime | None = None
+
+    def read_slip(self) -> Slip:
+        fields = json.loads(self.slip)
+        return Slip(**fields | {"names": tuple(fields["names"])})
+
+
+committee_box = table("committee_box", CommitteeBox)
+
+
+@dataclass(frozen=True, slots=True)
+class CellSession(SessionRow):
+    cell_name: str
+    committee: str
