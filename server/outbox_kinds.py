@@ -9,7 +9,6 @@ from functools import partial
 from typing import Any
 
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.box_status import box_status_kind
 from server.federation.cell.comparison import Comparison, after_replicas
 from server.federation.cell.dispatches import cell_names_kind
 from server.federation.cell.formats import formats_kind
@@ -26,6 +25,7 @@ from server.ops.recovery.outbox import Recovery
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind
 from server.replicas import LANE_OF, REPLICAS
+from server.secret_ballots.replicas import box_status_kind
 from server.store.core import CoreServices
 
 

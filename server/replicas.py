@@ -6,7 +6,6 @@ A prerequisite holds back the replicas after it, so a lost report and its destru
 from server.archive.destruction_records import DESTRUCTIONS
 from server.federation.cell.access_heads import ACCESS_HEADS
 from server.federation.cell.attachments import ATTACHMENTS
-from server.federation.cell.box_status import LOST_BALLOTS
 from server.federation.cell.dispatches import DISPATCHES
 from server.federation.cell.documents import DOCUMENTS
 from server.federation.cell.lost_reports import LOST_REPORTS, LOST_SCHEDULES
@@ -24,6 +23,7 @@ from server.oversight.monthly.sending import SUMMARIES
 from server.recordings.cell.handover import RECORDING_OFFERS
 from server.recordings.cell.key_escrow import SESSION_KEYS
 from server.recordings.transcription.send import TRANSCRIPTS
+from server.secret_ballots.replicas import LOST_BALLOTS
 
 # Each replica with the lane of the outbox in which it is copied.
 LANE_OF = {

@@ -26,7 +26,6 @@ from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.federation.cell import dispatch_api
 from server.federation.committee import (
     access_heads,
-    box_status,
     chunks,
     dispatches,
     holdings,
@@ -34,12 +33,10 @@ from server.federation.committee import (
     restores,
     unmatched_cells,
 )
-from server.federation.committee import box_api as committee_boxes
 from server.federation.committee import register as rosters
 from server.federation.committee.reviews import list_reviews
 from server.federation.committee.tree import compare_tree
 from server.federation.peers import reporting
-from server.federation.protocol import boxes as pb
 from server.federation.protocol import revocations as ar
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
@@ -58,8 +55,6 @@ from server.http.rate_limits import (
     REPORT_RATE,
 )
 from server.http.routing import Route, StepUp, Who
-from server.meeting.boxes import api as boxes
-from server.meeting.boxes import models as bx
 from server.meeting.convening import api as convening
 from server.meeting.convening import (
     changes,
@@ -134,6 +129,11 @@ from server.recordings.transcription import captions
 from server.recordings.transcription import jobs as recogniser
 from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES, receive_transcript
 from server.recordings.transcription.search import search_speech
+from server.secret_ballots import protocol as secret_ballots_protocol
+from server.secret_ballots.cell import api as boxes
+from server.secret_ballots.cell import models as bx
+from server.secret_ballots.committee import api as committee_api
+from server.secret_ballots.committee import status
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
 
@@ -477,13 +477,13 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", Who.OWN_COMMITTEE, peers.peer_evidence, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/answers", Who.PEER, leaders.answer_peer, rate=PEER_RATE),
     # the upper committee as trustee of a secret vote
-    Route("POST", "/api/peer/boxes/{box}/key", Who.PEER, committee_boxes.make_key, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
-    Route("POST", "/api/peer/boxes/{box}/election", Who.PEER, committee_boxes.sign_election, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
-    Route("POST", "/api/peer/boxes/{box}/ballots", Who.PEER, committee_boxes.receive_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
-    Route("POST", "/api/peer/boxes/{box}/count", Who.PEER, committee_boxes.count, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
-    Route("POST", "/api/peer/boxes/{box}/void", Who.PEER, committee_boxes.void, rate=PEER_RATE, urgent=True),
-    Route("GET", "/api/peer/boxes", Who.PEER, box_status.show_status, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/boxes", Who.PEER, box_status.restore_ballots, max_body=pb.MAX_REQUEST_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/peer/boxes/{box}/key", Who.PEER, committee_api.make_key, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/election", Who.PEER, committee_api.sign_election, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/ballots", Who.PEER, committee_api.receive_ballots, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/count", Who.PEER, committee_api.count, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/boxes/{box}/void", Who.PEER, committee_api.void, rate=PEER_RATE, urgent=True),
+    Route("GET", "/api/peer/boxes", Who.PEER, status.show_status, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/boxes", Who.PEER, status.restore_ballots, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE),
     # notices
     Route("GET", "/api/me/notices", Who.SIGNED_IN, own_notices.list_unread),
     Route("GET", "/api/me/notices/all", Who.SIGNED_IN, own_notices.list_all),

@@ -25,14 +25,12 @@ from server.documents.papers.text_job import PaperTextJob
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
 from server.federation.cell.witness import LogHeadSender
-from server.federation.committee.box_erasure import erase_abandoned_parts
 from server.federation.committee.chunks import drop_stale_chunks
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.http.peer_signatures import forget_old_nonces
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
-from server.meeting.boxes.job import BoxJob
 from server.meeting.convening.previews import drop_stale_previews
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.notebook.rehearsal.lifetime import end_and_remove_rehearsals
@@ -53,6 +51,8 @@ from server.recordings.films.queue import render_next_film
 from server.recordings.presence.job import sample_next_recording
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.storage.upload import SegmentUploader
+from server.secret_ballots.cell.job import BoxJob
+from server.secret_ballots.committee.erasure import erase_abandoned_parts
 from server.store import comparisons
 from server.store.composition import build_core
 from server.store.core import CoreServices

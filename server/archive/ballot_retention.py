@@ -6,10 +6,10 @@ from server.archive.disposal_job import require_no_committee_hold
 from server.base.errors import Conflict
 from server.base.times import VIETNAM
 from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.secret_ballots.queries import ballots, secrets
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
-from server.store.boxes import ballots, secrets
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.verify.destruction import months_after

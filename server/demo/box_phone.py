@@ -9,7 +9,7 @@ import httpx
 
 from server.demo.headless import RETRIES, RETRY_SECONDS, HeadlessMember
 from server.session.log import events as e
-from server.session.log.boxes import BoxAddress
+from server.session.log.box_state import BoxAddress
 from voting import belenios
 from voting.errors import BoxInvalid
 from voting.paper import Slip

@@ -13,7 +13,7 @@ from typing import Any
 
 from server.session.law import box_entries, system
 from server.session.log import events as e
-from server.session.log.boxes import Box, text_digest
+from server.session.log.box_state import Box, text_digest
 from server.session.log.decided import voters_now
 from tests.support.hall import Hall, hall
 from voting import belenios

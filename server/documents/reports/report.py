@@ -5,7 +5,6 @@ from collections.abc import Iterable
 from server.base.texts import say, wording_before
 from server.base.times import from_text
 from server.session.minutes import course, drafts
-from server.session.minutes.boxes import box_text
 from server.session.minutes.document import (
     Block,
     Document,
@@ -37,6 +36,7 @@ from server.session.minutes.minutes import (
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
 from server.session.minutes.phrases import comrade, names
+from server.session.minutes.secret_ballots import box_text
 from server.session.minutes.titles import within_sentence
 from server.session.minutes.vote_wording import (
     override_paragraphs,

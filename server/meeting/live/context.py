@@ -19,10 +19,9 @@ from server.session.view.context import (
     PersonConnection,
     ViewContext,
 )
-from server.store.boxes import cell_boxes
 from server.store.database import Connection
 from server.store.federation import permits
-from server.store.meeting import presence
+from server.store.meeting import cell_boxes, presence
 from server.store.meeting import sessions as store
 
 ROOM_CODE_STEP = 30  # seconds that one code of the meeting room holds

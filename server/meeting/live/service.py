@@ -47,9 +47,9 @@ from server.session.view.editions import ViewVersion
 from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of, sign_ack, sign_device_certificate, sign_head
 from server.session.view.view import view
-from server.store.boxes import cell_boxes
 from server.store.caller import Actor, Principal
 from server.store.database import Connection, Database
+from server.store.meeting import cell_boxes
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
 from voting.errors import VotingError

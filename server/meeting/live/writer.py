@@ -22,8 +22,8 @@ from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.events import SYSTEM, BoxRequested, Convened, Event
 from server.session.log.fold import apply, initial_state
 from server.session.log.state import State
-from server.store.boxes import cell_boxes
 from server.store.database import Connection, Database
+from server.store.meeting import cell_boxes
 from server.store.meeting import events as store
 from signaling.shared.tasks import spawn
 from voting.kinds import REHEARSAL

@@ -18,10 +18,10 @@ from server.http.services import Services
 from server.recordings.playback.export import recording_files
 from server.recordings.statements import enrolled_key
 from server.recordings.storage.committee_copies import DISK_RESERVE
+from server.secret_ballots.queries import ballots
 from server.session.log.chain import Entry
 from server.session.view.signed import sign_head
 from server.store.blobs import BlobMissing, translate_os_errors
-from server.store.boxes import ballots
 from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.meeting import events as event_store

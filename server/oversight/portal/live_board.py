@@ -22,10 +22,10 @@ from server.oversight.portal.board import (
 )
 from server.oversight.portal.scoped_board import filter_board
 from server.oversight.register.own_rules import OwnRules
+from server.secret_ballots.queries import committee_boxes
 from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import tree_on
-from server.store.boxes import committee as committee_boxes
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.oversight import confirmations, verdicts

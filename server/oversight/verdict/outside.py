@@ -5,10 +5,10 @@ from datetime import datetime
 
 from server.oversight.confirmations.witnesses import members_statements
 from server.oversight.register.grounds import register_grounds
-from server.oversight.verdict.boxes import count_grounds
 from server.oversight.verdict.connections import note_reconnections
 from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.restores import restore_grounds
+from server.oversight.verdict.secret_ballots import count_grounds
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
 from server.store.core import CoreServices

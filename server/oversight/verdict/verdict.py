@@ -56,9 +56,9 @@ from server.recordings.committee.evidence import (
 )
 from server.recordings.models import Verdict
 from server.recordings.supplement.committee import check_lost_speech, check_supplement
+from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
-from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.documents import issuing
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys

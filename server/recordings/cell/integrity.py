@@ -18,9 +18,9 @@ from server.recordings.models import Verdict
 from server.recordings.statements import enrolled_key
 from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
+from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.session.log.chain import Entry
-from server.store.boxes import ballots
 from server.store.federation import peer_keys, restores
 from server.store.meeting import events, sessions
 from server.store.recordings import retention

@@ -14,7 +14,7 @@ from server.session.law.case import Events, motion_of, present_member
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.boxes import Box, BoxAddress, BoxStage, text_digest
+from server.session.log.box_state import Box, BoxAddress, BoxStage, text_digest
 from server.session.log.decided import box_is_live
 from server.session.log.state import Motion, State
 from voting import belenios

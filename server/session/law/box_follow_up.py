@@ -8,11 +8,11 @@ from contextlib import suppress
 from dataclasses import asdict
 from datetime import datetime, timedelta
 
-from server.session.law import boxes, matters, votes
+from server.session.law import matters, secret_ballots, votes
 from server.session.law.bodies import VoteOpening
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
-from server.session.log.boxes import Box
+from server.session.log.box_state import Box
 from server.session.log.decided import board_of
 from server.session.log.stages import Stage
 from server.session.log.state import Motion, MotionStage, RecorderStage, State
@@ -32,9 +32,9 @@ def follow_up_events(state: State, now: datetime) -> Events:
     with suppress(Unlawful):
         if motion.box and motion.box.elected_board == board_of(state):
             return _opening(state, motion, motion.box, now)
-        if boxes.method_for(state, motion) == "devices":
-            boxes.require_requestable(state, motion)
-            return [boxes.request(state, motion)]
+        if secret_ballots.method_for(state, motion) == "devices":
+            secret_ballots.require_requestable(state, motion)
+            return [secret_ballots.request(state, motion)]
     return []
 
 
@@ -51,6 +51,6 @@ def _opening(state: State, motion: Motion, box: Box, now: datetime) -> Events:
     if state.recorder.stage is RecorderStage.STOPPED:
         return []
     votes.require_puttable(state, motion, now, on_devices=True)
-    boxes.require_ready(state, motion)
+    secret_ballots.require_ready(state, motion)
     body = VoteOpening(command_id="follow-up", **asdict(box.opens))
     return [votes.opening(CommandContext(state, body, state.chair, now), motion, motion.id)]

@@ -9,7 +9,6 @@ from collections.abc import Iterable
 from server.base.texts import in_wording
 from server.session.law import (
     agenda,
-    boxes,
     chair,
     closing,
     devices,
@@ -21,6 +20,7 @@ from server.session.law import (
     paper_ballots,
     report,
     scoring,
+    secret_ballots,
     secrets,
     sheets,
     showing,
@@ -266,12 +266,24 @@ LAWS: Laws = {
         vital=True,
         makes=e.BallotCast,
     ),
-    "request-box": Law(_CHAIR, _ITEMS, b.RequestBox, boxes.request_box, useful=boxes.may_request),
+    "request-box": Law(
+        _CHAIR, _ITEMS, b.RequestBox, secret_ballots.request_box, useful=secret_ballots.may_request
+    ),
     "show-slip": Law(
-        _ANY, COUNTED, b.MotionCommand, boxes.show_slip, useful=boxes.may_mark, makes=e.SlipShown
+        _ANY,
+        COUNTED,
+        b.MotionCommand,
+        secret_ballots.show_slip,
+        useful=secret_ballots.may_mark,
+        makes=e.SlipShown,
     ),
     "hide-slip": Law(
-        _ANY, COUNTED, b.MotionCommand, boxes.hide_slip, useful=boxes.is_marking, makes=e.SlipHidden
+        _ANY,
+        COUNTED,
+        b.MotionCommand,
+        secret_ballots.hide_slip,
+        useful=secret_ballots.is_marking,
+        makes=e.SlipHidden,
     ),
     "enter-hand": Law(
         _BOTH,

@@ -6,7 +6,14 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.base.times import to_text
-from server.session.law import boxes, draft_questions, matters, motions, paper_ballots, recording
+from server.session.law import (
+    draft_questions,
+    matters,
+    motions,
+    paper_ballots,
+    recording,
+    secret_ballots,
+)
 from server.session.law.agenda import proposal
 from server.session.law.bodies import (
     CastBallot,
@@ -103,12 +110,12 @@ def _on_devices(case: CommandContext, motion: Motion) -> bool:
     body: OpenVote = case.body
     if body.on_devices is not None:
         return body.on_devices
-    return motion.slip is not None and boxes.method_for(case.state, motion) == "devices"
+    return motion.slip is not None and secret_ballots.method_for(case.state, motion) == "devices"
 
 
 def _require_seen_without_device(case: CommandContext, motion: Motion) -> None:
     body: OpenVote = case.body
-    names = ", ".join(map(case.state.name, boxes.without_device(case.state, motion)))
+    names = ", ".join(map(case.state.name, secret_ballots.without_device(case.state, motion)))
     if names and not body.despite_without_device:
         raise Unlawful("box_without_device", names=names)
 
@@ -117,10 +124,10 @@ def require_openable(case: CommandContext, motion: Motion, on_devices: bool = Fa
     """Raises Unlawful unless a vote on this motion may be opened or repeated now."""
     require_puttable(case.state, motion, case.now, on_devices)
     if on_devices and motion.stage is MotionStage.VOID:
-        boxes.request(case.state, motion)
+        secret_ballots.request(case.state, motion)
     elif on_devices:
-        boxes.require_parts(case, motion)
-        boxes.require_ready(case.state, motion)
+        secret_ballots.require_parts(case, motion)
+        secret_ballots.require_ready(case.state, motion)
     elif motion.slip is not None:
         paper_ballots.require_board(case.state, motion)
     recording.require_recording(case)
@@ -144,8 +151,8 @@ def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bo
     matters.require_settled(state, motion)
     draft_questions.require_askable(state, motion, now)
     if on_devices:
-        boxes.require_allowed(state, motion)
-        boxes.require_enough_devices(state, motion)
+        secret_ballots.require_allowed(state, motion)
+        secret_ballots.require_enough_devices(state, motion)
 
 
 def _require_enough_voters(state: State, motion: Motion, count: Quorum) -> None:
@@ -222,7 +229,7 @@ def repeat_vote(case: CommandContext) -> Events:
         return [again, opened]
     _require_seen_without_device(case, void)
     order = e.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
-    return [again, replace(boxes.request(state, fresh), opens=order)]
+    return [again, replace(secret_ballots.request(state, fresh), opens=order)]
 
 
 def extend_vote(case: CommandContext) -> Events:
@@ -318,7 +325,7 @@ def close_vote(case: CommandContext) -> Events:
     body: CloseVote = case.body
     motion = _open(case.state, body.motion)
     if box := motion.box:
-        boxes.require_closable(case.state, motion, box)
+        secret_ballots.require_closable(case.state, motion, box)
     gone = not_voted_and_dropped(case.state, motion)
     if gone and not body.despite_disconnected:
         names = ", ".join(case.state.name(person) for person in gone)
@@ -369,8 +376,8 @@ def require_announceable(case: CommandContext, motion: Motion) -> None:
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.box is not None:
-        boxes.require_parts(case, motion)
-        boxes.require_counted(case.state, motion.box)
+        secret_ballots.require_parts(case, motion)
+        secret_ballots.require_counted(case.state, motion.box)
     elif motion.slip is not None:
         paper_ballots.require_confirmed(case.state, motion)
     recording.require_recording(case)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from server.session.log.attendance import base_now, present
-from server.session.log.boxes import BoxStage
+from server.session.log.box_state import BoxStage
 from server.session.log.stages import ENDED
 from server.session.log.state import ItemStage, Motion, MotionStage, Place, State
 from voting.decision import DecisionKind

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log.boxes import Box, BoxStage, CastInBox
+from server.session.log.box_state import Box, BoxStage, CastInBox
 from server.session.log.decided import board_of
 from server.session.log.events import LoggedEvent
 from server.session.log.state import State

@@ -8,7 +8,6 @@ from pydantic import Field
 
 from server.session.log.attendance import tally_of
 from server.session.log.state import Motion, State
-from server.session.minutes.boxes import BoxFacts, box_facts
 from server.session.minutes.paper_ballots import (
     MatterFacts,
     PaperFacts,
@@ -17,6 +16,7 @@ from server.session.minutes.paper_ballots import (
     paper_facts,
     repeated_question_sentences,
 )
+from server.session.minutes.secret_ballots import BoxFacts, box_facts
 from voting.ballot import Choice
 from voting.paper import PaperResult
 from voting.tally import Origin

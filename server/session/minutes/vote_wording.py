@@ -5,10 +5,10 @@ from dataclasses import asdict
 from functools import partial
 
 from server.base.texts import say, wording_before
-from server.session.minutes.boxes import box_text, voided_box_sentences
 from server.session.minutes.document import Paragraph, Run, paragraph, percent_vi, sentence
 from server.session.minutes.paper_ballots import paper_paragraphs
 from server.session.minutes.phrases import comrade, names, quoted, text
+from server.session.minutes.secret_ballots import box_text, voided_box_sentences
 from server.session.minutes.vote_facts import VoteFacts
 
 

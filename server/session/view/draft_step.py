@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 
-from server.session.law import boxes, draft_votes, matters, motions
+from server.session.law import draft_votes, matters, motions, secret_ballots
 from server.session.law.drafts import require_revisable
 from server.session.law.refusal import Unlawful
 from server.session.log.drafts import Draft, DraftAmendment
@@ -58,7 +58,7 @@ def _secret_possible(state: State, motion: Motion) -> bool:
         matters.require_in_order(state, Matter(Purpose.BOARD))
     except Unlawful:
         return False
-    on_paper = boxes.paper_possible(state, replace(motion, slip=Slip("question")))
+    on_paper = secret_ballots.paper_possible(state, replace(motion, slip=Slip("question")))
     return on_paper or motions.devices_allowed(state, motion.kind, motion.item)
 
 

@@ -8,8 +8,8 @@ from server.session.log.attendance import base_now, not_voted_and_dropped, tally
 from server.session.log.decided import overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models as m
-from server.session.view.boxes import box_view, own_box_view
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
+from server.session.view.secret_ballots import box_view, own_box_view
 from voting.paper import needed_on
 
 

@@ -23,7 +23,7 @@ put_draft, edit_draft.
 from typing import Any
 
 from server.base.texts import say
-from server.session.law import boxes, matters, motions
+from server.session.law import matters, motions, secret_ballots
 from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext, check_preconditions
@@ -232,7 +232,7 @@ def _other(case: CommandContext) -> NextStep:
             code = "cast_ballot" if motion.cast_of(case.actor) is None else "change_ballot"
             shown = make_act(code, "cast-ballot", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
-        if boxes.may_mark(case):
+        if secret_ballots.may_mark(case):
             code = "change_slip" if motion.has_voted(case.actor) else "mark_slip"
             shown = make_act(code, "show-slip", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import asdict
 
 from server.base.texts import say
-from server.session.law import boxes, matters
+from server.session.law import matters, secret_ballots
 from server.session.law.motions import devices_allowed
 from server.session.law.paper_ballots import CountSheet, counters
 from server.session.law.refusal import Unlawful
@@ -33,11 +33,13 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
         return None
     base = motion.base or base_now(state, motion.rule.base)
     voters = counting.voters
-    method = boxes.method_for(state, motion)
+    method = secret_ballots.method_for(state, motion)
     on_devices = method == "devices"
     if motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN):
-        voters = voters.union((boxes.present_voters if on_devices else voters_now)(state, motion))
-    able = boxes.trustees_of_board if on_devices else counters
+        voters = voters.union(
+            (secret_ballots.present_voters if on_devices else voters_now)(state, motion)
+        )
+    able = secret_ballots.trustees_of_board if on_devices else counters
     result = paper_result(state, motion) if figures else None
     return PaperVote(
         method=method,

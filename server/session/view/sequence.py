@@ -5,7 +5,7 @@ One press may give several commands (`Act.then`), and something may be due befor
 only `NextStep.act` still gets from the opening to the close.
 """
 
-from server.session.law import applicable, boxes
+from server.session.law import applicable, secret_ballots
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
@@ -75,7 +75,7 @@ def _first(case: CommandContext, step: NextStep) -> Act | None:
     state = case.state
     if state.stage in COUNTED and not state.members[case.actor].checked_in:
         return _own_check_in(case)
-    if state.pending is not None and boxes.may_mark(case):
+    if state.pending is not None and secret_ballots.may_mark(case):
         voted = state.pending.has_voted(case.actor)
         return None if voted else make_act("mark_slip", "show-slip", {"motion": state.pending.id})
     if state.pending is not None:

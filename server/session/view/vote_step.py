@@ -1,6 +1,6 @@
 """Chooses the chair's step for a motion: how its vote opens, closes and is announced."""
 
-from server.session.law import boxes, motions
+from server.session.law import motions, secret_ballots
 from server.session.law import votes as decide_votes
 from server.session.law.case import CommandContext
 from server.session.law.opening import abbreviate_names
@@ -8,8 +8,8 @@ from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.decided import board_of, with_device
 from server.session.log.state import Motion, MotionStage, Place, State
 from server.session.view.acts import checked_step, make_act, matter_act
-from server.session.view.boxes import exposure_warning
 from server.session.view.models import Act, NextStep
+from server.session.view.secret_ballots import exposure_warning
 from voting.matter import Purpose
 from voting.paper import CONFIRMATIONS
 
@@ -51,11 +51,11 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
     extend = make_act("extend_vote", "extend-vote", {**body, "seconds": 60})
     if (box := motion.box) is None:
         return NextStep(act=shown, blocked=None, others=[extend, void])
-    shown.params.update(voted=len(box.ballots), minimum=boxes.minimum(state, motion))
+    shown.params.update(voted=len(box.ballots), minimum=secret_ballots.minimum(state, motion))
     if warning := exposure_warning(state, motion):
         shown.params["exposure"] = warning
     return checked_step(
-        case, shown, [extend, void], lambda: boxes.require_closable(state, motion, box)
+        case, shown, [extend, void], lambda: secret_ballots.require_closable(state, motion, box)
     )
 
 
@@ -64,10 +64,12 @@ def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
     state = case.state
     if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
         return _opening_step(case, motion, others)
-    if not boxes.paper_possible(state, motion):
+    if not secret_ballots.paper_possible(state, motion):
         return _box_step(case, motion, others)
-    method = boxes.method_for(state, motion)
-    afar = any(state.members[p].place is Place.REMOTE for p in boxes.present_voters(state, motion))
+    method = secret_ballots.method_for(state, motion)
+    afar = any(
+        state.members[p].place is Place.REMOTE for p in secret_ballots.present_voters(state, motion)
+    )
     ways = [_box_step(case, motion, others), _opening_step(case, motion, others)]
     step, other = ways if method == "devices" or (method == "either" and afar) else ways[::-1]
     if other.act and other.blocked is None and other.act.command != "propose-matter":
@@ -92,7 +94,7 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
         step = checked_step(case, shown, others, lambda: _require_key(state, motion))
         return _with_remedy(state, step)
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
-    borrowers = boxes.without_device(state, motion)
+    borrowers = secret_ballots.without_device(state, motion)
     without = abbreviate_names([state.name(p) for p in borrowers])
     chosen = {**body, "on_devices": True, "despite_without_device": bool(without)}
     chosen["seconds"] = _seconds_for(motion.slip.rows if motion.slip else 1, len(borrowers))
@@ -106,7 +108,7 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
         prompts = opening_questions(state, motion) | prompts | {"recount": ""}
         shown.params.update({key: words for key, words in prompts.items() if words})
     if verb == "open":
-        able = len(boxes.trustees_of_board(state, motion)) >= CONFIRMATIONS
+        able = len(secret_ballots.trustees_of_board(state, motion)) >= CONFIRMATIONS
         rekey = make_act("rekey_box", "request-box", body)
         step.others.insert(0, rekey if able else matter_act(state, Purpose.BOARD))
     return _with_remedy(state, step)
@@ -119,8 +121,8 @@ def _seconds_for(rows: int, borrowers: int) -> int:
 
 
 def _require_key(state: State, motion: Motion) -> None:
-    boxes.require_requestable(state, motion)
-    boxes.request(state, motion)
+    secret_ballots.require_requestable(state, motion)
+    secret_ballots.request(state, motion)
 
 
 def _with_remedy(state: State, step: NextStep) -> NextStep:

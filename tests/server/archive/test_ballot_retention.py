@@ -7,9 +7,10 @@ from pathlib import Path
 
 from server.archive.ballot_retention import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
+from server.secret_ballots.queries import ballots, secrets
 from server.store.archive import disposals
-from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
+from server.store.meeting import cell_boxes
 from server.store.tables.oversight import inbox
 from tests.support.installations import Installation, introduce, meeting_of
 from tests.support.voting_cell import rule

@@ -14,10 +14,10 @@ from server.federation.protocol.models import ScheduleBody
 from server.ops.key_rotation import rotate_key
 from server.recordings.transcription import storage
 from server.recordings.transcription.models import Transcript, Utterance
+from server.secret_ballots.queries import ballots
 from server.session.log import events as e
 from server.store.accounts import accounts
 from server.store.attachment_blobs import file_blob
-from server.store.boxes import ballots
 from server.store.columns import whole_schema
 from server.store.federation import outbox
 from server.store.meeting import convening

@@ -5,9 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from server.base.times import to_text
-from server.federation.protocol.boxes import BoxCount, TrusteeSignature
+from server.secret_ballots.protocol import BoxCount, TrusteeSignature
 from server.session.log import events as e
-from server.session.log.boxes import BoxAddress
+from server.session.log.box_state import BoxAddress
 from server.session.log.events_box import KeySignature
 from tests.support.boxes import chance, keyed
 from tests.support.meeting import Meeting

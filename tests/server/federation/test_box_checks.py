@@ -9,11 +9,11 @@ import pytest
 
 from server.base.errors import Refused
 from server.federation.cell.progress import header_of
-from server.federation.committee import box_checks as checks
-from server.federation.committee.witnessed_log import read_witnessed
-from server.federation.protocol.boxes import COUNT_ENTRIES
 from server.federation.protocol.models import KeyPayload
 from server.oversight.confirmations.statement import statement_of
+from server.secret_ballots.committee import checks
+from server.secret_ballots.committee.countersigned_log import read_witnessed
+from server.secret_ballots.protocol import COUNT_ENTRIES
 from server.session.log import events as e
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
 from tests.support.ballot_box import APPROVE, BoxHall, online

@@ -10,16 +10,15 @@ from pathlib import Path
 import pytest
 
 from server.base.probe_state import ProbeState
-from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
-from server.federation.committee.box_erasure import erase_abandoned_parts
 from server.federation.protocol import formats
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.oversight import peer_api
-from server.oversight.verdict.boxes import compare_counts
+from server.oversight.verdict.secret_ballots import compare_counts
+from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
+from server.secret_ballots.committee.erasure import erase_abandoned_parts
+from server.secret_ballots.queries import ballots, committee_boxes
 from server.session.log import events as e
-from server.store.boxes import ballots
-from server.store.boxes import committee as store
 from server.store.composition import build_core
 from server.verify.chain import VerifiedEntry
 from tests.server.federation.secret_vote import MOTION
@@ -79,7 +78,9 @@ async def test_committee_decrypts_tally_once_and_stores_result(both: Both):
     assert await trustee.count() == count
     assert await refused(trustee.key()) == "box_counted"
 
-    rows = await both.committee.services.database.read(store.of_session, "installation1", SESSION)
+    rows = await both.committee.services.database.read(
+        committee_boxes.of_session, "installation1", SESSION
+    )
 
     def grounds(*entries: tuple[str, dict[str, str]]) -> list[tuple[str, str]]:
         first = VerifiedEntry(1, "convened", vote.m.now, "", "", SESSION, {"roster": []})

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.accounts.people.rules_view import serialise_value
-from server.federation.cell.boxes import CommitteeTrustee
-from server.federation.protocol.boxes import BoxCount
 from server.federation.protocol.client import PeerClient
-from server.store.boxes import ballots, secrets
+from server.secret_ballots.cell.committee_client import CommitteeTrustee
+from server.secret_ballots.protocol import BoxCount
+from server.secret_ballots.queries import ballots, secrets
 from server.store.composition import build_core
 from server.store.meeting import events
 from tests.server.federation.secret_vote import RULING, SecretVote

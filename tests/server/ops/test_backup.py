@@ -13,8 +13,8 @@ from server.ops.backup import backup
 from server.ops.backup.backup import make_backup, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import take_over
+from server.secret_ballots.queries import ballots, secrets
 from server.store import schema
-from server.store.boxes import ballots, secrets
 from server.store.database import Database
 from server.store.federation import receipts
 from server.store.tables.accounts import account

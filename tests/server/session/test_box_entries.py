@@ -9,7 +9,7 @@ from server.session.law.box_entries import MAX_BALLOTS_EACH, share_events
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
 from server.session.log import events as e
-from server.session.log.boxes import text_digest
+from server.session.log.box_state import text_digest
 from server.session.log.decided import live_boxes, voters_now
 from server.session.log.fold import fold
 from tests.support.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online

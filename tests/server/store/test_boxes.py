@@ -4,8 +4,9 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from server.base.keys import Keyring
-from server.store.boxes import ballots, cell_boxes, secrets
+from server.secret_ballots.queries import ballots, secrets
 from server.store.database import Connection, Database
+from server.store.meeting import cell_boxes
 
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 

@@ -11,7 +11,7 @@ import pytest
 
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
-from server.session.log.boxes import text_digest
+from server.session.log.box_state import text_digest
 from server.session.log.chain import Entry
 from server.verify import recount
 from server.verify.answering import answer

@@ -2,7 +2,8 @@
 
 from collections.abc import Awaitable, Callable
 
-from server.store.boxes import ballots, cell_boxes, secrets
+from server.secret_ballots.queries import ballots, secrets
+from server.store.meeting import cell_boxes
 from tests.support.voting_cell import VotingCell
 
 STEPS = (

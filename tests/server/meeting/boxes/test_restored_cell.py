@@ -9,7 +9,7 @@ from server.base.texts import say
 from server.demo.box_phone import BoxPhone
 from server.demo.headless import HeadlessMember
 from server.federation.cell.witness import LogHeadSender
-from server.store.boxes import secrets
+from server.secret_ballots.queries import secrets
 from tests.support.installations import send_once
 from tests.support.live_session import SESSION
 from tests.support.restoring import backed_up

@@ -16,7 +16,7 @@ from sqlalchemy import select
 from structlog.testing import capture_logs
 
 from server.demo.headless import HeadlessMember
-from server.store.boxes import ballots, secrets
+from server.secret_ballots.queries import ballots, secrets
 from server.store.tables.meeting import box_secret
 from tests.support.installations import Installation
 from tests.support.restoring import backed_up

@@ -15,15 +15,14 @@ from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
-from server.federation.committee import box_checks as checks
-from server.federation.committee.box_erasure import give_up
-from server.federation.committee.witnessed_log import WitnessedLog, read_witnessed
-from server.federation.protocol import boxes as m
 from server.http.call import Call
+from server.secret_ballots import protocol
+from server.secret_ballots.committee import checks
+from server.secret_ballots.committee.countersigned_log import WitnessedLog, read_witnessed
+from server.secret_ballots.committee.erasure import give_up
+from server.secret_ballots.queries import ballots, committee_boxes, secrets
 from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
 from server.store.accounts.rulings import rules_of_cell
-from server.store.boxes import ballots, secrets
-from server.store.boxes import committee as store
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 from server.store.tables.meeting import CommitteeBox
@@ -41,9 +40,9 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-async def make_key(call: Call[m.BoxEntries]) -> m.BoxKey:
+async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
     """Creates our key part for a box in the countersigned log, if our rules allow the vote."""
-    database, log = call.services.database, await _verified_log(call, m.KEY_ENTRIES)
+    database, log = call.services.database, await _verified_log(call, protocol.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     rules = await database.read(_rules, call, call.now)
     await _judged(checks.require_allowed, log, request, rules)
@@ -62,7 +61,7 @@ async def make_key(call: Call[m.BoxEntries]) -> m.BoxKey:
     row, replaced = await database.write(_store_key, call.services.keys, new, secret)
     if replaced:
         await database.clear_journal()
-    return m.BoxKey(key=row.public_key)
+    return protocol.BoxKey(key=row.public_key)
 
 
 def _store_key(
@@ -70,26 +69,26 @@ def _store_key(
 ) -> tuple[CommitteeBox, bool]:
     """Stores a box's key unless it has one. Returns the box and if an old part was erased."""
     peers.followed_row(conn, new.peer_id, new.session_id)  # locks the session
-    if old := store.get(conn, new.id):
+    if old := committee_boxes.get(conn, new.id):
         _part(conn, keys, old)
         return old, False
-    others = store.of_session(conn, new.peer_id, new.session_id)
+    others = committee_boxes.of_session(conn, new.peer_id, new.session_id)
     if len(others) >= MAX_BOXES:
         raise Conflict("box_too_many")
     earlier = [box for box in others if box.motion == new.motion]
     if any(box.stage == "counted" for box in earlier):
         raise Conflict("box_counted")
     erased = [give_up(conn, box.id) for box in earlier]
-    store.add(conn, new)
+    committee_boxes.add(conn, new)
     secrets.put(conn, keys, new.session_id, new.id, PART, secret, new.created_at)
     return new, any(erased)
 
 
-async def sign_election(call: Call[m.BoxElection]) -> m.TrusteeSignature:
+async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSignature:
     """Signs one election for a key part, after the other trustees have signed it."""
     database, keys, body = call.services.database, call.services.keys, call.body
     secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
-    log = await _verified_log(call, m.KEY_ENTRIES)
+    log = await _verified_log(call, protocol.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     await _judged(checks.check_election, log, request, body, secret, await _cell_keys(call))
 
@@ -98,15 +97,19 @@ async def sign_election(call: Call[m.BoxElection]) -> m.TrusteeSignature:
         _part(conn, keys, row)
         if row.election and (row.election, row.trustees) != (body.election, body.trustees):
             raise Conflict("box_key_differs")
-        store.change(conn, row.id, stage="signed", election=body.election, trustees=body.trustees)
+        committee_boxes.change(
+            conn, row.id, stage="signed", election=body.election, trustees=body.trustees
+        )
 
     await database.write(write)
     device = keys.seal.key_id
     statement = request.address.key_statement(body.election, body.trustees, PART, device)
-    return m.TrusteeSignature(trustee=PART, device=device, signature=keys.seal.sign(statement))
+    return protocol.TrusteeSignature(
+        trustee=PART, device=device, signature=keys.seal.sign(statement)
+    )
 
 
-async def receive_ballots(call: Call[m.SentBallots]) -> m.BallotsHeld:
+async def receive_ballots(call: Call[protocol.SentBallots]) -> protocol.BallotsHeld:
     """Stores ballots whose proofs hold, so that the count need not check them."""
     database = call.services.database
     row = await database.read(_own_box, call)
@@ -116,7 +119,7 @@ async def receive_ballots(call: Call[m.SentBallots]) -> m.BallotsHeld:
     sent = {belenios.digest(text): text for text in call.body.ballots}
     new = {digest: text for digest, text in sent.items() if digest not in stored}
     if row.stage == "counted" or not new:
-        return m.BallotsHeld(hashes=sorted(stored))
+        return protocol.BallotsHeld(hashes=sorted(stored))
     if len(stored) + len(new) > UNWITNESSED_BALLOTS:
         headers = await _headers(call)
         logged = sum(header["type"] == "box-ballot" for header in headers)
@@ -131,7 +134,7 @@ async def receive_ballots(call: Call[m.SentBallots]) -> m.BallotsHeld:
                 ballots.add(conn, row.session_id, row.id, digest, text, call.now)
         return ballots.hashes(conn, row.id)
 
-    return m.BallotsHeld(hashes=sorted(await database.write(write)))
+    return protocol.BallotsHeld(hashes=sorted(await database.write(write)))
 
 
 def _check_ballot(row: CommitteeBox, digest: str, text: str) -> None:
@@ -146,11 +149,11 @@ def _signed_box(row: CommitteeBox) -> belenios.Box:
     return belenios.read_box(row.id, row.description, row.read_slip(), row.election, row.trustees)
 
 
-async def count(call: Call[m.BoxEntries]) -> m.BoxCount:
+async def count(call: Call[protocol.BoxEntries]) -> protocol.BoxCount:
     """Decrypts a box's tally as the countersigned log defines it. Repeats get the same answer."""
     database, keys = call.services.database, call.services.keys
     row = await database.read(_own_box, call)
-    log = await _verified_log(call, m.COUNT_ENTRIES)
+    log = await _verified_log(call, protocol.COUNT_ENTRIES)
     if row.stage == "counted":
         if sum(closed.box == row.id for _, closed in log.each(BoxClosed)) != 1:
             raise Conflict("box_counted")  # the log has gone on to ask for another sum
@@ -163,26 +166,26 @@ async def count(call: Call[m.BoxEntries]) -> m.BoxCount:
                 return locked
             _part(conn, keys, locked)
             stored = {"answer": answer.model_dump_json(), "counted_at": call.now}
-            store.change(conn, row.id, stage="counted", **stored)
+            committee_boxes.change(conn, row.id, stage="counted", **stored)
             ballots.keep_counted(conn, row.id, counted)
             secrets.drop(conn, row.id)
             return _own_box(conn, call)
 
         row = await database.write(write)
     await database.clear_journal()
-    return m.BoxCount.model_validate_json(row.answer)
+    return protocol.BoxCount.model_validate_json(row.answer)
 
 
 async def _count(
-    call: Call[m.BoxEntries], row: CommitteeBox, log: WitnessedLog
-) -> tuple[m.BoxCount, list[str]]:
+    call: Call[protocol.BoxEntries], row: CommitteeBox, log: WitnessedLog
+) -> tuple[protocol.BoxCount, list[str]]:
     """Computes our decryption share and the result. Also returns the counted ballots' hashes."""
     database, seal = call.services.database, call.services.keys.seal
     secret = await database.read(_signed_part, call.services.keys, row)
     texts = await database.read(ballots.of_box, row.id)
     rules, cell_keys = await database.read(_rules, call, row.created_at), await _cell_keys(call)
 
-    def work() -> tuple[m.BoxCount, list[str]]:
+    def work() -> tuple[protocol.BoxCount, list[str]]:
         request, box = checks.read_request(log, *_subject(call)), _signed_box(row)
         counted = checks.counted_ballots(log, request, box, texts, rules)
         tally = belenios.add_up(box, (texts[digest] for digest in counted))
@@ -194,7 +197,7 @@ async def _count(
         except BoxInvalid:  # a share can have valid proofs and still give no number
             raise BadInput("box_sum_differs") from None
         text = request.address.share_statement(belenios.digest(tally), share, PART, seal.key_id)
-        answer = m.BoxCount(
+        answer = protocol.BoxCount(
             tally=tally, share=share, device=seal.key_id, signature=seal.sign(text), result=result
         )
         return answer, counted
@@ -202,7 +205,7 @@ async def _count(
     return await _judged(work)
 
 
-async def void(call: Call[m.BoxRequest]) -> Done:
+async def void(call: Call[protocol.BoxRequest]) -> Done:
     """Voids a ballot box by erasing our key part. An unknown box is ignored."""
 
     def write(conn: Connection) -> bool:
@@ -223,7 +226,7 @@ def _subject(call: Call[Any]) -> tuple[str, str, str]:
 
 def _own_box(conn: Connection, call: Call[Any], lock: bool = False) -> CommitteeBox:
     """Returns the calling peer's ballot box. Raises NotFound if it is missing or another's."""
-    row = store.get(conn, call.path["box"], lock)
+    row = committee_boxes.get(conn, call.path["box"], lock)
     if row is None or (row.peer_id, row.session_id, row.id) != _subject(call):
         raise NotFound("box_part_gone")
     return row
@@ -259,7 +262,10 @@ async def _cell_keys(call: Call[Any]) -> list[PublicKey]:
 
 async def _headers(call: Call[Any]) -> list[dict[str, Any]]:
     def read(conn: Connection) -> list[dict[str, Any]]:
-        return [json.loads(text) for text in store.witnessed_headers(conn, *_subject(call)[:2])]
+        return [
+            json.loads(text)
+            for text in committee_boxes.witnessed_headers(conn, *_subject(call)[:2])
+        ]
 
     return await call.services.database.read(read)
 

@@ -8,10 +8,11 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.threads import BoundedThreadPool
 from server.http.call import Call
-from server.meeting.boxes import entries
-from server.meeting.boxes import models as m
-from server.meeting.boxes.current_box import CurrentBox
-from server.meeting.boxes.rounds import (
+from server.meeting.live.service import session_service
+from server.secret_ballots.cell import entries
+from server.secret_ballots.cell import models as m
+from server.secret_ballots.cell.current_box import CurrentBox
+from server.secret_ballots.cell.rounds import (
     ELECTION,
     PART,
     TRUSTEES,
@@ -19,17 +20,17 @@ from server.meeting.boxes.rounds import (
     is_same_phone,
     message_name,
 )
-from server.meeting.live.service import session_service
+from server.secret_ballots.queries import ballots, secrets
 from server.session.law.box_entries import ballot_events, share_events
 from server.session.law.case import Events
 from server.session.log import events as e
-from server.session.log.boxes import Box, BoxStage
+from server.session.log.box_state import Box, BoxStage
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE
 from server.session.log.state import State
 from server.session.view.models import Ack
 from server.session.view.signed import sign_ack
-from server.store.boxes import ballots, cell_boxes, secrets
 from server.store.database import Connection
+from server.store.meeting import cell_boxes
 from voting import belenios
 from voting.errors import BoxInvalid
 from voting.signing import statement_hash

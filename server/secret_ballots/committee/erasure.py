@@ -3,8 +3,7 @@
 from datetime import timedelta
 
 from server.federation.committee.inbox import ENDED
-from server.store.boxes import ballots, secrets
-from server.store.boxes import committee as store
+from server.secret_ballots.queries import ballots, committee_boxes, secrets
 from server.store.core import CoreServices
 from server.store.database import Connection
 
@@ -13,10 +12,10 @@ MAX_AGE = timedelta(hours=24)
 
 def give_up(conn: Connection, box: str) -> bool:
     """Voids an uncounted box, erasing its key part and ballots. Returns whether it did."""
-    row = store.get(conn, box, lock=True)
-    if row is None or row.stage not in store.WITH_PART:
+    row = committee_boxes.get(conn, box, lock=True)
+    if row is None or row.stage not in committee_boxes.WITH_PART:
         return False
-    store.change(conn, box, stage="void")
+    committee_boxes.change(conn, box, stage="void")
     secrets.drop(conn, box)
     ballots.drop_box(conn, box)
     return True
@@ -25,6 +24,6 @@ def give_up(conn: Connection, box: str) -> bool:
 async def erase_abandoned_parts(services: CoreServices) -> None:
     """Erases the key parts of uncounted boxes that are too old or whose session has ended."""
     database = services.database
-    if boxes := await database.read(store.abandoned, ENDED, services.clock() - MAX_AGE):
+    if boxes := await database.read(committee_boxes.abandoned, ENDED, services.clock() - MAX_AGE):
         await database.write(lambda conn: [give_up(conn, box) for box in boxes])
         await database.clear_journal()

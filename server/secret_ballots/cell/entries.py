@@ -8,8 +8,8 @@ import json
 from collections.abc import Sequence
 
 from server.federation.protocol.models import KEY_EVENTS
-from server.meeting.boxes.current_box import CurrentBox
-from server.meeting.boxes.models import WholeEntry
+from server.secret_ballots.cell.current_box import CurrentBox
+from server.secret_ballots.cell.models import WholeEntry
 from server.session.log import events as e
 from server.session.log.chain import Entry
 

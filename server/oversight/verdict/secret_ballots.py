@@ -5,9 +5,9 @@ from contextlib import suppress
 
 from server.base.texts import say
 from server.base.times import stamp_vi
-from server.federation.protocol.boxes import BoxCount
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
-from server.store.boxes import committee as store
+from server.secret_ballots.protocol import BoxCount
+from server.secret_ballots.queries import committee_boxes
 from server.store.core import CoreServices
 from server.store.tables.meeting import CommitteeBox
 from server.store.tables.oversight import InboxRow
@@ -20,7 +20,7 @@ from voting import belenios
 async def count_grounds(
     services: CoreServices, row: InboxRow, log: Sequence[VerifiedEntry]
 ) -> Outside:
-    boxes = await services.database.read(store.of_session, row.peer_id, row.session_id)
+    boxes = await services.database.read(committee_boxes.of_session, row.peer_id, row.session_id)
     return Outside(intact=tuple(compare_counts(log, boxes)))
 
 

@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from server.base.errors import Conflict
 from server.session.law.box_entries import address_of
-from server.session.log.boxes import Box, BoxAddress
+from server.session.log.box_state import Box, BoxAddress
 from server.session.log.decided import box_is_live, motion_of_box
 from server.session.log.state import Motion, State
 from voting import belenios

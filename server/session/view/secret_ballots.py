@@ -3,10 +3,10 @@
 from datetime import datetime
 
 from server.base.texts import say
-from server.session.law import boxes
+from server.session.law import secret_ballots
 from server.session.law.box_follow_up import order_holds
 from server.session.law.case import CommandContext
-from server.session.log.boxes import BoxStage
+from server.session.log.box_state import BoxStage
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view.box_models import BoxVote
 
@@ -22,13 +22,13 @@ def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVot
         board=list(box.board),
         threshold=box.threshold,
         opened_by=list(box.opened_by),
-        board_away=boxes.trustees_away(state, box),
+        board_away=secret_ballots.trustees_away(state, box),
         without_part=[],
         voted=len(box.ballots),
         voters=sorted(box.ballots) if names else [],
-        minimum=boxes.minimum(state, motion),
+        minimum=secret_ballots.minimum(state, motion),
         marking=sorted(box.marking),
-        without_device=boxes.without_device(state, motion) if to_vote else [],
+        without_device=secret_ballots.without_device(state, motion) if to_vote else [],
         opens_when_ready=box.stage is BoxStage.KEYING and order_holds(state, box, now),
         exposure_warning="",
     )
@@ -40,7 +40,7 @@ def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVot
     presides = me in (state.chair, state.secretary)
     own = {
         "my_ballot": mine.ballot if mine else None,
-        "without_part": boxes.trustees_without_part(box, case.facts) if box else [],
+        "without_part": secret_ballots.trustees_without_part(box, case.facts) if box else [],
         "my_slip_shown": me in shown.marking,
         "exposure_warning": exposure_warning(state, motion) if presides else "",
     }
@@ -50,7 +50,7 @@ def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVot
 def exposure_warning(state: State, motion: Motion) -> str:
     """Returns a warning if repeating a counted secret vote could reveal somebody's choice."""
     over = motion.repeated_by or motion.stage in (MotionStage.CLOSED, MotionStage.ANNOUNCED)
-    exposed = None if over else boxes.exposed_by_repeat(state, motion)
+    exposed = None if over else secret_ballots.exposed_by_repeat(state, motion)
     if exposed is None:
         return ""
     names = ", ".join(map(state.name, exposed))

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import get_args
 
 from server.base.errors import BadInput, Conflict
-from server.meeting.boxes.current_box import CurrentBox
-from server.meeting.boxes.models import KeyRound, KeyRoundBody
+from server.secret_ballots.cell.current_box import CurrentBox
+from server.secret_ballots.cell.models import KeyRound, KeyRoundBody
 from server.session.law.box_entries import require_key_signature
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySignature
 from voting import belenios

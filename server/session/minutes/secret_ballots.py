@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from server.base.texts import say
-from server.session.log.boxes import BoxStage
+from server.session.log.box_state import BoxStage
 from server.session.log.state import Motion, State
 from server.session.minutes.namesakes import listed_names
 from voting.decision import DecisionKind

@@ -10,13 +10,13 @@ from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.cell.tree import sync_tree
 from server.federation.outbox import Kind, Peer, address, poll
-from server.federation.protocol import boxes as m
 from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, query
+from server.secret_ballots import protocol
+from server.secret_ballots.queries import ballots
 from server.store import key_values
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import placements_on
-from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import holdings, routing
@@ -33,10 +33,10 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     async def compare(to: Peer) -> None:
         database, now = services.database, services.clock()
         local = await database.read(_allowed, to.id, vietnam_day(now))
-        remote = m.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
+        remote = protocol.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
             if local:
-                remote = await client.get(address(to), RULES_PATH, m.TrusteeStatus)
+                remote = await client.get(address(to), RULES_PATH, protocol.TrusteeStatus)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
@@ -52,12 +52,12 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 def _allowed(conn: Connection, peer_id: str, today: date) -> dict[str, set[str]]:
     """Returns, by cell, the kinds of decision for which secret ballots are allowed."""
     book, placements = RuleBook(conn), placements_on(conn, today)
-    kinds = cache(lambda body_id: set(m.allowed_kinds(book.of_body(body_id, today))))
+    kinds = cache(lambda body_id: set(protocol.allowed_kinds(book.of_body(body_id, today))))
     cells = routing.cells_of_committee(conn, peer_id, today)
     return {id_: allowed for id_ in cells if (allowed := kinds(placements.body_of(("", id_))))}
 
 
-def _is_lacking(local: dict[str, set[str]], remote: m.TrusteeStatus) -> bool:
+def _is_lacking(local: dict[str, set[str]], remote: protocol.TrusteeStatus) -> bool:
     return any(
         kinds.difference(remote.allowed_by_cell.get(cell_id, remote.allowed))
         for cell_id, kinds in local.items()
@@ -68,15 +68,15 @@ async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
     """Resends a session's ballots, unless the committee's retention period for them is over."""
     read = link.services.database.read
     voted_at = await read(ballots.last_counted_at, session_id)
-    if voted_at and voted_at > (await link.get(RULES_PATH, m.TrusteeStatus)).wanted_since:
-        for batch in m.batches((await read(ballots.of_session, session_id)).values()):
-            await link.post(PATH, m.SentBallots(session_id=session_id, ballots=batch), Done)
+    if voted_at and voted_at > (await link.get(RULES_PATH, protocol.TrusteeStatus)).wanted_since:
+        for batch in protocol.batches((await read(ballots.of_session, session_id)).values()):
+            await link.post(PATH, protocol.SentBallots(session_id=session_id, ballots=batch), Done)
 
 
 async def _list_older(link: Link) -> Inventory:
     if not (voted := await link.services.database.read(ballots.sessions)):
         return {}
-    status = await link.get(PATH, m.TrusteeStatus)
+    status = await link.get(PATH, protocol.TrusteeStatus)
     return {
         session_id: [f"{count:09}"]
         for session_id, count in status.ballots.items()

@@ -7,15 +7,22 @@ from typing import NoReturn
 from server.base.errors import Conflict
 from server.base.threads import in_thread_pool
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.boxes import CommitteeTrustee
-from server.federation.protocol.boxes import BoxCount, TrusteeSignature
-from server.meeting.boxes.current_box import CurrentBox
-from server.meeting.boxes.rounds import CELL_KEY, COMMITTEE_KEY, ELECTION, PART, TRUSTEES, KeyRounds
+from server.secret_ballots.cell.committee_client import CommitteeTrustee
+from server.secret_ballots.cell.current_box import CurrentBox
+from server.secret_ballots.cell.rounds import (
+    CELL_KEY,
+    COMMITTEE_KEY,
+    ELECTION,
+    PART,
+    TRUSTEES,
+    KeyRounds,
+)
+from server.secret_ballots.protocol import BoxCount, TrusteeSignature
+from server.secret_ballots.queries import ballots, secrets
 from server.session.law.system import system_events
 from server.session.log import events as e
-from server.session.log.boxes import BoxStage
+from server.session.log.box_state import BoxStage
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySignature
-from server.store.boxes import ballots, secrets
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys, restores, routing

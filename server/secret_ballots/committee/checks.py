@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from server.base.errors import BadInput, Conflict
-from server.federation.committee.witnessed_log import WitnessedLog
-from server.federation.protocol.boxes import BoxElection
+from server.secret_ballots.committee.countersigned_log import WitnessedLog
+from server.secret_ballots.protocol import BoxElection
 from server.session.log import events as e
-from server.session.log.boxes import BoxAddress
+from server.session.log.box_state import BoxAddress
 from server.session.log.events_box import CELL_TRUSTEE
 from server.session.log.state import standing
 from voting import belenios

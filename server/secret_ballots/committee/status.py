@@ -8,17 +8,16 @@ from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
 from server.documents.reports.bundle import ReportPackage
-from server.federation.committee.box_api import MALFORMED
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
-from server.federation.protocol import boxes as m
 from server.http.call import Call
+from server.secret_ballots import protocol
+from server.secret_ballots.committee.api import MALFORMED
+from server.secret_ballots.queries import ballots, committee_boxes
 from server.session.log import events as e
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
-from server.store.boxes import ballots
-from server.store.boxes import committee as store
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.oversight import verdicts
@@ -27,33 +26,33 @@ from voting import belenios
 SHORTEST_MONTH = timedelta(days=28)
 
 
-async def show_status(call: Call) -> m.TrusteeStatus:
+async def show_status(call: Call) -> protocol.TrusteeStatus:
     """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
     peer_id, counts = call.principal.peer_id or "", call.request.query_params.get("ballots") != "0"
     return await call.services.database.read(_status, peer_id, call.now, counts)
 
 
-def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> m.TrusteeStatus:
+def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> protocol.TrusteeStatus:
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
     placed = {cell[1]: at.body_id for cell, spans in periods if (at := period_on(spans, today))}
     paired = body_of_cell(conn, (peer_id, ""), today)
     rules = {body_id: book.of_body(body_id, today) for body_id in {paired, *placed.values()}}
-    allowed = {body_id: m.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
+    allowed = {body_id: protocol.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
     months = min(ruleset.number("archive.ballots_months") for ruleset in rules.values())
-    return m.TrusteeStatus(
+    return protocol.TrusteeStatus(
         allowed=allowed[paired],
         allowed_by_cell={
             cell_id: allowed[body_id]
             for cell_id, body_id in placed.items()
             if allowed[body_id] != allowed[paired]
         },
-        ballots=store.ballots_by_report(conn, peer_id) if counts else {},
+        ballots=committee_boxes.ballots_by_report(conn, peer_id) if counts else {},
         wanted_since=now - months * SHORTEST_MONTH,
     )
 
 
-async def restore_ballots(call: Call[m.SentBallots]) -> Done:
+async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
     """Stores resent ballots that a report's log counts. Their retention runs from the vote."""
     peer_id, session_id = call.principal.peer_id or "", call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)

@@ -18,7 +18,7 @@ from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.attendance import base_now
-from server.session.log.boxes import Box, BoxStage
+from server.session.log.box_state import Box, BoxStage
 from server.session.log.decided import board_of, voters_now, with_device
 from server.session.log.state import Motion, MotionStage, State
 from voting import belenios

@@ -9,15 +9,16 @@ from server.base.errors import NotFound, Refused
 from server.base.texts import say
 from server.base.times import vietnam_day
 from server.federation.cell.app_client import AppClient, AppUnavailable
-from server.federation.cell.boxes import BoxRefused, CommitteeTrustee
 from server.federation.protocol.client import PeerClient, PeerUnavailable
-from server.meeting.boxes.current_box import CurrentBox
-from server.meeting.boxes.trustee import CellTrustee
 from server.meeting.live.writer import SessionLog
-from server.session.log.boxes import BoxStage
-from server.store.boxes import ballots, cell_boxes, secrets
+from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
+from server.secret_ballots.cell.current_box import CurrentBox
+from server.secret_ballots.cell.trustee import CellTrustee
+from server.secret_ballots.queries import ballots, secrets
+from server.session.log.box_state import BoxStage
 from server.store.core import CoreServices
 from server.store.federation import routing
+from server.store.meeting import cell_boxes
 from server.store.tables.meeting import CellBoxRow
 from voting.errors import VotingError
 

@@ -11,13 +11,13 @@ from server.federation.cell.binding import committee_for
 from server.federation.cell.formats import exchange_formats
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.outbox import Peer, address
-from server.federation.protocol import boxes as m
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import SECRET_BALLOT
 from server.federation.protocol.models import Countersignature, KeyPayload
+from server.secret_ballots import protocol
+from server.secret_ballots.queries import ballots
 from server.session.log.chain import Entry
 from server.session.log.fold import fold
-from server.store.boxes import ballots
 from server.store.core import CoreServices
 from server.store.federation import restores
 from server.store.meeting import events as event_store
@@ -54,15 +54,17 @@ class CommitteeTrustee:
             raise _refused(refusal) from None
         if formats.lacks(SECRET_BALLOT):
             raise _own_refusal("committee_older", release=formats.release)
-        return (await self._with_entries("key", m.KEY_ENTRIES, self._entries, m.BoxKey)).key
+        return (
+            await self._with_entries("key", protocol.KEY_ENTRIES, self._entries, protocol.BoxKey)
+        ).key
 
     async def sign(
-        self, election: str, trustees: str, signatures: Sequence[m.TrusteeSignature]
-    ) -> m.TrusteeSignature:
+        self, election: str, trustees: str, signatures: Sequence[protocol.TrusteeSignature]
+    ) -> protocol.TrusteeSignature:
         """Requests the committee's signature on an election signed by the cell and the board."""
 
-        def body(entries: list[KeyPayload]) -> m.BoxElection:
-            return m.BoxElection(
+        def body(entries: list[KeyPayload]) -> protocol.BoxElection:
+            return protocol.BoxElection(
                 session_id=self.session,
                 entries=entries,
                 election=election,
@@ -70,7 +72,9 @@ class CommitteeTrustee:
                 signatures=list(signatures),
             )
 
-        return await self._with_entries("election", m.KEY_ENTRIES, body, m.TrusteeSignature)
+        return await self._with_entries(
+            "election", protocol.KEY_ENTRIES, body, protocol.TrusteeSignature
+        )
 
     async def send_ballots(self) -> None:
         """Sends the logged ballots that the committee lacks."""
@@ -85,20 +89,22 @@ class CommitteeTrustee:
             lacking = await self.services.database.read(
                 ballots.of_box, self.box, set(logged) - set(held.hashes)
             )
-            for batch in m.batches(lacking.values()):
+            for batch in protocol.batches(lacking.values()):
                 await self._post_ballots(batch, log)
         except PeerRefused as refusal:
             raise _refused(refusal) from None
 
-    async def count(self) -> m.BoxCount:
+    async def count(self) -> protocol.BoxCount:
         """Requests the last decryption share and the result, once the other shares are logged."""
         await self.send_ballots()
-        return await self._with_entries("count", m.COUNT_ENTRIES, self._entries, m.BoxCount)
+        return await self._with_entries(
+            "count", protocol.COUNT_ENTRIES, self._entries, protocol.BoxCount
+        )
 
     async def void(self) -> None:
         """Has the committee erase its key part. A count that it has made stays."""
         try:
-            await self._post("void", m.BoxRequest(session_id=self.session), Done)
+            await self._post("void", protocol.BoxRequest(session_id=self.session), Done)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:  # such a committee has no part
                 raise _refused(refusal) from None
@@ -114,8 +120,8 @@ class CommitteeTrustee:
         except PeerRefused as refusal:
             raise _refused(refusal) from None
 
-    def _entries(self, entries: list[KeyPayload]) -> m.BoxEntries:
-        return m.BoxEntries(session_id=self.session, entries=entries)
+    def _entries(self, entries: list[KeyPayload]) -> protocol.BoxEntries:
+        return protocol.BoxEntries(session_id=self.session, entries=entries)
 
     async def _with_entries(
         self,
@@ -169,9 +175,9 @@ class CommitteeTrustee:
             await self.client.post_model(to, "/api/peer/running", status, Countersignature)
             after = status.seq
 
-    async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> m.BallotsHeld:
-        body = m.SentBallots(session_id=self.session, ballots=texts)
-        return await self._post_synced("ballots", body, m.BallotsHeld, log)
+    async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> protocol.BallotsHeld:
+        body = protocol.SentBallots(session_id=self.session, ballots=texts)
+        return await self._post_synced("ballots", body, protocol.BallotsHeld, log)
 
     async def _log(self) -> list[Entry]:
         return await self.services.database.read(event_store.entries_after, self.session, 0)

@@ -1,1 +1,0 @@
-"""Queries for encrypted ballots and key parts."""
