@@ -19,7 +19,7 @@ from server.ops.recovery.outbox import RESTORE_STATEMENTS
 from server.ops.recovery.recordings import LOST_RECORDINGS
 from server.ops.recovery.revocations import REVOCATIONS
 from server.oversight.exchange.sync import HIGHER_DISPATCHES
-from server.oversight.monthly.sending import SUMMARIES
+from server.oversight.monthly_summaries.sending import SUMMARIES
 from server.recordings.cell.handover import RECORDING_OFFERS
 from server.recordings.cell.key_escrow import SESSION_KEYS
 from server.recordings.transcription.send import TRANSCRIPTS

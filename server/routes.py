@@ -75,9 +75,9 @@ from server.meeting.live import api as session
 from server.meeting.live import ballots, projector
 from server.notebook import home, library
 from server.notebook.app import api as installed_app
+from server.notebook.checklist import absences, preparing
+from server.notebook.checklist import api as month
 from server.notebook.dues import api as dues
-from server.notebook.month import absences, preparing
-from server.notebook.month import api as month
 from server.notebook.notices import cell_api as cell_notices
 from server.notebook.notices import committee_api as committee_notices
 from server.notebook.notices import own_api as own_notices
@@ -111,8 +111,8 @@ from server.oversight.enrolment import officer_api as enrolments
 from server.oversight.exchange import api as exchange
 from server.oversight.exchange.sync import receive_petition
 from server.oversight.exports import api as reports
-from server.oversight.monthly import api as monthly
-from server.oversight.monthly import receiving as summary_inbox
+from server.oversight.monthly_summaries import api as monthly
+from server.oversight.monthly_summaries import receiving as summary_inbox
 from server.oversight.portal import api as portal
 from server.oversight.portal import attachments, documents, resolutions, tally_sheets
 from server.oversight.register import api as register
@@ -125,8 +125,7 @@ from server.recordings.supplement.api import receive_late_piece, show_late_speec
 from server.recordings.supplement.committee import MAX_SUPPLEMENT_BYTES, receive_supplement
 from server.recordings.supplement.models import MAX_PIECE_BODY
 from server.recordings.transcription import api as transcription
-from server.recordings.transcription import captions
-from server.recordings.transcription import jobs as recogniser
+from server.recordings.transcription import captions, recogniser_api
 from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES, receive_transcript
 from server.recordings.transcription.search import search_speech
 from server.secret_ballots import protocol as secret_ballots_protocol
@@ -329,11 +328,11 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", Who.COUNTING_BOARD, boxes.send_share, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
     *starmap(command_route, LAWS.items()),
     # transcription
-    Route("POST", "/api/scribe/jobs", Who.WORKER, recogniser.list_jobs),
-    Route("POST", "/api/scribe/{session_id}/sound", Who.WORKER, recogniser.read_audio_segment),
-    Route("POST", "/api/scribe/{session_id}/text", Who.WORKER, recogniser.receive_track_text, max_body=1024 * 1024),
+    Route("POST", "/api/scribe/jobs", Who.WORKER, recogniser_api.list_jobs),
+    Route("POST", "/api/scribe/{session_id}/sound", Who.WORKER, recogniser_api.read_audio_segment),
+    Route("POST", "/api/scribe/{session_id}/text", Who.WORKER, recogniser_api.receive_track_text, max_body=1024 * 1024),
     Route("POST", "/api/scribe/{session_id}/captions", Who.WORKER, captions.receive_captions),
-    Route("POST", "/api/scribe/{session_id}/finished", Who.WORKER, recogniser.finish_transcription),
+    Route("POST", "/api/scribe/{session_id}/finished", Who.WORKER, recogniser_api.finish_transcription),
     Route("GET", "/api/sessions/{session_id}/recognition", Who.PARTICIPANT, transcription.show_transcription_status, rehearsed=True),
     Route("WS", "/api/sessions/{session_id}/captions", Who.PARTICIPANT, captions.live_captions),
     Route("GET", "/api/sessions/{session_id}/missed", Who.PARTICIPANT, captions.show_missed_speech, rate=HEAVY_RATE),

@@ -23,8 +23,8 @@ from server.config import Config
 from server.documents.issuing.reminders import send_due_reminders
 from server.documents.papers.text_job import PaperTextJob
 from server.federation.cell.app_client import AppClient
+from server.federation.cell.countersigning import LogHeadSender
 from server.federation.cell.reports import ReportPreparer
-from server.federation.cell.witness import LogHeadSender
 from server.federation.committee.chunks import drop_stale_chunks
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
@@ -100,7 +100,7 @@ class Worker:
             lane: Outbox(services, self.client, random, kinds)
             for lane, kinds in lanes(services, self.client, self.app).items()
         }
-        self.witness = LogHeadSender(services, self.app, self.client)
+        self.log_heads = LogHeadSender(services, self.app, self.client)
         self.boxes = BoxJob(services, self.app, self.client)
         self.destroyer = RecordingDestroyer(services, self.client)
         self.uploader = SegmentUploader(services)
@@ -115,7 +115,7 @@ class Worker:
         return [
             # name, function, tables that wake it, longest and shortest interval in seconds
             Job("reports", self.reports.advance_all, ["session", "outbox", "peer", *TREE], 60, 0.2),
-            Job("witness", self.witness.send_due, ["session", "peer", *TREE], 60, 0.5, committees),
+            Job("witness", self.log_heads.send_due, ["session", "peer", *TREE], 60, 0.5, committees),
             Job("boxes", self.boxes.run, ["session", "box_secret"], 60, 0.1, self.boxes.parts),
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),

@@ -17,7 +17,7 @@ from server.base.user_text import one_line
 from server.federation.committee import inbox
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.chunks import read_upload
-from server.federation.peers import enrolment, hierarchy, key_rotation
+from server.federation.peers import hierarchy, key_rotation, pairing
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import Formats, own_formats
@@ -106,8 +106,8 @@ def _waiting_message(row: TitledMessage) -> WaitingMessage:
 async def create_enrolment_code(call: Call) -> EnrolmentCode:
     """Creates a pairing code for the Party body in `?body=`, replacing its previous code."""
     services, body_id = call.services, call.request.query_params.get("body", "")
-    expires_at = call.now + enrolment.CODE_TTL
-    code = await services.database.write(enrolment.issue_code, call.actor, body_id, expires_at)
+    expires_at = call.now + pairing.CODE_TTL
+    code = await services.database.write(pairing.issue_code, call.actor, body_id, expires_at)
     return EnrolmentCode(
         code=code,
         fingerprint=fingerprint(services.keys.seal.public.spki),
@@ -116,23 +116,23 @@ async def create_enrolment_code(call: Call) -> EnrolmentCode:
 
 
 async def enrol(call: Call[EnrolBody]) -> Peer:
-    peer_id = await enrolment.join(call.services, call.actor, call.body.url, call.body.code)
+    peer_id = await pairing.join(call.services, call.actor, call.body.url, call.body.code)
     return await _peer(call, peer_id)
 
 
 async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
     """Confirms a pairing after the administrator has compared the peer's key fingerprint."""
     peer_id = call.path["peer_id"]
-    await call.services.database.write(enrolment.confirm, call.actor, peer_id, call.body)
+    await call.services.database.write(pairing.confirm, call.actor, peer_id, call.body)
     return await _peer(call, peer_id)
 
 
 async def change_address(call: Call[AddressBody]) -> Peer:
-    peer_id, url = call.path["peer_id"], enrolment.validate_peer_url(call.body.url)
+    peer_id, url = call.path["peer_id"], pairing.validate_peer_url(call.body.url)
 
     def write(conn: Connection) -> None:
         _require_peer_revision(conn, peer_id, call.body.revision)
-        enrolment.change_peer_url(conn, call.actor, peer_id, url)
+        pairing.change_peer_url(conn, call.actor, peer_id, url)
 
     await call.services.database.write(write)
     return await _peer(call, peer_id)
@@ -140,7 +140,7 @@ async def change_address(call: Call[AddressBody]) -> Peer:
 
 async def remove_peer(call: Call[RemovalBody]) -> Peer:
     peer_id, reason = call.path["peer_id"], one_line(call.body.reason)
-    await call.services.database.write(enrolment.remove, call.actor, peer_id, reason)
+    await call.services.database.write(pairing.remove, call.actor, peer_id, reason)
     return await _peer(call, peer_id)
 
 
@@ -163,11 +163,11 @@ async def set_peer_contact(call: Call[ContactBody]) -> Peer:
 
 
 async def accept_enrolment(call: Call[PeerHello]) -> PeerCard:
-    return await enrolment.answer_enrolment(call.services, call.body, call.now)
+    return await pairing.answer_enrolment(call.services, call.body, call.now)
 
 
 async def accept_lower_committee(call: Call[CommitteeHello]) -> PeerCard:
-    return await enrolment.answer_lower_committee(call.services, call.body, call.now)
+    return await pairing.answer_lower_committee(call.services, call.body, call.now)
 
 
 async def _peer(call: Call, peer_id: str) -> Peer:

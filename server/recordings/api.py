@@ -21,7 +21,7 @@ from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
-from server.recordings.transcription import jobs as words
+from server.recordings.transcription import recogniser_api
 from server.session.law.checkpoint import Checkpoint
 from server.session.log import events as e
 from server.store.database import Connection
@@ -97,7 +97,7 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
         statement.session_id, statement, posted.key_id, now, posted.body, posted.signature
     )
     await services.database.write_batched(store.begin, statement.session_id, now)
-    await words.start_transcription(services, statement.session_id, now)
+    await recogniser_api.start_transcription(services, statement.session_id, now)
     return Done()
 
 

@@ -17,7 +17,7 @@ import uvloop
 from sqlalchemy import func, select
 
 from server.base.keys import Keyring
-from server.federation.cell.witness import SEND_INTERVAL
+from server.federation.cell.countersigning import SEND_INTERVAL
 from server.store.database import Connection, Database
 from server.store.federation.peers import put_peer
 from server.store.schema import upgrade

@@ -24,8 +24,8 @@ from server.documents.reports.bundle import (
     log_as_jsonl,
     pack_report,
 )
+from server.federation.cell.countersigning import MIN_REQUESTS, SEND_INTERVAL
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
-from server.federation.cell.witness import MIN_REQUESTS, SEND_INTERVAL
 from server.federation.outbox import backoff_delay
 from server.federation.protocol.client import (
     KEEP_ALIVE_SECONDS,

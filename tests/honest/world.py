@@ -2,7 +2,7 @@
 
 The session law, the log, the manifest and the committee's inbox are the product's. The timing of
 the recorder and of the worker's messages is modelled here, after `recording/job.py` and
-`server/federation/cell/witness.py`.
+`server/federation/cell/countersigning.py`.
 """
 
 from dataclasses import dataclass, replace
@@ -12,8 +12,8 @@ from typing import Any
 
 from recording.disk import SessionDisk
 from server.base.times import to_text
+from server.federation.cell.countersigning import SEND_INTERVAL
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
-from server.federation.cell.witness import SEND_INTERVAL
 from server.federation.committee.inbox import countersign_head
 from server.session.law import system
 from server.session.law.recording import statement_events

@@ -21,7 +21,7 @@ from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers
 from server.http.routing import PEERS, Route, Who
 from server.routes import ROUTES
-from server.session.law.bodies import Command, ProposeMotion
+from server.session.law.requests import Command, ProposeMotion
 from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.tables import accounts as accounts_tables

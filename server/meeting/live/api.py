@@ -10,10 +10,10 @@ from server.meeting.live import hall
 from server.meeting.live import socket as live_socket
 from server.meeting.live.media import device_id_of, member_token
 from server.meeting.live.service import session_service
-from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, RequiredRole, check_role, member_of
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log.stages import ENDED, Stage
 from server.session.view import models as m
 from server.session.view.draft_models import DraftTextShown

@@ -26,9 +26,7 @@ from server.meeting.live.context import (
 from server.meeting.live.hub import SessionHub, SessionSubscription
 from server.meeting.live.media import MediaReconciler
 from server.meeting.live.screens import ViewThrottle
-from server.session.law import bodies as cm
-from server.session.law import system
-from server.session.law.bodies import Command
+from server.session.law import requests, system
 from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS, decide_once
@@ -38,6 +36,7 @@ from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.opening import logged_sso, require_factor
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
@@ -186,7 +185,7 @@ class SessionService:
         beside = notify if command in ENDING_COMMANDS else None  # a hook prevents batching
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
         self.media.apply_entries(session_id, done.lines)
-        if isinstance(body, cm.RemovePerson | cm.NoteStanding):
+        if isinstance(body, requests.RemovePerson | requests.NoteStanding):
             await self.hub.drop_leases(session_id, body.person)
         seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
         return self._ack(session_id, seq, body)
@@ -209,7 +208,7 @@ class SessionService:
         self, command: str, body: Command, caller: Principal, known: State, now: datetime
     ) -> ExternalFacts:
         good = False
-        if isinstance(body, cm.CheckInByCode):
+        if isinstance(body, requests.CheckInByCode):
             good = await self._room_code_good(known.session, body.code, caller, now)
         facts, asks = ExternalFacts(), LAWS[command].asks
         if asks:
@@ -236,7 +235,7 @@ class SessionService:
     def _ack(self, session_id: str, seq: int, body: Command) -> m.Ack:
         entry = self.log.cached_entries(session_id, seq - 1, seq)[0]
         subject = body.command_id
-        if isinstance(body, cm.CastBallot):
+        if isinstance(body, requests.CastBallot):
             subject = statement_hash(body.ballot.model_dump())
         return sign_ack(self.keys, entry, subject)
 
@@ -447,7 +446,7 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
 
 def _standing_seq(state: State, actor: str, body: Any) -> int:
     """The seq of the entry that already holds the command's effect, or else the head."""
-    if isinstance(body, cm.CastBallot):
+    if isinstance(body, requests.CastBallot):
         motion = state.motions[body.ballot.motion]
         return motion.ballots[actor].seq
     return state.seq

@@ -20,7 +20,7 @@ from server.base.times import date_vi, hour_vi, to_text
 from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.config import Config
-from server.federation.peers import enrolment
+from server.federation.peers import pairing
 from server.federation.peers.reporting import CommitteeChoice, set_committee
 from server.federation.protocol.models import SeenKeyBody
 from server.ops.fleet.overview import PeerHealth, fleet_health
@@ -112,10 +112,10 @@ def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row
         chosen.sort(key=lambda body_id: title_order(tree.bodies[body_id].name))
         if not chosen:
             raise BadInput("pair_no_bodies")
-    expires_at = actor.now + (timedelta(hours=options.hours or 0) or enrolment.CODE_TTL)
+    expires_at = actor.now + (timedelta(hours=options.hours or 0) or pairing.CODE_TTL)
     return [
         {
-            "code": enrolment.issue_code(conn, actor, body_id, expires_at),
+            "code": pairing.issue_code(conn, actor, body_id, expires_at),
             "expires_at": to_text(expires_at),
             "body_code": tree.bodies[body_id].code if body_id else "",
             "body": tree.bodies[body_id].name if body_id else "",
@@ -129,7 +129,7 @@ async def _join(services: CoreServices, actor: Actor, options: Namespace) -> lis
         raise BadInput("pair_body_unconfirmed")
     if options.body:  # before the code is used up
         _find_body(await services.database.read(tree_on, actor.today), options.body)
-    peer_id = await enrolment.join(services, actor, options.url, options.code)
+    peer_id = await pairing.join(services, actor, options.url, options.code)
     if options.fingerprint is not None:
         await services.database.write(_confirm, actor, [options.fingerprint], options, peer_id)
     own_fingerprint = fingerprint(services.keys.seal.public.spki)
@@ -169,7 +169,7 @@ def _confirm(
         if matches[0].removed_at:
             raise BadInput("pair_removed", name=one_line(matches[0].name))
         request = SeenKeyBody(fingerprint=typed, body_id=body_id, level=options.level)
-        enrolment.confirm(conn, actor, matches[0].id, request)
+        pairing.confirm(conn, actor, matches[0].id, request)
         if body_id:
             _require_body(conn, actor, matches[0].id, body_id, tree.root)
         confirmed.append(matches[0].id)

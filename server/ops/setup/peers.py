@@ -11,7 +11,7 @@ from server.base.connection_failures import CERTIFICATE_FAILURES
 from server.base.keys import Keyring, KeysUnusable, new_id
 from server.base.texts import say
 from server.config import Config
-from server.federation.peers.enrolment import explain_unavailable
+from server.federation.peers.pairing import explain_unavailable
 from server.federation.protocol.client import (
     PeerAddress,
     PeerClient,

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.law.bodies import BoxBallotStatement
+from server.session.law.requests import BoxBallotStatement
 
 MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
 

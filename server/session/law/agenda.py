@@ -3,18 +3,6 @@
 import hashlib
 
 from server.base.user_text import paragraphs
-from server.session.law.bodies import (
-    AddNote,
-    AllowChat,
-    FinishItem,
-    ItemCommand,
-    MutePerson,
-    PersonCommand,
-    PostponeItem,
-    RemovePerson,
-    ReserveOpinion,
-    Say,
-)
 from server.session.law.case import (
     ROOM,
     CommandContext,
@@ -26,6 +14,18 @@ from server.session.law.case import (
 )
 from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import (
+    AddNote,
+    AllowChat,
+    FinishItem,
+    ItemCommand,
+    MutePerson,
+    PersonCommand,
+    PostponeItem,
+    RemovePerson,
+    ReserveOpinion,
+    Say,
+)
 from server.session.law.showing import opening_paper
 from server.session.log import events as e
 from server.session.log.decided import item_decided, pending_election_round

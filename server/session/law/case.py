@@ -11,8 +11,8 @@ from enum import Enum, auto
 from typing import Any
 
 from server.base.texts import say
-from server.session.law.bodies import Command
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log.events import Event, SingleSignOn
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State

@@ -4,9 +4,9 @@ from datetime import datetime, timedelta
 from math import ceil
 
 from server.base.times import clock_vi
-from server.session.law.bodies import PersonCommand
 from server.session.law.case import CommandContext, Events, member_of, require_here
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import PersonCommand
 from server.session.log import events as e
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import State

@@ -3,9 +3,9 @@
 from server.base.times import to_text
 from server.session.law import recording
 from server.session.law.agenda import end_turn
-from server.session.law.bodies import Adjourn, AgreeMinutes, Conclude, Reason
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Adjourn, AgreeMinutes, Conclude, Reason
 from server.session.log import events as e
 from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State

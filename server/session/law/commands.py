@@ -19,6 +19,7 @@ from server.session.law import (
     opening,
     paper_ballots,
     report,
+    requests,
     scoring,
     secret_ballots,
     secrets,
@@ -29,7 +30,6 @@ from server.session.law import (
     votes,
 )
 from server.session.law import applicable as use
-from server.session.law import bodies as b
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -64,19 +64,19 @@ LAWS: Laws = {
     "open": Law(
         _CHAIR,
         GATHERING,
-        b.Command,
+        requests.Command,
         opening.open_session,
         opening.ready_to_open,
         asks=_OPENING,
         makes=e.Opened,
     ),
     "name-secretary": Law(
-        _CHAIR, RUNNING, b.NameSecretary, opening.name_secretary, makes=e.SecretaryNamed
+        _CHAIR, RUNNING, requests.NameSecretary, opening.name_secretary, makes=e.SecretaryNamed
     ),
     "start-roll-call": Law(
         _BOTH,
         _only(Stage.OPEN),
-        b.Command,
+        requests.Command,
         opening.start_roll_call,
         opening.ready_for_roll_call,
         makes=e.RollCallStarted,
@@ -84,7 +84,7 @@ LAWS: Laws = {
     "check-in": Law(
         _ANY,
         COUNTED,
-        b.CheckIn,
+        requests.CheckIn,
         opening.check_in,
         kinds.require_remote_participation,
         useful=use.not_remote,
@@ -93,14 +93,14 @@ LAWS: Laws = {
     "check-in-by-code": Law(
         _ANY,
         COUNTED,
-        b.CheckInByCode,
+        requests.CheckInByCode,
         opening.check_in_by_code,
         opening.ready_with_room,
         useful=use.not_in_room,
         vital=True,
     ),
     "mark-in-room": Law(
-        _BOTH, COUNTED, b.MarkInRoom, opening.mark_in_room, opening.ready_with_room
+        _BOTH, COUNTED, requests.MarkInRoom, opening.mark_in_room, opening.ready_with_room
     ),
     "mark-all-in-room": Law(
         _BOTH, COUNTED, sheets.MarkAllInRoom, sheets.mark_all_in_room, sheets.ready_for_sheet
@@ -108,19 +108,19 @@ LAWS: Laws = {
     "strike-check-in": Law(
         _BOTH,
         COUNTED,
-        b.PersonCommand,
+        requests.PersonCommand,
         opening.strike_check_in,
         opening.ready_with_room,
         asks=_EXCUSES,
     ),
-    "mark-absent": Law(_BOTH, COUNTED, b.MarkAbsent, opening.mark_absent),
+    "mark-absent": Law(_BOTH, COUNTED, requests.MarkAbsent, opening.mark_absent),
     "vouch": Law(
-        _BOTH, COUNTED, b.PersonCommand, opening.vouch, kinds.require_remote_participation
+        _BOTH, COUNTED, requests.PersonCommand, opening.vouch, kinds.require_remote_participation
     ),
     "finish-roll-call": Law(
         _CHAIR,
         _only(Stage.ROLL_CALL),
-        b.Command,
+        requests.Command,
         opening.finish_roll_call,
         opening.ready_to_finish_roll_call,
         asks=_EXCUSES,
@@ -129,7 +129,7 @@ LAWS: Laws = {
     "approve-agenda": Law(
         _CHAIR,
         _only(Stage.AGENDA),
-        b.Command,
+        requests.Command,
         opening.approve_agenda,
         opening.ready_to_approve_agenda,
         makes=e.AgendaApproved,
@@ -137,16 +137,21 @@ LAWS: Laws = {
     "start-item": Law(
         _CHAIR,
         _ITEMS,
-        b.ItemCommand,
+        requests.ItemCommand,
         agenda.start_item,
         agenda.ready_to_start_item,
         useful=use.items_to_start,
     ),
     "finish-item": Law(
-        _CHAIR, _ITEMS, b.FinishItem, agenda.finish_item, useful=use.at_item, makes=e.ItemFinished
+        _CHAIR,
+        _ITEMS,
+        requests.FinishItem,
+        agenda.finish_item,
+        useful=use.at_item,
+        makes=e.ItemFinished,
     ),
     "postpone-item": Law(
-        _CHAIR, _ITEMS, b.PostponeItem, agenda.postpone_item, makes=e.ItemPostponed
+        _CHAIR, _ITEMS, requests.PostponeItem, agenda.postpone_item, makes=e.ItemPostponed
     ),
     "show-paper": Law(
         _CHAIR,
@@ -159,21 +164,31 @@ LAWS: Laws = {
     "put-paper-away": Law(
         _CHAIR,
         RUNNING,
-        b.Command,
+        requests.Command,
         showing.put_paper_away,
         useful=showing.is_showing,
         makes=e.PaperPutAway,
     ),
     "ask-floor": Law(
-        _ANY, _SPEAKING, b.Command, agenda.ask_floor, useful=use.may_ask_floor, makes=e.FloorAsked
+        _ANY,
+        _SPEAKING,
+        requests.Command,
+        agenda.ask_floor,
+        useful=use.may_ask_floor,
+        makes=e.FloorAsked,
     ),
     "withdraw-floor": Law(
-        _ANY, RUNNING, b.Command, agenda.withdraw_floor, useful=use.in_queue, makes=e.FloorWithdrawn
+        _ANY,
+        RUNNING,
+        requests.Command,
+        agenda.withdraw_floor,
+        useful=use.in_queue,
+        makes=e.FloorWithdrawn,
     ),
     "lower-hand": Law(
         _CHAIR,
         RUNNING,
-        b.PersonCommand,
+        requests.PersonCommand,
         agenda.lower_hand,
         useful=use.dropped_in_queue,
         makes=e.HandLowered,
@@ -181,22 +196,31 @@ LAWS: Laws = {
     "give-floor": Law(
         _CHAIR,
         _SPEAKING,
-        b.PersonCommand,
+        requests.PersonCommand,
         agenda.give_floor,
         agenda.ready_to_give_floor,
         makes=e.FloorGiven,
     ),
-    "end-floor": Law(_CHAIR, RUNNING, b.Command, agenda.end_floor, agenda.ready_to_end_floor),
-    "leave-floor": Law(_ANY, RUNNING, b.Command, agenda.leave_floor, useful=use.has_floor),
-    "mute": Law(_CHAIR, RUNNING | GATHERING, b.MutePerson, agenda.mute, makes=e.Muted),
-    "mute-all": Law(
-        _CHAIR, RUNNING | GATHERING, b.Command, agenda.mute_all, agenda.has_media, makes=e.AllMuted
+    "end-floor": Law(
+        _CHAIR, RUNNING, requests.Command, agenda.end_floor, agenda.ready_to_end_floor
     ),
-    "remove": Law(_CHAIR, RUNNING | GATHERING, b.RemovePerson, agenda.remove, makes=e.Removed),
+    "leave-floor": Law(_ANY, RUNNING, requests.Command, agenda.leave_floor, useful=use.has_floor),
+    "mute": Law(_CHAIR, RUNNING | GATHERING, requests.MutePerson, agenda.mute, makes=e.Muted),
+    "mute-all": Law(
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.Command,
+        agenda.mute_all,
+        agenda.has_media,
+        makes=e.AllMuted,
+    ),
+    "remove": Law(
+        _CHAIR, RUNNING | GATHERING, requests.RemovePerson, agenda.remove, makes=e.Removed
+    ),
     "note-standing": Law(
         _BOTH,
         RUNNING | GATHERING,
-        b.NoteStanding,
+        requests.NoteStanding,
         standing.note_standing,
         standing.ready_to_note_standing,
         makes=e.StandingNoted,
@@ -204,12 +228,12 @@ LAWS: Laws = {
     "revoke-device": Law(
         _ANY,
         COUNTED | RUNNING | GATHERING,
-        b.RevokeDevice,
+        requests.RevokeDevice,
         devices.revoke_device,
         useful=use.has_device,
         makes=e.DeviceKeyRevoked,
     ),
-    "leave": Law(_ANY, RUNNING, b.Command, opening.leave, useful=use.may_leave),
+    "leave": Law(_ANY, RUNNING, requests.Command, opening.leave, useful=use.may_leave),
     "begin-step": Law(
         _CHAIR, _ITEMS, tasks.BeginStep, tasks.begin_step, useful=use.at_item, makes=e.StepBegun
     ),
@@ -242,37 +266,43 @@ LAWS: Laws = {
     "correct-note": Law(
         _BOTH, COUNTED, tasks.CorrectNote, tasks.correct_note, makes=e.NoteCorrected
     ),
-    "note": Law(_BOTH, COUNTED, b.AddNote, agenda.add_note),
+    "note": Law(_BOTH, COUNTED, requests.AddNote, agenda.add_note),
     "reserve-opinion": Law(
-        _ANY, _LATE, b.ReserveOpinion, agenda.reserve_opinion, useful=use.is_checked_in
+        _ANY, _LATE, requests.ReserveOpinion, agenda.reserve_opinion, useful=use.is_checked_in
     ),
     "propose-motion": Law(
-        _CHAIR, _ITEMS, b.ProposeMotion, votes.propose_motion, useful=use.at_item
+        _CHAIR, _ITEMS, requests.ProposeMotion, votes.propose_motion, useful=use.at_item
     ),
     "propose-matter": Law(
         _CHAIR, _ITEMS, matters.ProposeMatter, matters.propose_matter, useful=use.at_item
     ),
     **DRAFT_LAWS,
     "open-vote": Law(
-        _CHAIR, _ITEMS, b.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_VOTING
+        _CHAIR, _ITEMS, requests.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_VOTING
     ),
-    "extend-vote": Law(_CHAIR, _ITEMS, b.ExtendVote, votes.extend_vote, useful=use.vote_open),
+    "extend-vote": Law(
+        _CHAIR, _ITEMS, requests.ExtendVote, votes.extend_vote, useful=use.vote_open
+    ),
     "cast-ballot": Law(
         _ANY,
         COUNTED,
-        b.CastBallot,
+        requests.CastBallot,
         votes.cast_ballot,
         useful=use.may_cast,
         vital=True,
         makes=e.BallotCast,
     ),
     "request-box": Law(
-        _CHAIR, _ITEMS, b.RequestBox, secret_ballots.request_box, useful=secret_ballots.may_request
+        _CHAIR,
+        _ITEMS,
+        requests.RequestBox,
+        secret_ballots.request_box,
+        useful=secret_ballots.may_request,
     ),
     "show-slip": Law(
         _ANY,
         COUNTED,
-        b.MotionCommand,
+        requests.MotionCommand,
         secret_ballots.show_slip,
         useful=secret_ballots.may_mark,
         makes=e.SlipShown,
@@ -280,7 +310,7 @@ LAWS: Laws = {
     "hide-slip": Law(
         _ANY,
         COUNTED,
-        b.MotionCommand,
+        requests.MotionCommand,
         secret_ballots.hide_slip,
         useful=secret_ballots.is_marking,
         makes=e.SlipHidden,
@@ -288,7 +318,7 @@ LAWS: Laws = {
     "enter-hand": Law(
         _BOTH,
         COUNTED,
-        b.EnterHand,
+        requests.EnterHand,
         votes.enter_hand,
         useful=use.hands_to_enter,
         makes=e.HandEntered,
@@ -301,7 +331,7 @@ LAWS: Laws = {
         sheets.ready_for_sheet,
         useful=use.hands_to_enter,
     ),
-    "close-vote": Law(_CHAIR, _ITEMS, b.CloseVote, votes.close_vote, useful=use.vote_open),
+    "close-vote": Law(_CHAIR, _ITEMS, requests.CloseVote, votes.close_vote, useful=use.vote_open),
     "enter-count": Law(
         _ANY,
         _ITEMS,
@@ -329,7 +359,7 @@ LAWS: Laws = {
     "object": Law(
         _ANY,
         COUNTED,
-        b.Objection,
+        requests.Objection,
         votes.object_to_vote,
         useful=use.may_object,
         makes=e.ObjectionRaised,
@@ -337,33 +367,45 @@ LAWS: Laws = {
     "announce": Law(
         _CHAIR,
         _ITEMS,
-        b.MotionCommand,
+        requests.MotionCommand,
         votes.announce,
         useful=use.to_announce,
         asks=_RECORDING,
     ),
     "void-vote": Law(
-        _CHAIR, _ITEMS, b.VoidVote, votes.void_vote, useful=use.vote_pending, makes=e.VoteVoided
+        _CHAIR,
+        _ITEMS,
+        requests.VoidVote,
+        votes.void_vote,
+        useful=use.vote_pending,
+        makes=e.VoteVoided,
     ),
     "repeat-vote": Law(
-        _CHAIR, _ITEMS, b.OpenVote, votes.repeat_vote, useful=use.vote_to_repeat, asks=_RECORDING
+        _CHAIR,
+        _ITEMS,
+        requests.OpenVote,
+        votes.repeat_vote,
+        useful=use.vote_to_repeat,
+        asks=_RECORDING,
     ),
     "answer-guest": Law(
         _CHAIR,
         RUNNING,
-        b.AnswerGuest,
+        requests.AnswerGuest,
         guests.answer_guest,
         useful=guests.any_guest_there,
         makes=e.GuestAnswered,
     ),
     "allow-chat": Law(
-        _CHAIR, RUNNING | GATHERING, b.AllowChat, agenda.allow_chat, makes=e.ChatAllowed
+        _CHAIR, RUNNING | GATHERING, requests.AllowChat, agenda.allow_chat, makes=e.ChatAllowed
     ),
-    "say": Law(_ANY, WORKING, b.Say, agenda.say_message, useful=use.may_chat, makes=e.MessageSaid),
+    "say": Law(
+        _ANY, WORKING, requests.Say, agenda.say_message, useful=use.may_chat, makes=e.MessageSaid
+    ),
     "recess": Law(
         _CHAIR,
         _only(Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES),
-        b.Command,
+        requests.Command,
         closing.begin_recess,
         closing.ready_for_recess,
         makes=e.RecessBegun,
@@ -371,19 +413,24 @@ LAWS: Laws = {
     "resume": Law(
         _CHAIR,
         _only(Stage.RECESS),
-        b.Command,
+        requests.Command,
         closing.resume,
         closing.ready_to_resume,
         asks=_RECORDING,
         makes=e.Resumed,
     ),
     "conclude": Law(
-        _CHAIR, _ITEMS, b.Conclude, closing.conclude, closing.ready_to_conclude, makes=e.Concluded
+        _CHAIR,
+        _ITEMS,
+        requests.Conclude,
+        closing.conclude,
+        closing.ready_to_conclude,
+        makes=e.Concluded,
     ),
     "read-minutes": Law(
         _CHAIR,
         _only(Stage.CONCLUDING, Stage.MINUTES),
-        b.Command,
+        requests.Command,
         closing.read_minutes,
         closing.ready_to_read_minutes,
         makes=e.MinutesRead,
@@ -391,7 +438,7 @@ LAWS: Laws = {
     "agree-minutes": Law(
         _CHAIR,
         _only(Stage.MINUTES),
-        b.AgreeMinutes,
+        requests.AgreeMinutes,
         closing.agree_minutes,
         closing.ready_to_agree_minutes,
         useful=use.minutes_to_agree,
@@ -399,24 +446,26 @@ LAWS: Laws = {
     "close": Law(
         _CHAIR,
         _only(Stage.MINUTES),
-        b.Command,
+        requests.Command,
         closing.close,
         closing.ready_to_close,
         makes=e.Closed,
     ),
-    "adjourn": Law(_CHAIR, RUNNING | GATHERING, b.Adjourn, closing.adjourn, makes=e.Adjourned),
-    "abandon": Law(_CHAIR, RUNNING | GATHERING, b.Reason, closing.abandon),
+    "adjourn": Law(
+        _CHAIR, RUNNING | GATHERING, requests.Adjourn, closing.adjourn, makes=e.Adjourned
+    ),
+    "abandon": Law(_CHAIR, RUNNING | GATHERING, requests.Reason, closing.abandon),
     "end-leaderless": Law(
         RequiredRole.SECRETARY,
         RUNNING,
-        b.Reason,
+        requests.Reason,
         leaderless.end_leaderless,
         leaderless.ready_to_end_leaderless,
     ),
     "ask-chair": Law(
         RequiredRole.DEPUTY_OR_SECRETARY,
         RUNNING | GATHERING,
-        b.Command,
+        requests.Command,
         chair.ask_chair,
         chair.ready_to_ask_chair,
         useful=use.may_ask_chair,
@@ -425,7 +474,7 @@ LAWS: Laws = {
     "answer": Law(
         _CHAIR,
         RUNNING | GATHERING,
-        b.Command,
+        requests.Command,
         chair.answer_chair_question,
         useful=use.chair_asked,
         makes=e.ChairAnswered,
@@ -433,7 +482,7 @@ LAWS: Laws = {
     "take-chair": Law(
         RequiredRole.DEPUTY,
         RUNNING | GATHERING,
-        b.Command,
+        requests.Command,
         chair.take_chair,
         chair.ready_to_take_chair,
         makes=e.ChairTaken,
@@ -441,13 +490,13 @@ LAWS: Laws = {
     "correct-report": Law(
         _BOTH,
         ENDED,
-        b.CorrectReport,
+        requests.CorrectReport,
         report.correct_report,
         report.ready_to_correct,
         makes=e.ReportCorrected,
     ),
     "hand-chair": Law(
-        _CHAIR, RUNNING | GATHERING, b.PersonCommand, chair.hand_chair, makes=e.ChairHanded
+        _CHAIR, RUNNING | GATHERING, requests.PersonCommand, chair.hand_chair, makes=e.ChairHanded
     ),
 }
 

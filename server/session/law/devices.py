@@ -3,9 +3,9 @@
 from collections.abc import Collection
 from typing import Literal
 
-from server.session.law.bodies import RevokeDevice
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import RevokeDevice
 from server.session.log import events as e
 from server.session.log.state import Certificate, State
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from server.session.law.case import CommandContext, Events, RequiredRole, check_role, present_member
-from server.session.law.draft_bodies import AmendmentCommand, ProposeAmendment, RestorePart
+from server.session.law.draft_requests import AmendmentCommand, ProposeAmendment, RestorePart
 from server.session.law.draft_text import require_fit_text
 from server.session.law.drafts import (
     amendment_of,

@@ -11,8 +11,8 @@ from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.draft_amendments import require_applicable
-from server.session.law.draft_bodies import Put, PutAmendment, PutDraft, PutPoint
 from server.session.law.draft_questions import require_askable
+from server.session.law.draft_requests import Put, PutAmendment, PutDraft, PutPoint
 from server.session.law.draft_text import require_fit_text
 from server.session.law.drafts import amendment_of, changeable_draft, require_version
 from server.session.law.refusal import Unlawful

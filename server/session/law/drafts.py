@@ -3,14 +3,14 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from server.session.law.bodies import ItemCommand
 from server.session.law.case import CommandContext, Events, item_of, member_of
 from server.session.law.convened import require_before_opening, require_leader
-from server.session.law.draft_bodies import EditDraft
+from server.session.law.draft_requests import EditDraft
 from server.session.law.draft_text import require_fit_text, require_summoned
 from server.session.law.kinds import require_competent
 from server.session.law.motions import PLAIN
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import ItemCommand
 from server.session.log import events as e
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.resolution import EMPTY, ResolutionText, text_hash

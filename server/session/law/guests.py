@@ -6,9 +6,9 @@ Guests are officers of the upper committee and are not included in any count.
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
-from server.session.law.bodies import AnswerGuest
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import AnswerGuest
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import State

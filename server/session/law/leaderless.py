@@ -13,11 +13,11 @@ from math import ceil
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.session.law.agenda import end_turn
-from server.session.law.bodies import Reason
 from server.session.law.case import CommandContext, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.closing import void_pending_vote
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Reason
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State

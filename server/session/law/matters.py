@@ -10,7 +10,6 @@ from pydantic import Field
 
 from server.base.texts import say
 from server.session.law.agenda import proposal
-from server.session.law.bodies import ItemCommand
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -23,6 +22,7 @@ from server.session.law.kinds import require_competent
 from server.session.law.motions import devices_allowed, require_votable
 from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import ItemCommand
 from server.session.log import events as e
 from server.session.log.decided import (
     classified_members,

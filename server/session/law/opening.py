@@ -5,15 +5,6 @@ from datetime import date, datetime, timedelta
 from server.base.texts import say
 from server.base.times import VIETNAM, clock_vi, date_vi, to_text
 from server.session.law import recording
-from server.session.law.bodies import (
-    CheckIn,
-    CheckInByCode,
-    CheckInStatement,
-    MarkAbsent,
-    MarkInRoom,
-    NameSecretary,
-    PersonCommand,
-)
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -23,6 +14,15 @@ from server.session.law.case import (
 )
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import (
+    CheckIn,
+    CheckInByCode,
+    CheckInStatement,
+    MarkAbsent,
+    MarkInRoom,
+    NameSecretary,
+    PersonCommand,
+)
 from server.session.law.standing import require_fit_cell
 from server.session.log import events as e
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now

@@ -8,10 +8,10 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.law.bodies import MotionCommand
 from server.session.law.case import CommandContext, Events, motion_of
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import MotionCommand
 from server.session.log import events as e
 from server.session.log.decided import board_of, in_room, paper_result
 from server.session.log.state import Motion, MotionStage, State

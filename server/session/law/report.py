@@ -2,9 +2,9 @@
 
 import re
 
-from server.session.law.bodies import CorrectReport
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import CorrectReport
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State

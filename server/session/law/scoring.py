@@ -8,10 +8,10 @@ from pydantic import Field
 from server.base.revisions import Edit, require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM, from_text
-from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log import events as e
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, ItemStage, State

@@ -4,7 +4,6 @@ from dataclasses import replace
 from typing import Literal
 
 from server.session.law import matters
-from server.session.law.bodies import MotionCommand, RequestBox
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -16,6 +15,7 @@ from server.session.law.case import (
 from server.session.law.motions import devices_allowed, require_votable
 from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import MotionCommand, RequestBox
 from server.session.log import events as e
 from server.session.log.attendance import base_now
 from server.session.log.box_state import Box, BoxStage

@@ -12,9 +12,9 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.session.law import opening, votes
-from server.session.law.bodies import Command, EnterHand, MarkInRoom, MotionCommand
 from server.session.law.case import CommandContext, Events, member_of, motion_of
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command, EnterHand, MarkInRoom, MotionCommand
 from server.session.log import events as e
 from server.session.log.state import MotionStage
 

@@ -5,9 +5,9 @@ from itertools import islice
 
 from pydantic import Field
 
-from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log import events as e
 from server.session.log.stages import Stage
 from server.session.log.state import State

@@ -5,9 +5,9 @@ counts from when. The log entry made here does.
 """
 
 from server.base.times import VIETNAM
-from server.session.law.bodies import NoteStanding
 from server.session.law.case import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import NoteStanding
 from server.session.log import events as e
 from server.session.log.state import State
 from voting.electorate import can_decide, official_members

@@ -8,7 +8,6 @@ from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM
 from server.base.user_text import Paragraphs
 from server.session.law.agenda import end_turn
-from server.session.law.bodies import Command, ItemCommand, PersonCommand
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -19,6 +18,7 @@ from server.session.law.case import (
 )
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command, ItemCommand, PersonCommand
 from server.session.log import events as e
 from server.session.log.state import Note, State
 

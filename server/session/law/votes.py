@@ -15,7 +15,17 @@ from server.session.law import (
     secret_ballots,
 )
 from server.session.law.agenda import proposal
-from server.session.law.bodies import (
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    item_of,
+    motion_of,
+    present_member,
+    require_no_pending_vote,
+)
+from server.session.law.devices import require_not_revoked
+from server.session.law.refusal import Unlawful
+from server.session.law.requests import (
     CastBallot,
     CloseVote,
     EnterHand,
@@ -27,16 +37,6 @@ from server.session.law.bodies import (
     VoidVote,
     VoteOpening,
 )
-from server.session.law.case import (
-    CommandContext,
-    Events,
-    item_of,
-    motion_of,
-    present_member,
-    require_no_pending_vote,
-)
-from server.session.law.devices import require_not_revoked
-from server.session.law.refusal import Unlawful
 from server.session.law.standing import require_enough_members
 from server.session.log import events as e
 from server.session.log.attendance import (

@@ -4,7 +4,7 @@ import pytest
 from pydantic import ValidationError
 
 from server.base.user_text import one_line, paragraphs, without_number
-from server.session.law.bodies import Conclude, ProposeMotion
+from server.session.law.requests import Conclude, ProposeMotion
 
 PASTED = (
     "Thông qua nghi\u0323 quy\u00ade\u0302\u0301t:\r\n"

@@ -19,8 +19,8 @@ from server.base.texts import say
 from server.base.times import to_text
 from server.documents.reports.bundle import unpack_report
 from server.federation.cell import report_delivery
+from server.federation.cell.countersigning import SEND_INTERVAL
 from server.federation.cell.report_delivery import is_receipt_for
-from server.federation.cell.witness import SEND_INTERVAL
 from server.federation.committee.inbox import store_schedule
 from server.federation.protocol import statements
 from server.federation.protocol.models import ReportReceipt, ScheduleBody

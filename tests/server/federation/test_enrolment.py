@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 from server.base.errors import BadInput, Refused
 from server.base.fingerprints import fingerprint
 from server.base.keys import Keyring
-from server.federation.peers import enrolment
+from server.federation.peers import pairing
 from server.store.accounts import people
 from server.store.federation import peers as store
 from server.verify import findings
@@ -72,7 +72,7 @@ async def test_pairing_confirmation_is_refused_if_peer_key_changed(
         [shown] = ok(await there.get("/api/admin/peers"))["peers"]
         code = ok(await there.post("/api/admin/peers/code"))["code"]
         false = replace(cell_side.services.keys, seal=PrivateKey.generate())
-        hello = enrolment.build_hello(replace(cell_side.services, keys=false), code)
+        hello = pairing.build_hello(replace(cell_side.services, keys=false), code)
         ok(await there.post("/api/peer/enrol", json=hello.model_dump()))
         refused = await confirm(there, shown)
         assert (refused.status_code, refused.json()["code"]) == (409, "peer_changed")
@@ -141,12 +141,12 @@ async def test_peer_contact_is_validated_and_shown_on_officer_board(
 
 async def test_pairing_code_is_single_use_and_expires_in_ten_minutes(cell_side: Installation):
     database, now = cell_side.services.database, datetime.now(UTC)
-    code = enrolment.new_code(b"0123456789")
-    hashed = enrolment.code_hash(code)
-    await database.write(store.put_code, hashed, now + enrolment.CODE_TTL)
+    code = pairing.new_code(b"0123456789")
+    hashed = pairing.code_hash(code)
+    await database.write(store.put_code, hashed, now + pairing.CODE_TTL)
     late = now + timedelta(minutes=10)
     assert not await database.write(store.use_code, hashed, late)
-    typed = enrolment.code_hash(code.lower().replace("-", " "))
+    typed = pairing.code_hash(code.lower().replace("-", " "))
     assert await database.write(store.use_code, typed, now)
     assert not await database.write(store.use_code, hashed, now)
 
@@ -154,14 +154,14 @@ async def test_pairing_code_is_single_use_and_expires_in_ten_minutes(cell_side: 
 async def test_tampered_or_same_kind_pairing_request_is_refused(
     cell_side: Installation, committee: Installation
 ):
-    hello = enrolment.build_hello(cell_side.services, "CODE")
+    hello = pairing.build_hello(cell_side.services, "CODE")
     keys = committee.services.keys
-    assert enrolment.verify_card(hello, "CODE", keys, "committee").key_id == hello_key(cell_side)
+    assert pairing.verify_card(hello, "CODE", keys, "committee").key_id == hello_key(cell_side)
     for change in ({"url": "http://elsewhere"}, {"name": "Another"}, {"signature": ""}):
         with pytest.raises(BadInput):
-            enrolment.verify_card(hello.model_copy(update=change), "CODE", keys, "committee")
+            pairing.verify_card(hello.model_copy(update=change), "CODE", keys, "committee")
     with pytest.raises(Refused) as caught:
-        enrolment.verify_card(hello, "CODE", keys, "cell")
+        pairing.verify_card(hello, "CODE", keys, "cell")
     assert caught.value.code == "peer_kind"
 
 
@@ -170,7 +170,7 @@ async def test_failed_pairing_reports_cause_to_user_and_log(
 ):
     async def message(url: str, cause: str) -> str:
         with capture_logs() as logged, pytest.raises(Refused) as caught:
-            await enrolment.request_enrolment(cell_side.services, url, "CODE", START)
+            await pairing.request_enrolment(cell_side.services, url, "CODE", START)
         assert caught.value.code == "peer_away"
         (line,) = [entry for entry in logged if entry["event"] == "enrolment_failed"]
         assert cause in line["reason"]
@@ -209,16 +209,16 @@ def hello_key(installation: Installation) -> str:
 )
 def test_peer_url_allows_only_scheme_host_and_port(url: str):
     with pytest.raises(BadInput):
-        enrolment.validate_peer_url(url)
-    assert enrolment.validate_peer_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
+        pairing.validate_peer_url(url)
+    assert pairing.validate_peer_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
 
 
 def test_peer_url_requires_https_except_on_localhost():
     for local in ("http://localhost:8001", "http://127.0.0.1:8001", "http://cap-tren.localhost"):
-        assert enrolment.validate_peer_url(local) == local
+        assert pairing.validate_peer_url(local) == local
     for plain in ("http://cap-tren.vn", "http://10.0.0.5:8001", "http://localhost.cap-tren.vn"):
         with pytest.raises(BadInput, match="peer_url_plain"):
-            enrolment.validate_peer_url(plain)
+            pairing.validate_peer_url(plain)
 
 
 def test_key_fingerprint_is_eight_groups_of_four_characters():

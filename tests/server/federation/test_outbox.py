@@ -11,7 +11,7 @@ import pytest
 
 from server.base.texts import catalogue
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.witness import LogHeadSender
+from server.federation.cell.countersigning import LogHeadSender
 from server.federation.outbox import (
     FIRST_DELAY,
     LONGEST_DELAY,

@@ -8,8 +8,8 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from server.federation.cell.app_client import AppClient
+from server.federation.cell.countersigning import LogHeadSender
 from server.federation.cell.reports import ReportPreparer
-from server.federation.cell.witness import LogHeadSender
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.http.peer_overload import MAX_BACKLOG, MAX_BACKLOG_IF_URGENT, RETRY_SECONDS

@@ -333,7 +333,7 @@ async def test_cell_is_placed_in_tree_before_its_data_is_sent(
         assert await commune.read(register.cell, cells.root, cell)
     else:
         worker = Worker(services, lambda: 0.0)
-        await worker.witness.send(SESSION)
+        await worker.log_heads.send(SESSION)
         await worker.client.close()
         await worker.app.close()
         assert await commune.read(peers.followed_row, cells.root, SESSION)

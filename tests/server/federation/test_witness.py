@@ -6,8 +6,8 @@ import pytest
 
 from server.base.keys import Keyring
 from server.base.probe_state import ProbeState
+from server.federation.cell.countersigning import BadCountersignature
 from server.federation.cell.progress import header_of
-from server.federation.cell.witness import BadCountersignature
 from server.federation.committee.chain_check import BadHeaders, check_hash_chain
 from server.federation.protocol import statements
 from server.federation.protocol.models import Countersignature
@@ -111,7 +111,7 @@ async def test_log_headers_lost_by_committee_are_resent(pair: Pair):
         refused = await say(cell_side, committee, told(m, 5))
         assert (refused.status_code, refused.json()["code"]) == (409, "headers_missing")
         assert refused.json()["params"]["seq"] == 0
-        worker.witness.followers["s1"].due_at = None
+        worker.log_heads.followers["s1"].due_at = None
         worker.scheduler.wake("witness")
 
         async def all_known() -> bool:
@@ -166,7 +166,7 @@ async def test_invalid_countersignature_is_not_logged(pair: Pair):
     object.__setattr__(committee.services.keys, "seal", PrivateKey.generate())
     worker = Worker(cell_side.services, lambda: 0.0)
     with pytest.raises(BadCountersignature):
-        await worker.witness.send("s1")
+        await worker.log_heads.send("s1")
     keys = committee.services.keys
     object.__setattr__(keys, "seal", Keyring.open(committee.config.keys_dir).seal)
     answer = Countersignature(**ok(await say(cell_side, committee, told(m, 0))))
@@ -177,7 +177,7 @@ async def test_invalid_countersignature_is_not_logged(pair: Pair):
 
     worker.client.post_model = forged  # type: ignore[method-assign]
     with pytest.raises(BadCountersignature):
-        await worker.witness.send("s1")
+        await worker.log_heads.send("s1")
     assert await cell_side.events("head-witnessed") == []
     await worker.client.close()
     await worker.app.close()
@@ -257,7 +257,7 @@ async def test_later_status_cannot_remove_opened_session_from_board(pair: Pair):
 
 
 async def test_recording_end_is_sent_to_committee_immediately(pair: Pair, monkeypatch):
-    monkeypatch.setattr("server.federation.cell.witness.SEND_INTERVAL", timedelta(hours=1))
+    monkeypatch.setattr("server.federation.cell.countersigning.SEND_INTERVAL", timedelta(hours=1))
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
     sums = {"manifest_seq": 1, "tracks": 1, "segments": 1, "bytes": 1}

@@ -7,7 +7,7 @@ from typing import Any
 import httpx
 import pytest
 
-from server.notebook.month.sources import needs_attention
+from server.notebook.checklist.sources import needs_attention
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.oversight.enrolment.devices import signed_statement
 from server.store.accounts import assignments, audit_log

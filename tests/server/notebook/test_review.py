@@ -10,7 +10,7 @@ import docx
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.notebook.month.sources import needs_attention
+from server.notebook.checklist.sources import needs_attention
 from server.notebook.review import assessments
 from server.store.database import Connection
 from server.store.meeting import convening, events

@@ -8,7 +8,7 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.base.user_text import ScreenText
-from server.session.law.draft_bodies import DraftTextBody
+from server.session.law.draft_requests import DraftTextBody
 from server.session.log.resolution import ResolutionText
 
 MAX_BODY = 512 * 1024  # bytes

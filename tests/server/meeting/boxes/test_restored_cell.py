@@ -8,7 +8,7 @@ from pathlib import Path
 from server.base.texts import say
 from server.demo.box_phone import BoxPhone
 from server.demo.headless import HeadlessMember
-from server.federation.cell.witness import LogHeadSender
+from server.federation.cell.countersigning import LogHeadSender
 from server.secret_ballots.queries import secrets
 from tests.support.installations import send_once
 from tests.support.live_session import SESSION

@@ -9,7 +9,7 @@ import pytest
 
 from server.accounts.messages import wording
 from server.base.errors import NotFound, Refused
-from server.session.law.bodies import Command
+from server.session.law.requests import Command
 from server.store.accounts import messages
 from server.store.meeting import convening
 from server.store.tables.messages import message

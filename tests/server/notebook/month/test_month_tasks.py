@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from server.base.times import VIETNAM
+from server.notebook.checklist import schedule
+from server.notebook.checklist.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
 from server.notebook.dues.ledger import DuesCount
-from server.notebook.month import schedule
-from server.notebook.month.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
 from server.store.tables.meeting import SessionRow
 from voting.rules import rules_at
 

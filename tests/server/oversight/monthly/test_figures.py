@@ -6,12 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from server.oversight.monthly import files, views
-from server.oversight.monthly.drafting import load_draft
-from server.oversight.monthly.figures import MonthTrend, behind
-from server.oversight.monthly.loading import load_figures, load_months
-from server.oversight.monthly.topics import classify, keywords
-from server.oversight.monthly.views import earlier_months
+from server.oversight.monthly_summaries import files, views
+from server.oversight.monthly_summaries.drafting import load_draft
+from server.oversight.monthly_summaries.figures import MonthTrend, behind
+from server.oversight.monthly_summaries.loading import load_figures, load_months
+from server.oversight.monthly_summaries.topics import classify, keywords
+from server.oversight.monthly_summaries.views import earlier_months
 from server.store.bodies import tree
 from server.store.database import Connection, Database
 from server.store.oversight import months

@@ -8,8 +8,8 @@ from typing import Any
 import docx
 
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
-from server.oversight.monthly import views
-from server.oversight.monthly.record import SummaryRecord, blob_name, seal, sha256_of
+from server.oversight.monthly_summaries import views
+from server.oversight.monthly_summaries.record import SummaryRecord, blob_name, seal, sha256_of
 from server.store.archive import stored_files
 from server.store.database import Connection
 from server.store.tables.access import cell_officer

@@ -18,7 +18,7 @@ from server.http.origin import csrf_token
 from server.recordings.keys.session_keys import recipient_for
 from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
-from server.recordings.transcription import jobs
+from server.recordings.transcription import recogniser_api
 from server.recordings.transcription.protocol import START, Recognised, TrackText
 from server.session.log import events as e
 from server.store.meeting import events
@@ -116,7 +116,7 @@ async def sitting(tmp_path: Path) -> AsyncIterator[Sitting]:
     sealed_to = await recipient_for(services, SESSION)
     disk = SessionDisk(site.config.recording_dir, SESSION, SESSION, sealed_to)
     disk.open()
-    await jobs.start_transcription(services, SESSION, now)
+    await recogniser_api.start_transcription(services, SESSION, now)
     async with httpx.AsyncClient(base_url=site.url, trust_env=False, timeout=60) as http:
         yield Sitting(
             site, meeting, disk, TranscriberClient(site.url, services.keys.worker_token), http

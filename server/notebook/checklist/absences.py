@@ -6,8 +6,8 @@ from server.base.model import Done
 from server.base.times import hour_vi
 from server.http.call import Call
 from server.meeting.convening.replies import BEFORE_ROLL, record_reply
-from server.notebook.month import models as m
-from server.notebook.month import replies
+from server.notebook.checklist import models as m
+from server.notebook.checklist import replies
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.accounts import accounts, audit_log, people

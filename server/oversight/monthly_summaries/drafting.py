@@ -9,10 +9,10 @@ from server.base.revisions import require_revision, revision_of
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Tree
-from server.oversight.monthly.document import proposed_assessment, proposed_proposals
-from server.oversight.monthly.figures import MAX_NAME, MonthCounts
-from server.oversight.monthly.loading import load_figures, load_months
-from server.oversight.monthly.record import MAX_VERSIONS, SummaryContent, SummaryText
+from server.oversight.monthly_summaries.document import proposed_assessment, proposed_proposals
+from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts
+from server.oversight.monthly_summaries.loading import load_figures, load_months
+from server.oversight.monthly_summaries.record import MAX_VERSIONS, SummaryContent, SummaryText
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers

@@ -8,9 +8,9 @@ from typing import Any, Literal
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
+from server.notebook.checklist.models import MonthStep, MonthTask, TaskKey, TaskState
+from server.notebook.checklist.schedule import month_number, was_held
 from server.notebook.dues.ledger import DuesCount
-from server.notebook.month.models import MonthStep, MonthTask, TaskKey, TaskState
-from server.notebook.month.schedule import month_number, was_held
 from server.session.law.opening import abbreviate_names
 from server.session.log.stages import GATHERING, RUNNING
 from server.store.tables.meeting import SessionRow

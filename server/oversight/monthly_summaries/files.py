@@ -15,16 +15,16 @@ from server.documents.render.html import render_html
 from server.documents.signatures.messages import SignatureExpectations, Signer
 from server.http.download_names import file_stem
 from server.oversight.desk.sheets import SHEET_FORMATS, as_workbook
-from server.oversight.monthly.calendar import midnight
-from server.oversight.monthly.document import signature_lines, summary_document
-from server.oversight.monthly.record import (
+from server.oversight.monthly_summaries.calendar import midnight
+from server.oversight.monthly_summaries.document import signature_lines, summary_document
+from server.oversight.monthly_summaries.record import (
     SummaryContent,
     SummaryRecord,
     blob_name,
     id_of,
     sha256_of,
 )
-from server.oversight.monthly.workbook import summary_sheets
+from server.oversight.monthly_summaries.workbook import summary_sheets
 from server.store.core import CoreServices
 from server.store.federation.dispatch_models import Envelope
 from server.verify.findings import Finding

@@ -8,8 +8,8 @@ from datetime import date, datetime
 from server.base.shortening import shorten
 from server.base.times import vietnam_day
 from server.base.tree import Cell, Placements, Tree
-from server.oversight.monthly.calendar import month_span
-from server.oversight.monthly.figures import (
+from server.oversight.monthly_summaries.calendar import month_span
+from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     CountedSession,
     Judged,
@@ -18,7 +18,7 @@ from server.oversight.monthly.figures import (
     Progress,
     progress_of,
 )
-from server.oversight.monthly.topics import TOPICS, Topic, classify
+from server.oversight.monthly_summaries.topics import TOPICS, Topic, classify
 from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.store.oversight.months import (
     AnnouncedSession,

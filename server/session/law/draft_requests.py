@@ -10,7 +10,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
-from server.session.law.bodies import Command, ItemCommand, VoteOpening
+from server.session.law.requests import Command, ItemCommand, VoteOpening
 from server.session.log.events import AmendmentAction
 from server.session.log.resolution import MAX_CHARACTERS, DraftTask, Part, PartKind, ResolutionText
 

@@ -12,8 +12,8 @@ from typing import Annotated, Literal, TypeVar
 from pydantic import Field
 
 from server.base.model import Model
-from server.oversight.monthly.calendar import MONTH_PATTERN
-from server.oversight.monthly.topics import TOPICS, Topic
+from server.oversight.monthly_summaries.calendar import MONTH_PATTERN
+from server.oversight.monthly_summaries.topics import TOPICS, Topic
 from server.store.oversight.months import MAX_FIGURE
 from voting.kinds import PARTIAL, REGULAR
 

@@ -13,10 +13,10 @@ from server.documents.signatures import isolation
 from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault
 from server.federation.committee.chunks import read_upload
 from server.http.call import Call
-from server.oversight.monthly import files
-from server.oversight.monthly.calendar import first_day, midnight, month_of
-from server.oversight.monthly.figures import count
-from server.oversight.monthly.record import (
+from server.oversight.monthly_summaries import files
+from server.oversight.monthly_summaries.calendar import first_day, midnight, month_of
+from server.oversight.monthly_summaries.figures import count
+from server.oversight.monthly_summaries.record import (
     MAX_VERSIONS,
     SummariesHeld,
     SummaryReceipt,

@@ -9,15 +9,15 @@ from functools import cached_property
 from server.base.names import title_order
 from server.base.shortening import shorten
 from server.base.tree import Cell, Placements, Tree
-from server.oversight.monthly.attribution import (
+from server.oversight.monthly_summaries.attribution import (
     KnownCell,
     PlacementHistory,
     cell_rows,
     session_rows,
     trend_counts,
 )
-from server.oversight.monthly.calendar import first_day, last_day, month_span, shifted
-from server.oversight.monthly.figures import (
+from server.oversight.monthly_summaries.calendar import first_day, last_day, month_span, shifted
+from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     LowerBody,
     MonthCell,

@@ -11,11 +11,11 @@ from server.documents.issuing.models import Way
 from server.documents.issuing.signing_methods import signed_upload, signing_key, signing_methods
 from server.federation.committee import dossiers
 from server.http.call import Call
-from server.oversight.monthly import drafting, files, views
-from server.oversight.monthly.calendar import is_month, month_of, month_vi
-from server.oversight.monthly.drafting import Draft
-from server.oversight.monthly.figures import FIGURES
-from server.oversight.monthly.models import (
+from server.oversight.monthly_summaries import drafting, files, views
+from server.oversight.monthly_summaries.calendar import is_month, month_of, month_vi
+from server.oversight.monthly_summaries.drafting import Draft
+from server.oversight.monthly_summaries.figures import FIGURES
+from server.oversight.monthly_summaries.models import (
     BodyMonth,
     DueSummaries,
     EarlierMonths,
@@ -28,8 +28,8 @@ from server.oversight.monthly.models import (
     SummarySignature,
     TopicChoice,
 )
-from server.oversight.monthly.signing import sign_draft
-from server.oversight.monthly.topics import classify
+from server.oversight.monthly_summaries.signing import sign_draft
+from server.oversight.monthly_summaries.topics import classify
 from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import tree_on

@@ -13,8 +13,8 @@ from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.views import session_detail
-from server.notebook.month import schedule
-from server.notebook.month.models import PrepareMonthBody
+from server.notebook.checklist import schedule
+from server.notebook.checklist.models import PrepareMonthBody
 from server.session.log.resolution import ResolutionText
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_cell

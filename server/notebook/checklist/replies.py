@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from server.base.texts import say
-from server.notebook.month.models import Forecast, ReplyCounts
+from server.notebook.checklist.models import Forecast, ReplyCounts
 from server.session.log.attendance import needed_for_roll
 from server.session.log.state import State
 from server.store.tables.meeting import SummonsRow

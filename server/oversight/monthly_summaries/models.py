@@ -8,9 +8,9 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.documents.issuing.models import Way
-from server.oversight.monthly.figures import MonthCell, MonthCounts, MonthTrend
-from server.oversight.monthly.record import SummaryText
-from server.oversight.monthly.topics import Topic
+from server.oversight.monthly_summaries.figures import MonthCell, MonthCounts, MonthTrend
+from server.oversight.monthly_summaries.record import SummaryText
+from server.oversight.monthly_summaries.topics import Topic
 from server.verify.findings import Level
 
 

@@ -5,10 +5,15 @@ from collections.abc import Iterator
 from server.base.texts import say
 from server.base.user_text import one_line
 from server.oversight.desk.sheets import Sheet, Value
-from server.oversight.monthly.calendar import month_vi
-from server.oversight.monthly.document import session_note
-from server.oversight.monthly.figures import CountedSession, MonthCell, MonthCounts, MonthTrend
-from server.oversight.monthly.record import SummaryContent
+from server.oversight.monthly_summaries.calendar import month_vi
+from server.oversight.monthly_summaries.document import session_note
+from server.oversight.monthly_summaries.figures import (
+    CountedSession,
+    MonthCell,
+    MonthCounts,
+    MonthTrend,
+)
+from server.oversight.monthly_summaries.record import SummaryContent
 
 
 def summary_sheets(content: SummaryContent) -> list[Sheet]:

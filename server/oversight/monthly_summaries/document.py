@@ -6,8 +6,8 @@ from datetime import datetime
 from typing import get_args
 
 from server.base.texts import say
-from server.oversight.monthly.calendar import last_day, midnight, month_vi, shifted
-from server.oversight.monthly.figures import (
+from server.oversight.monthly_summaries.calendar import last_day, midnight, month_vi, shifted
+from server.oversight.monthly_summaries.figures import (
     CountedSession,
     Judged,
     LowerBody,
@@ -16,7 +16,7 @@ from server.oversight.monthly.figures import (
     MonthFigures,
     MonthTrend,
 )
-from server.oversight.monthly.record import SummaryContent
+from server.oversight.monthly_summaries.record import SummaryContent
 from server.session.minutes.document import (
     Block,
     Document,

@@ -6,11 +6,16 @@ from datetime import date
 from server.base.access_scope import AccessScope
 from server.base.names import title_order
 from server.base.tree import Tree
-from server.oversight.monthly.calendar import midnight, month_of, shifted
-from server.oversight.monthly.drafting import upper_name
-from server.oversight.monthly.figures import MonthCell, behind, urgency
-from server.oversight.monthly.loading import LoadedMonth, carried_cells, load_months, trends
-from server.oversight.monthly.models import (
+from server.oversight.monthly_summaries.calendar import midnight, month_of, shifted
+from server.oversight.monthly_summaries.drafting import upper_name
+from server.oversight.monthly_summaries.figures import MonthCell, behind, urgency
+from server.oversight.monthly_summaries.loading import (
+    LoadedMonth,
+    carried_cells,
+    load_months,
+    trends,
+)
+from server.oversight.monthly_summaries.models import (
     BodyLink,
     BodyMonth,
     BodyRow,
@@ -20,7 +25,7 @@ from server.oversight.monthly.models import (
     SignedSummary,
     SummaryFinding,
 )
-from server.oversight.monthly.sending import OUTBOX_KIND
+from server.oversight.monthly_summaries.sending import OUTBOX_KIND
 from server.store.accounts.scopes import access_scope
 from server.store.bodies.tree import bodies_of_role, tree_on
 from server.store.database import Connection

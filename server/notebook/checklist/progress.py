@@ -17,10 +17,10 @@ from server.meeting.convening.preparation import (
     with_open_work,
 )
 from server.meeting.convening.resolution.circulation import logged_texts
-from server.notebook.month import replies
-from server.notebook.month.preparing import last_texts
-from server.notebook.month.schedule import was_held
-from server.notebook.month.tasks import Progress, Signatures
+from server.notebook.checklist import replies
+from server.notebook.checklist.preparing import last_texts
+from server.notebook.checklist.schedule import was_held
+from server.notebook.checklist.tasks import Progress, Signatures
 from server.session.log.resolution import ResolutionText
 from server.session.log.stages import GATHERING
 from server.session.log.state import State

@@ -8,8 +8,8 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.notebook.attention import Attention
-from server.notebook.month import schedule
-from server.notebook.month.tasks import Progress, Signatures
+from server.notebook.checklist import schedule
+from server.notebook.checklist.tasks import Progress, Signatures
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import build_threads

@@ -5,18 +5,18 @@ from dataclasses import asdict, replace
 
 from server.base.times import from_text
 from server.http.call import Call
-from server.notebook.dues.ledger import month_of, paid_count
-from server.notebook.month import models as m
-from server.notebook.month import notes, schedule
-from server.notebook.month.progress import (
+from server.notebook.checklist import models as m
+from server.notebook.checklist import notes, schedule
+from server.notebook.checklist.progress import (
     is_fully_signed,
     load_progress,
     load_signatures,
     returned_reports,
 )
-from server.notebook.month.replies import reply_counts
-from server.notebook.month.sources import needs_attention
-from server.notebook.month.tasks import Signatures, Upcoming, month_tasks, next_step
+from server.notebook.checklist.replies import reply_counts
+from server.notebook.checklist.sources import needs_attention
+from server.notebook.checklist.tasks import Signatures, Upcoming, month_tasks, next_step
+from server.notebook.dues.ledger import month_of, paid_count
 from server.session.log.stages import GATHERING
 from server.store.accounts.rulings import rules_of_cell
 from server.store.meeting import convening

@@ -6,7 +6,7 @@ from server.federation.outbox import PeerError, RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import MONTHLY_SUMMARY
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory
-from server.oversight.monthly.record import (
+from server.oversight.monthly_summaries.record import (
     SummariesHeld,
     SummaryReceipt,
     blob_name,

@@ -11,7 +11,7 @@ from server.base.model import Model
 from server.base.times import to_text
 from server.base.tree import Level
 from server.base.user_text import OneLine, Paragraphs
-from server.oversight.monthly.figures import MAX_NAME, Ident, Month, MonthFigures
+from server.oversight.monthly_summaries.figures import MAX_NAME, Ident, Month, MonthFigures
 from server.store.federation.dispatch_models import Envelope
 from voting.errors import VotingError
 from voting.signing import PrivateKey, PublicKey, to_base64url

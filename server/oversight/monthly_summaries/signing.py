@@ -6,10 +6,10 @@ from server.documents.issuing.signing import as_http_refusal
 from server.documents.signatures import isolation
 from server.documents.signatures.authority import CertificateAuthority
 from server.documents.signatures.messages import Pkcs11Token, SignatureFault, SoftwareKey
-from server.oversight.monthly import files
-from server.oversight.monthly.calendar import month_vi
-from server.oversight.monthly.drafting import Draft, require_signable
-from server.oversight.monthly.record import SummaryRecord, seal, sha256_of
+from server.oversight.monthly_summaries import files
+from server.oversight.monthly_summaries.calendar import month_vi
+from server.oversight.monthly_summaries.drafting import Draft, require_signable
+from server.oversight.monthly_summaries.record import SummaryRecord, seal, sha256_of
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
