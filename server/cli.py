@@ -485,14 +485,14 @@ def verify(options: argparse.Namespace) -> int:
 
 def recount(options: argparse.Namespace) -> int:
     """Counts every announced result again, with a second implementation."""
-    from server.verify.recount import main as recount_main
+    from server.verify.counting.recount import main as recount_main
 
     return recount_main(options.path, options.sheets)
 
 
 def export_election(options: argparse.Namespace) -> int:
     """Writes each counted secret vote of a dossier or export for `belenios-tool`."""
-    from server.verify.election_archives import main as export_main
+    from server.verify.counting.election_archives import main as export_main
 
     return export_main(options.path, options.folder)
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from server.verify.bag import DECLARATION, INFO, PAYLOAD, PAYLOAD_LIST, SEAL, TAG_LIST
+from server.verify.files.bag import DECLARATION, INFO, PAYLOAD, PAYLOAD_LIST, SEAL, TAG_LIST
 from voting.signing import PrivateKey, canonical_bytes, to_base64url
 from voting.succession import Rotation
 

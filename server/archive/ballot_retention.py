@@ -12,7 +12,7 @@ from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.verify.destruction import months_after
+from server.verify.recording.destruction import months_after
 
 TERM_RULE = "archive.ballots_months"
 LEFTOVER_AGE = timedelta(days=2)  # of key parts and ballots of a vote that never came to an end

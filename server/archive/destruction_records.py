@@ -28,7 +28,7 @@ from server.store.federation.holdings import Held
 from server.store.oversight import verdicts
 from server.store.recordings import received_files, retention
 from server.store.tables.ops import DisposalKind
-from server.verify.destruction import certificate_fault
+from server.verify.recording.destruction import certificate_fault
 from voting.errors import VotingError
 from voting.signing import from_base64url, to_base64url
 

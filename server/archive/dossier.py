@@ -29,13 +29,13 @@ from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
 from server.store.federation import attachments, peer_keys, peers, routing
 from server.store.federation.peers import ReceivedReport
-from server.verify import enclosed as parts
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.dossier import FORMAT
-from server.verify.export import KEYS
+from server.verify.files import enclosed as parts
+from server.verify.files.dossier import FORMAT
+from server.verify.files.export import KEYS
+from server.verify.files.reports import PACKAGE
 from server.verify.findings import Findings
-from server.verify.recordings import FOLDER
-from server.verify.reports import PACKAGE
+from server.verify.recording.manifest import FOLDER
 from server.verify.source import DAMAGE, LOG
 from voting.signing import canonical_bytes
 

@@ -35,12 +35,12 @@ from server.store.federation import attachments, peer_keys, peers, restores
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting import events, sessions
 from server.store.recordings import films, received_files, retention, transcripts
-from server.verify import supplement
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.destruction import certificate_fault
-from server.verify.enclosed import attachments_of, payloads_of, sealed_reports
+from server.verify.files.enclosed import attachments_of, payloads_of, sealed_reports
 from server.verify.findings import Findings
-from server.verify.recordings import read_supplement
+from server.verify.recording import supplement
+from server.verify.recording.destruction import certificate_fault
+from server.verify.recording.manifest import read_supplement
 from voting.signing import PublicKey
 
 log = structlog.get_logger()

@@ -10,7 +10,7 @@ from server.base.times import VIETNAM
 from server.recordings.retention.rules import RetentionPeriod
 from server.session.minutes.numbers import term_began
 from server.verify.chain import VerifiedEntry
-from server.verify.enclosed import attachments_of, metadata_from_log
+from server.verify.files.enclosed import attachments_of, metadata_from_log
 from voting.ruleset import RuleSet
 
 PROFILE = "chibo-dc/1"

@@ -13,8 +13,8 @@ from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
 from server.recordings.models import TimelineMark
 from server.session.log.state import State
-from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
-from server.verify.supplement import AFTER_CLOSE_MS, TRACK_PREFIX
+from server.verify.log.session_times import Span, clip_spans, merge_spans, subtract_spans
+from server.verify.recording.supplement import AFTER_CLOSE_MS, TRACK_PREFIX
 
 MAX_PIECE_GAP_MS = 300
 MUTE_DELAY_MS = 1500  # sound goes on for a moment after the chair's order

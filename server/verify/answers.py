@@ -1,6 +1,6 @@
 """Data types of a session's verdict: is it lawful, is it unaltered, who confirms it?
 
-`server.verify.answering` computes them. The API returns these classes as they are.
+`server.verify.verdict.answering` computes them. The API returns these classes as they are.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

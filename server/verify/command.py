@@ -9,14 +9,14 @@ import sys
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from server.verify.answering import QUESTIONS, vote_sentences
 from server.verify.answers import Answer, Answers
-from server.verify.bag import DECLARATION, find_bags
-from server.verify.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
-from server.verify.enclosed import SignatureVerifier
-from server.verify.export import Judge, answers_of, check_export
+from server.verify.files.bag import DECLARATION, find_bags
+from server.verify.files.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
+from server.verify.files.enclosed import SignatureVerifier
+from server.verify.files.export import Judge, answers_of, check_export
 from server.verify.findings import Finding, Findings
 from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
+from server.verify.verdict.answering import QUESTIONS, vote_sentences
 
 UNSIGNED = "nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối."
 UNOPENED = "Không mở được tệp: có thể tải chưa xong. Mời đồng chí tải lại hồ sơ."

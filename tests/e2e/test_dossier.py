@@ -20,7 +20,7 @@ from server.documents.signatures.authority import CertificateAuthority
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.session.law.replay import replay_findings
 from server.verify.command import verify_dossier
-from server.verify.dossier import VERDICT_HEADLINES, Means
+from server.verify.files.dossier import VERDICT_HEADLINES, Means
 from server.verify.findings import MARK, fingerprint
 from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
 from tests.server.archive.kept import acknowledged, destroy_recording, held, recorder_of

@@ -8,7 +8,7 @@ from playwright.async_api import async_playwright
 
 from server.session.law.replay import replay_findings
 from server.verify.command import verify_dossier
-from server.verify.dossier import Means
+from server.verify.files.dossier import Means
 from server.verify.findings import MARK
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.secret_vote import secret_vote_reported

@@ -13,7 +13,7 @@ from server.base.keys import Keyring
 from server.federation.committee.register import enter_roster
 from server.federation.protocol.register import CellRoster, RosterBody, RosterMember, RosterStanding
 from server.store.federation import dispatches
-from server.verify.answering import QUESTIONS
+from server.verify.verdict.answering import QUESTIONS
 from tests.e2e.screens import DESKTOP, chromium
 from tests.e2e.seating import seated
 from tests.honest.simulated import deliver

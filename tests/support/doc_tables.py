@@ -12,7 +12,7 @@ from server.http.openapi import document
 from server.ops.setting_names import GROUPS
 from server.routes import ROUTES
 from server.session.log.events import BY_TYPE
-from server.verify.authors import AUTHORS
+from server.verify.log.authors import AUTHORS
 from tests.support.manual import ENGLISH, ROOT, VIETNAMESE, fill_section
 
 Row = tuple[str, ...]

@@ -8,7 +8,7 @@ from server.session.log import events as e
 from server.session.log.chain import Entry, make_entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from voting.signing import canonical_bytes
 
 

@@ -20,8 +20,8 @@ from server.session.log.decided import voters_now
 from server.session.log.state import Motion
 from server.session.view.next_step import next_step
 from server.verify.chain import read_log
+from server.verify.counting.recount import recount
 from server.verify.findings import Findings
-from server.verify.recount import recount
 from tests.support.evidence import faults, lines
 from tests.support.meeting import Meeting, convened
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.verify import independent_count
+from server.verify.counting import independent_count
 from tests.support.boxes import QUESTION, keyed
 from tests.voting.filling import filled_in
 from voting.ballot import Choice

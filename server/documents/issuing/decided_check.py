@@ -19,7 +19,7 @@ from server.documents.issuing.text_check import altered_table_row, lacks_words, 
 from server.documents.signatures.messages import VisibleText
 from server.session.log import events
 from server.session.minutes.document import Document
-from server.verify.documents import quoted
+from server.verify.files.documents import quoted
 from server.verify.findings import Finding
 
 MAX_QUOTED = 200  # characters of each passage that was added

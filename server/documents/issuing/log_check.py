@@ -26,7 +26,7 @@ from server.documents.signatures import isolation
 from server.documents.signatures.messages import SignatureFault, VisibleText
 from server.session.log.chain import Entry
 from server.session.log.events import Convened
-from server.verify.documents import quoted
+from server.verify.files.documents import quoted
 from server.verify.findings import Finding, Level
 
 

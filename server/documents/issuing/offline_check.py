@@ -10,7 +10,7 @@ from server.base.times import stamp_vi
 from server.documents.issuing.record import Record, passing_findings, signature_findings
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault, ValidSignature
-from server.verify.enclosed import CLOCKS_DIFFER
+from server.verify.files.enclosed import CLOCKS_DIFFER
 from server.verify.findings import Finding
 from voting.errors import VotingError
 

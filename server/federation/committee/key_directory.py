@@ -14,9 +14,9 @@ from typing import Any
 from server.base.texts import say
 from server.federation.protocol.models import FINISHED, KEY_EVENTS, KeyPayload, RunningBody
 from server.session.log.chain import hash_payload
-from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
+from server.verify.log.amendments import names_of
 
 
 class BadKeys(Exception):

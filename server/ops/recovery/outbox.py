@@ -37,7 +37,7 @@ from server.store.federation import restores as store
 from server.store.federation.holdings import Held
 from server.store.federation.restores import Restore, RestoreAnswer
 from server.store.recordings import retention
-from server.verify.destruction import certificate_fault
+from server.verify.recording.destruction import certificate_fault
 
 PATH = "/api/peer/restores"
 log = structlog.get_logger()

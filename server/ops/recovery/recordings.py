@@ -36,8 +36,8 @@ from server.store.federation import holdings, restores
 from server.store.federation.holdings import EVERYTHING, Held
 from server.store.meeting import convening, recovery, sessions
 from server.store.recordings import retention, status
-from server.verify import supplement
-from server.verify.recordings import read_manifest
+from server.verify.recording import supplement
+from server.verify.recording.manifest import read_manifest
 from voting.signing import PublicKey
 
 PATH = "/api/peer/lost-recordings"

@@ -8,7 +8,7 @@ from server.base.shortening import shorten
 from server.base.times import to_text
 from server.base.user_text import one_line
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
-from server.verify.shown_choices import choice_is_shown
+from server.verify.verdict.shown_choices import choice_is_shown
 from voting.signing import statement_hash
 from voting.tally import Tally
 

@@ -27,7 +27,7 @@ from server.store.federation import peer_keys
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
 from server.store.tables.recordings import CheckpointRow
-from server.verify.boxes import ballot_file
+from server.verify.log.box_reader import ballot_file
 from voting.signing import canonical_bytes, to_base64url
 
 FORMAT = "chibo-export/1"

@@ -19,8 +19,8 @@ from server.oversight.exports.cell import EPOCH, add_ballots, add_recording
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.federation.peers import ReceivedReport
-from server.verify.recordings import STATEMENTS
-from server.verify.reports import PACKAGE, SIGNATURE
+from server.verify.files.reports import PACKAGE, SIGNATURE
+from server.verify.recording.manifest import STATEMENTS
 from voting.signing import canonical_bytes, to_base64url
 
 

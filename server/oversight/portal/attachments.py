@@ -27,7 +27,7 @@ from server.store.federation import attachments as store
 from server.store.federation import chunks, peers
 from server.store.tables.oversight import InboxRow
 from server.verify.chain import read_log
-from server.verify.enclosed import attachments_of
+from server.verify.files.enclosed import attachments_of
 from server.verify.findings import Findings
 from server.verify.source import LOG
 

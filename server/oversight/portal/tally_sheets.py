@@ -9,7 +9,7 @@ from server.base.threads import in_thread_pool
 from server.federation.committee import dossiers
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
-from server.verify.recount import recount_lines
+from server.verify.counting.recount import recount_lines
 from server.verify.source import LOG, Unreadable
 
 

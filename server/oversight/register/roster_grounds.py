@@ -13,7 +13,7 @@ from server.oversight.register.contacts import sharing_members
 from server.oversight.register.session_claims import SessionClaims
 from server.oversight.register.wording import describe_change, listed
 from server.verify.answers import Ground, Tone
-from server.verify.lawful_votes import LARGE_PART
+from server.verify.verdict.lawful_votes import LARGE_PART
 
 SEVERAL = 3  # members whose contacts are all replaced in one month
 MAX_HOUSEHOLD = 3  # members who may well share one telephone or mailbox

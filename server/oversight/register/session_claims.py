@@ -8,8 +8,8 @@ from typing import Any
 from server.base.times import VIETNAM
 from server.federation.protocol.register import RosterMember, RosterStanding
 from server.session.log.rosters import COUNTED_FIELDS
-from server.verify.amendments import last_summons, roster_of
 from server.verify.chain import VerifiedEntry
+from server.verify.log.amendments import last_summons, roster_of
 from voting.kinds import ONE_ROOM, PARTIAL
 from voting.rules import RuleSet, rules_of_log
 

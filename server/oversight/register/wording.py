@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from server.base.texts import say
 from server.federation.committee.register_history import Change
-from server.verify.amendments import STANDING_CHANGES
+from server.verify.log.amendments import STANDING_CHANGES
 
 MAX_LISTED = 5
 

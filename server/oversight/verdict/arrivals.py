@@ -25,7 +25,7 @@ from server.oversight.verdict.clocks import (
 from server.store.ops.downtime import Downtime
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
-from server.verify.session import ENDS
+from server.verify.log.session import ENDS
 from voting.signing import PublicKey
 
 LIVE_DELAY = timedelta(minutes=2)  # a session sends its entries every ten seconds

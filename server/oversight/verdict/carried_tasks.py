@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 
 from server.base.shortening import shorten
 from server.base.texts import say
-from server.verify.amendments import roster_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
-from server.verify.session_times import session_timeline
+from server.verify.log.amendments import roster_of
+from server.verify.log.session_times import session_timeline
 from voting.kinds import REGULAR
 
 MAX_LISTED, MAX_QUOTED = 5, 80  # tasks of each kind; characters of each

@@ -17,7 +17,7 @@ from server.documents.reports.bundle import LOG, MANIFEST, ReportPackage, report
 from server.session.log.fold import BrokenLog
 from server.session.minutes.facts import NotEnded
 from server.verify.chain import VerifiedEntry
-from server.verify.documents import CONCLUSION, logged_remarks, quoted
+from server.verify.files.documents import CONCLUSION, logged_remarks, quoted
 from server.verify.findings import Finding
 from voting.errors import VotingError
 

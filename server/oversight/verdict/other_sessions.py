@@ -15,9 +15,9 @@ from server.base.times import stamp_vi
 from server.oversight.verdict.carried_tasks import session_kind
 from server.session.log import events as e
 from server.session.log.rosters import RosterChanges, compare_rosters
-from server.verify.amendments import last_summons
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
+from server.verify.log.amendments import last_summons
 from voting.kinds import PARTIAL
 
 MAX_LISTED = 5  # of each kind of change

@@ -7,7 +7,7 @@ from server.base.times import from_text
 from server.federation.protocol.statements import review
 from server.session.law.report import unanswered_parts
 from server.verify.chain import VerifiedEntry
-from server.verify.enclosed import payloads_of
+from server.verify.files.enclosed import payloads_of
 from server.verify.findings import Finding
 from voting.signing import PublicKey
 

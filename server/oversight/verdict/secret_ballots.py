@@ -11,9 +11,9 @@ from server.secret_ballots.queries import committee_boxes
 from server.store.core import CoreServices
 from server.store.tables.meeting import CommitteeBox
 from server.store.tables.oversight import InboxRow
-from server.verify.amendments import listed_names
 from server.verify.answers import Ground, Outside, Tone
 from server.verify.chain import VerifiedEntry
+from server.verify.log.amendments import listed_names
 from voting import belenios
 
 

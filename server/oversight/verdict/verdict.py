@@ -68,15 +68,15 @@ from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.peers import ReceivedReport
 from server.store.ops.downtime import Downtime, all_downtimes
 from server.store.tables.oversight import KeyDirectoryRow
-from server.verify.answering import answer
 from server.verify.answers import Answers, Outside
-from server.verify.box_proofs import BoxEvidence, check_boxes
 from server.verify.chain import VerifiedEntry, read_log
+from server.verify.files.box_proofs import BoxEvidence, check_boxes
+from server.verify.files.reports import SIGNATURE, check_report
 from server.verify.findings import Finding, Findings, Level
-from server.verify.recordings import Manifest, read_manifest
-from server.verify.reports import SIGNATURE, check_report
-from server.verify.session import check_witness, read_session
+from server.verify.log.session import check_witness, read_session
+from server.verify.recording.manifest import Manifest, read_manifest
 from server.verify.source import Source, ZipSource, read_json
+from server.verify.verdict.answering import answer
 from voting.errors import VotingError
 from voting.kinds import REGULAR
 from voting.signing import PublicKey

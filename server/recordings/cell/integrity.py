@@ -25,12 +25,12 @@ from server.store.federation import peer_keys, restores
 from server.store.meeting import events, sessions
 from server.store.recordings import retention
 from server.store.tables.recordings import CheckpointRow
-from server.verify.answering import answer
 from server.verify.answers import Answers
-from server.verify.box_proofs import BoxEvidence, check_boxes
 from server.verify.chain import VerifiedEntry, read_log
+from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.findings import Findings
-from server.verify.recordings import (
+from server.verify.log.session import check_witness, read_session
+from server.verify.recording.manifest import (
     DESTRUCTION,
     FOLDER,
     MANIFEST,
@@ -40,8 +40,8 @@ from server.verify.recordings import (
     check_recording,
     read_manifest,
 )
-from server.verify.session import check_witness, read_session
 from server.verify.source import LOG, FolderSource, read_lines
+from server.verify.verdict.answering import answer
 from voting.signing import PublicKey, canonical_bytes
 
 

@@ -14,13 +14,14 @@ from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.recordings.committee import restore_losses
 from server.store.federation.restores import Restore
-from server.verify import coverage
-from server.verify.amendments import names_of
 from server.verify.chain import VerifiedEntry
-from server.verify.contradictions import find_contradictions
-from server.verify.destruction import Certificate, check_certificate
 from server.verify.findings import Finding, Findings
-from server.verify.recordings import (
+from server.verify.log.amendments import names_of
+from server.verify.log.session_times import session_timeline
+from server.verify.recording import coverage
+from server.verify.recording.contradictions import find_contradictions
+from server.verify.recording.destruction import Certificate, check_certificate
+from server.verify.recording.manifest import (
     Manifest,
     decrypted_name,
     logged_heads,
@@ -28,7 +29,6 @@ from server.verify.recordings import (
     read_manifest,
     recording_continues,
 )
-from server.verify.session_times import session_timeline
 from voting.signing import PublicKey
 
 # Why the cell gives no manifest: it is unreachable, has none, or does not know that we may ask.

@@ -23,7 +23,7 @@ from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
-from server.verify.recordings import decrypted_name, read_manifest
+from server.verify.recording.manifest import decrypted_name, read_manifest
 
 AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are decrypted for one verdict
 

@@ -36,9 +36,9 @@ from server.store.meeting.sessions import GOING_ON
 from server.store.recordings import received as store
 from server.store.recordings import received_files, retention
 from server.store.tables.recordings import HandedFileRow, ReceivedFileRow
-from server.verify import supplement
 from server.verify.chain import VerifiedEntry
-from server.verify.recordings import read_manifest
+from server.verify.recording import supplement
+from server.verify.recording.manifest import read_manifest
 from signaling.shared.tasks import spawn
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes

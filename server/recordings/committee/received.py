@@ -39,8 +39,8 @@ from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import read_manifest, read_supplement
-from server.verify.supplement import late_segments
+from server.verify.recording.manifest import read_manifest, read_supplement
+from server.verify.recording.supplement import late_segments
 from voting.errors import VotingError
 
 CACHE_SIZE = 8  # recordings whose manifest is in memory

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from server.recordings.committee.assessment import Record
 from server.verify.chain import VerifiedEntry
-from server.verify.recordings import person_of
-from server.verify.session import ENDS
+from server.verify.log.session import ENDS
+from server.verify.recording.manifest import person_of
 
 RULE = "recording.handed_over_whole"
 ROOM = "room"  # whose picture the meeting room's own device sends

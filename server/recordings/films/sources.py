@@ -20,7 +20,7 @@ from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.meeting import events
 from server.store.recordings import received_files
-from server.verify.supplement import is_late
+from server.verify.recording.supplement import is_late
 
 MAX_HOURS = 24
 RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may

@@ -30,7 +30,7 @@ from server.recordings.timeline import THUMBNAIL, recording_of
 from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
-from server.verify.supplement import is_late
+from server.verify.recording.supplement import is_late
 
 PROBE_TIMEOUT = 5.0  # seconds; the longest wait for the cell when our own copy can be played
 # What a player needs of the other side's answer; nothing else of it reaches the officer's browser.

@@ -28,7 +28,7 @@ from server.store.federation.peers import ReceivedReport
 from server.store.recordings import retention
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import (
+from server.verify.recording.manifest import (
     DESTRUCTION,
     FOLDER,
     MANIFEST,

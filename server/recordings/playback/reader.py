@@ -20,8 +20,8 @@ from server.recordings.storage import segments as storage_segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.store.core import CoreServices
 from server.store.federation import peers, restores
-from server.verify.recordings import decrypted_name
-from server.verify.supplement import is_late
+from server.verify.recording.manifest import decrypted_name
+from server.verify.recording.supplement import is_late
 
 
 @dataclass(frozen=True, slots=True)

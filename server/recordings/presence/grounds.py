@@ -11,10 +11,10 @@ from server.recordings.committee.selection import ROOM
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.store.recordings import samples
-from server.verify.amendments import names_of
 from server.verify.answers import Ground, Outside, Presence, Tone
 from server.verify.chain import VerifiedEntry
-from server.verify.recordings import person_of, read_manifest
+from server.verify.log.amendments import names_of
+from server.verify.recording.manifest import person_of, read_manifest
 
 Found = Mapping[str, Mapping[str, str]]  # the results of `sample.sum_up`
 _KNOWN = {"real": True} | dict.fromkeys(("repeated", "silence", "tone", "blank", "still"), False)

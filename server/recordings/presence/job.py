@@ -21,7 +21,7 @@ from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files, samples
-from server.verify.supplement import is_late
+from server.verify.recording.supplement import is_late
 
 LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * runner.MB, output=400 * runner.MB)
 SETTLED = timedelta(minutes=5)  # since the last file, while more may come

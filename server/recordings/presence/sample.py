@@ -7,7 +7,7 @@ from typing import Literal
 
 from server.recordings.committee.assessment import Record
 from server.recordings.committee.selection import SpeakerInterval, in_view
-from server.verify.recordings import person_of
+from server.verify.recording.manifest import person_of
 
 # Of a person's sound or picture. `shared`: several devices took the same at the same moment.
 Result = Literal[

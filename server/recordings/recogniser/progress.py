@@ -10,8 +10,8 @@ from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.recogniser.transcribing import is_complete, transcribe_batch
 from server.recordings.transcription.protocol import START, ScribeJob, TrackPosition, TrackText
-from server.verify import supplement
-from server.verify.recordings import read_supplement
+from server.verify.recording import supplement
+from server.verify.recording.manifest import read_supplement
 
 
 class RecordingTranscriber:

@@ -21,7 +21,7 @@ from server.recordings.transcription.protocol import (
     Span,
     TrackPosition,
 )
-from server.verify.supplement import TRACK_PREFIX, is_late
+from server.verify.recording.supplement import TRACK_PREFIX, is_late
 
 BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments nearer than this are one sound

@@ -24,8 +24,12 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
 from server.store.recordings import received_files, retention
-from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
-from server.verify.supplement import is_late
+from server.verify.recording.destruction import (
+    Certificate,
+    consent_statement,
+    signed_certificate_fault,
+)
+from server.verify.recording.supplement import is_late
 
 SAMPLE_SIZE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
 EVER = datetime(2000, 1, 1, tzinfo=UTC)

@@ -39,8 +39,8 @@ from server.store.database import Connection
 from server.store.federation import peers
 from server.store.recordings import handovers, received_files, retention
 from server.store.recordings import status as status_store
-from server.verify.destruction import PURPOSE, Certificate, certificate_fault
-from server.verify.recordings import Manifest, read_manifest
+from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
+from server.verify.recording.manifest import Manifest, read_manifest
 from voting.signing import to_base64url
 
 FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (

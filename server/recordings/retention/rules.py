@@ -10,7 +10,7 @@ from typing import Any, Literal, Self, get_args
 
 from server.base.errors import BadInput, Conflict, Forbidden, Refused
 from server.recordings.retention_models import Act
-from server.verify.destruction import months_after
+from server.verify.recording.destruction import months_after
 from voting.ruleset import RuleSet
 
 MONTHS, FOR_TERM = "recording.kept_months", "recording.kept_for_term"

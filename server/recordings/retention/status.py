@@ -23,7 +23,7 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.recordings import retention
 from server.store.recordings.retention import RetainedSession, RetentionSubject
-from server.verify.destruction import describe_certificate, loss_sentences, months_after
+from server.verify.recording.destruction import describe_certificate, loss_sentences, months_after
 
 MAX_DUE_LISTED = 50  # listed at once
 

@@ -16,9 +16,9 @@ from recording.manifest import Record
 from recording.playback import Timeline
 from server.base.errors import NotFound
 from server.store.core import CoreServices
-from server.verify import supplement
-from server.verify.recordings import Supplement, read_supplement
-from server.verify.supplement import late_segments
+from server.verify.recording import supplement
+from server.verify.recording.manifest import Supplement, read_supplement
+from server.verify.recording.supplement import late_segments
 
 _SESSION = re.compile(r"[a-z0-9]{1,40}")
 _parse_supplement = lru_cache(maxsize=64)(read_supplement)

@@ -28,7 +28,7 @@ from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
 from server.store.recordings import retention
 from server.store.recordings.retention import UnmovedRecording
-from server.verify import supplement
+from server.verify.recording import supplement
 
 CONCURRENT_UPLOADS = 4  # files on the way
 TIME_SLICE = (

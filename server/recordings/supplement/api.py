@@ -10,8 +10,8 @@ from server.recordings.supplement.coverage import SHORTEST_DROP_MS, Coverage
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece, LateSpeech, SpeechSpan, UnheardSpeech
 from server.session.log.state import State
-from server.verify.session_times import Span, clip_spans, subtract_spans
-from server.verify.supplement import supplied_times
+from server.verify.log.session_times import Span, clip_spans, subtract_spans
+from server.verify.recording.supplement import supplied_times
 
 
 async def show_late_speech(call: Call) -> LateSpeech:

@@ -36,8 +36,8 @@ from server.store.recordings import received_files, retention
 from server.store.recordings.received_files import File
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import SPEECH_LOST, Finding, Findings, Level
-from server.verify.recordings import read_manifest, read_supplement
-from server.verify.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
+from server.verify.recording.manifest import read_manifest, read_supplement
+from server.verify.recording.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
 
 MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 
 from recording.manifest import Record
 from server.recordings.drops import cut_off
-from server.verify.session_times import Span, clip_spans, merge_spans, subtract_spans
-from server.verify.speaking_times import recorded_times, segment_times
-from server.verify.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
+from server.verify.log.session_times import Span, clip_spans, merge_spans, subtract_spans
+from server.verify.recording.speaking_times import recorded_times, segment_times
+from server.verify.recording.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
 
 SHORTEST_HOLE_MS = 300  # less than a word
 SHORTEST_DROP_MS = 1500  # two packets lost in suppressed silence make a hole of 1.2 s

@@ -30,11 +30,11 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import events, sessions
 from server.store.recordings import handovers, retention, status
-from server.verify import supplement
 from server.verify.chain import VerifiedEntry
-from server.verify.recordings import person_of
-from server.verify.session_times import Span
-from server.verify.speaking_times import speaking_times
+from server.verify.log.session_times import Span
+from server.verify.recording import supplement
+from server.verify.recording.manifest import person_of
+from server.verify.recording.speaking_times import speaking_times
 from voting.errors import MalformedStatement
 from voting.signing import from_base64url
 

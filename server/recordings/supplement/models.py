@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.verify.supplement import MAX_AUDIO_BYTES
+from server.verify.recording.supplement import MAX_AUDIO_BYTES
 
 MAX_PIECE_BODY = MAX_AUDIO_BYTES * 4 // 3 + 1024
 

@@ -37,7 +37,7 @@ from server.session.log.state import State
 from server.store.recordings import transcripts as store
 from server.store.rows import Values
 from server.store.tables.recordings import TranscriptProgress, TranscriptRow
-from server.verify.supplement import TRACK_PREFIX
+from server.verify.recording.supplement import TRACK_PREFIX
 
 
 async def start_transcription(services: Services, session_id: str, now: datetime) -> None:

@@ -14,7 +14,7 @@ from server.recordings.transcription.models import SpokenLine, Transcript, Utter
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections
 from server.recordings.transcription.protocol import Recognised, TrackText
 from server.session.log.state import State
-from server.verify.supplement import TRACK_PREFIX
+from server.verify.recording.supplement import TRACK_PREFIX
 from voting.signing import canonical_bytes
 
 LOW_CONFIDENCE = 80  # per cent

@@ -14,7 +14,7 @@ from recording.disk import SessionDisk
 from recording.errors import BadManifest
 from recording.track import Append, Begin, Close, Gap
 from recording.verify import verify
-from server.verify import recordings as verifier
+from server.verify.recording import manifest as verifier
 from tests.fuzz import packets
 
 

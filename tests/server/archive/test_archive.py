@@ -20,7 +20,7 @@ from server.store.tables.meeting import event_payload
 from server.store.tables.oversight import followed_header
 from server.store.tables.recordings import transcript
 from server.verify.command import verify_dossier
-from server.verify.dossier import Means
+from server.verify.files.dossier import Means
 from tests.server.archive.forger import flipped
 from tests.server.archive.kept import held
 from tests.server.archive.paths import OURS, faults

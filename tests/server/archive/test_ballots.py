@@ -9,9 +9,9 @@ from pathlib import Path
 from server.archive.ballot_retention import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
 from server.session.law.replay import replay_findings
-from server.verify import recount
 from server.verify.command import verify_dossier
-from server.verify.dossier import DossierVerdict, Means
+from server.verify.counting import recount
+from server.verify.files.dossier import DossierVerdict, Means
 from tests.server.archive.secret_vote import secret_vote_reported
 from tests.support.installations import ok
 from tests.support.live_session import SESSION

@@ -12,7 +12,7 @@ from server.store.documents import issuing
 from server.store.meeting import drafts
 from server.store.tables.meeting import DraftCommentRow
 from server.verify.command import verify_dossier
-from server.verify.dossier import Means
+from server.verify.files.dossier import Means
 from tests.server.archive.disposals import KINDS, aged, do
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.kept import forwarded, held

@@ -8,7 +8,7 @@ from server.documents.issuing.record import Record
 from server.store.documents import issuing
 from server.store.federation import peers
 from server.verify.command import verify_dossier
-from server.verify.dossier import DossierVerdict, Means
+from server.verify.files.dossier import DossierVerdict, Means
 from server.verify.findings import fingerprint
 from tests.server.documents.issuing.office import reported, tended
 from tests.server.federation.rotation import keys, new_unsigned_key, tell

@@ -2,7 +2,7 @@
 
 from server.store.tables.meeting import agenda_item, document
 from server.store.tables.oversight import received_paper
-from server.verify.enclosed import unzipped
+from server.verify.files.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.paths import THEIRS, faults
 from tests.support.installations import SESSION, ok, outbox_of, send_once, signed_post

@@ -10,10 +10,10 @@ from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.verify.chain import VerifiedEntry, read_log
+from server.verify.counting.recount import recount
 from server.verify.findings import Findings
-from server.verify.recount import recount
-from server.verify.session import read_session
-from server.verify.session_times import session_timeline
+from server.verify.log.session import read_session
+from server.verify.log.session_times import session_timeline
 from tests.server.documents.issuing.samples import documents
 from tests.server.session.amending import amendment
 from tests.support.evidence import faults, lines

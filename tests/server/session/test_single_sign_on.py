@@ -9,7 +9,7 @@ from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from tests.support.evidence import faults, forged, lines
 from tests.support.meeting import Meeting, convened, meeting
 

@@ -15,7 +15,7 @@ from server.session.minutes.facts import fold_ended_log
 from server.session.minutes.minutes import minutes_document
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from tests.support.evidence import faults, forged, lines
 from tests.support.meeting import Meeting, at_vote, convened, meeting
 

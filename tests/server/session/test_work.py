@@ -13,7 +13,7 @@ from server.session.log.chain import Entry
 from server.session.minutes.document import Heading
 from server.session.minutes.facts import session_facts
 from server.verify.chain import read_log
-from server.verify.documents import wording_faults
+from server.verify.files.documents import wording_faults
 from server.verify.findings import Findings
 from server.verify.source import ZipSource
 from tests.server.session.kinds import YES, reported

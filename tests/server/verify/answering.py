@@ -5,11 +5,11 @@ from dataclasses import replace
 from typing import Any
 
 from server.session.law.replay import replay_findings
-from server.verify.answering import answer
 from server.verify.answers import Answer, Answers, Ground, Outside, Statement
 from server.verify.chain import read_log
 from server.verify.findings import Finding, Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
+from server.verify.verdict.answering import answer
 from tests.support.evidence import lines
 from tests.support.hall import people
 from tests.support.meeting import START, Meeting, convened

@@ -5,11 +5,11 @@ from functools import cache
 from pathlib import Path
 
 from server.session.log.chain import Entry
-from server.verify.box_proofs import BoxEvidence, check_boxes
-from server.verify.boxes import ballot_file
 from server.verify.chain import read_log
+from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.box_reader import ballot_file
+from server.verify.log.session import read_session
 from tests.support.ballot_box import BoxHall, online
 from tests.support.evidence import lines
 from tests.support.hall import people

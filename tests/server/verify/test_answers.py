@@ -11,11 +11,11 @@ import pytest
 from server.session.law.amendments import amend_summons
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
-from server.verify.answering import answer
 from server.verify.answers import Answer, Ground, Outside, Presence, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
 from server.verify.findings import SIGNATURE_PASSED, SPEECH_LOST, Finding, Findings
+from server.verify.verdict.answering import answer
 from tests.releases.sessions import RELEASES
 from tests.server.session.amending import amendment
 from tests.server.verify.answering import (

@@ -13,15 +13,15 @@ from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.session.log.box_state import text_digest
 from server.session.log.chain import Entry
-from server.verify import recount
-from server.verify.answering import answer
 from server.verify.answers import Answers, Outside, Statement
-from server.verify.boxes import ballot_file
 from server.verify.chain import read_log
 from server.verify.command import main, verify
-from server.verify.coverage import interruption_findings
+from server.verify.counting import recount
 from server.verify.findings import Findings
-from server.verify.session_times import session_timeline
+from server.verify.log.box_reader import ballot_file
+from server.verify.log.session_times import session_timeline
+from server.verify.recording.coverage import interruption_findings
+from server.verify.verdict.answering import answer
 from tests.server.verify.box_evidence import (
     KEPT,
     at_election,

@@ -13,9 +13,9 @@ from server.session.law.replay import find_breaches
 from server.session.log import events as e
 from server.session.log.resolution import Part, text_hash, with_part
 from server.verify.chain import read_log
-from server.verify.documents import wording_faults
-from server.verify.drafts import adoptions
+from server.verify.files.documents import wording_faults
 from server.verify.findings import Findings
+from server.verify.log.drafts import adoptions
 from server.verify.source import ZipSource
 from tests.support.drafting import TEXT, adopt, amend, at_draft, current, debated, seen
 from tests.support.evidence import faults, lines

@@ -11,8 +11,8 @@ from server.base.times import to_text
 from server.session.law.leaderless import leaderless_since
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.verify.authors import AUTHORS
-from server.verify.session import UNCOUNTED
+from server.verify.log.authors import AUTHORS
+from server.verify.log.session import UNCOUNTED
 from tests.server.session.amending import amendment
 from tests.support.ballot_box import APPROVE, disciplined
 from tests.support.drafting import debated

@@ -9,8 +9,8 @@ from server.base.times import to_text
 from server.verify.answers import Answer, Ground
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.lawful import session_grounds
-from server.verify.vote_history import read_history
+from server.verify.log.vote_history import read_history
+from server.verify.verdict.lawful import session_grounds
 from tests.server.verify.answering import (
     ALL,
     NO,

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 from server.session.law.replay import replay_findings as replayed
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.rules import note_rule_differences
-from server.verify.session import read_session
+from server.verify.log.rules import note_rule_differences
+from server.verify.log.session import read_session
 from tests.support.evidence import lines
 from tests.support.meeting import START, Meeting, at_vote, convened
 from voting.rules import RuleSet, rules_at, rules_of_log

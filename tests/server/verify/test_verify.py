@@ -301,7 +301,7 @@ def test_verifier_imports_no_server_code() -> None:
     import ast
 
     folder = Path(__file__).parents[3] / "server/verify"
-    for file in folder.glob("*.py"):
+    for file in folder.rglob("*.py"):
         for node in ast.walk(ast.parse(file.read_text("utf-8"))):
             if isinstance(node, ast.ImportFrom) and node.module:
                 top = node.module.split(".")

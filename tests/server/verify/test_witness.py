@@ -7,7 +7,7 @@ import pytest
 from server.session.log.chain import Entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings, Level
-from server.verify.session import check_witness
+from server.verify.log.session import check_witness
 from tests.server.verify.exports import COMMITTEE
 from tests.server.verify.tampering import line_of, whole
 from tests.support.evidence import forged, lines

@@ -9,10 +9,10 @@ from pathlib import Path
 from server.documents.issuing.log_check import verify_dossier_document
 from server.documents.signatures import isolation
 from server.session.law.replay import replay_findings
-from server.verify.answering import QUESTIONS, vote_sentences
 from server.verify.command import verify_dossier
-from server.verify.dossier import DossierVerdict, Means, unknown_verdict
+from server.verify.files.dossier import DossierVerdict, Means, unknown_verdict
 from server.verify.findings import MARK
+from server.verify.verdict.answering import QUESTIONS, vote_sentences
 
 NO_DOSSIER = (
     "Tệp này không phải hồ sơ lưu trữ của một buổi họp. Mời đồng chí chọn tệp ho-so-….zip, tải "

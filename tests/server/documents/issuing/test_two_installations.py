@@ -22,7 +22,7 @@ from server.store.documents import issuing as store
 from server.store.federation import receipts
 from server.store.tables.accounts import sign_in
 from server.store.tables.people import role
-from server.verify.enclosed import unzipped
+from server.verify.files.enclosed import unzipped
 from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
 from tests.server.documents.issuing.office import (
     ISSUED,

@@ -33,7 +33,7 @@ from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_log
 from server.session.minutes.minutes import minutes_document, minutes_to_read_out
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from tests.support.evidence import faults, lines
 from tests.support.meeting import START, Meeting, at_vote, convened, meeting
 

@@ -10,7 +10,7 @@ from server.store.meeting import events as event_store
 from server.store.tables.federation import peer
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from tests.support.convening import SESSION, STARTS, Cell
 from tests.support.desk import NOW
 from voting.signing import canonical_bytes

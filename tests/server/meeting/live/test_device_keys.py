@@ -22,7 +22,7 @@ from server.store.tables.accounts import account, sign_in
 from server.store.tables.people import role
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.session import read_session
+from server.verify.log.session import read_session
 from tests.support.live_session import SESSION, Person, inhabited
 from tests.support.meeting import Meeting, at_vote
 from tests.support.settings import settings

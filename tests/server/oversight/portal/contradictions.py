@@ -2,9 +2,9 @@
 
 from server.documents.reports.bundle import log_as_jsonl
 from server.verify.chain import read_log
-from server.verify.contradictions import find_contradictions
 from server.verify.findings import Finding, Findings
-from server.verify.session_times import session_timeline
+from server.verify.log.session_times import session_timeline
+from server.verify.recording.contradictions import find_contradictions
 from tests.server.oversight.portal.room import Room
 
 

@@ -7,13 +7,13 @@ from typing import Any
 from server.documents.reports.bundle import log_as_jsonl
 from server.session.log import events as e
 from server.verify.chain import read_log
-from server.verify.coverage import (
+from server.verify.findings import Finding, Findings
+from server.verify.log.session_times import session_timeline
+from server.verify.recording.coverage import (
     interruption_findings,
     late_manifest_findings,
     silent_turn_findings,
 )
-from server.verify.findings import Finding, Findings
-from server.verify.session_times import session_timeline
 from tests.support.meeting import Meeting, meeting
 
 

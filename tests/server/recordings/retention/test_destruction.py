@@ -15,8 +15,8 @@ from server.recordings.retention.destruction import sign_with_key_history
 from server.recordings.storage import derived
 from server.recordings.storage import segments as storage_segments
 from server.verify.command import verify
-from server.verify.destruction import consent_statement
-from server.verify.recordings import DESTRUCTION
+from server.verify.recording.destruction import consent_statement
+from server.verify.recording.manifest import DESTRUCTION
 from tests.server.recordings.retention.destruction import (
     SEALED,
     accepted,

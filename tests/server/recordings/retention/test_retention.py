@@ -16,7 +16,7 @@ from server.recordings.retention.rules import (
 )
 from server.recordings.storage import disk_space
 from server.store.recordings.retention import PlannedSession
-from server.verify.destruction import months_after
+from server.verify.recording.destruction import months_after
 
 ENDED = datetime(2026, 1, 30, 18, tzinfo=UTC)  # the 31st in Vietnam
 DUE = RetentionState(RetentionPeriod(1, "", False), ENDED, accepted=True)

@@ -10,7 +10,7 @@ from server.base.errors import Conflict
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece
 from server.session.log import events as e
-from server.verify import supplement
+from server.verify.recording import supplement
 from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded
 from tests.server.recordings.transcription.speaking import silence
 from tests.support.installations import ok

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from server.verify.chain import VerifiedEntry
-from server.verify.speaking_times import ENTRY_TYPES, recorded_times, speaking_times
-from server.verify.supplement import PieceRule
+from server.verify.recording.speaking_times import ENTRY_TYPES, recorded_times, speaking_times
+from server.verify.recording.supplement import PieceRule
 from voting.signing import PrivateKey, to_base64url
 
 OPEN = float("inf")

@@ -1,0 +1,1 @@
+"""Recounts votes, and exports secret votes for an outside verifier."""

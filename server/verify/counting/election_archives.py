@@ -1,0 +1,80 @@
+"""`chibo export-election`: writes each counted secret vote for Belenios's own tool to verify."""
+
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from server.verify.chain import VerifiedEntry
+from server.verify.counting.recount import intact_log, print_sanitised
+from server.verify.files.box_proofs import BoxEvidence, proof_findings
+from server.verify.files.dossier import export_in
+from server.verify.log.box_reader import BALLOTS, LoggedBox, ballot_file, ballots_in, logged_boxes
+from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
+from voting import belenios
+from voting.errors import VotingError
+
+_MALFORMED = "Nhật ký không đúng mẫu; chibo verify nêu dòng sai."
+
+
+def main(path: Path, folder: Path) -> int:
+    """Exports each counted secret vote. Returns 0 if there are some and all were written."""
+    try:
+        if folder.resolve().is_relative_to(path.resolve()):
+            raise Unreadable("Ghi vào trong hồ sơ sẽ làm sai bản kê. Xin chọn thư mục khác.")
+        if file := next((part for part in (folder, *folder.parents) if part.is_file()), None):
+            raise Unreadable(f"{file} là một tệp, không phải thư mục. Xin chọn thư mục khác.")
+        with open_source(path) as source:
+            export = export_in(source)
+            log = intact_log(read_lines(export, LOG))
+            written = [_export(log, box, ballots_in(export), folder) for box in _counted(log)]
+    except (Unreadable, OSError, *DAMAGE) as error:
+        return _fail(str(error))
+    except (AttributeError, LookupError, TypeError, ValueError, VotingError):
+        return _fail(_MALFORMED)
+    if any(written):
+        print("Ai được bỏ phiếu kín và kết quả đã công bố do chibo verify kiểm tra.")
+    return int(not all(written))
+
+
+def _fail(why: str) -> int:
+    print(f"chibo: không xuất được. {why}", file=sys.stderr)
+    return 1
+
+
+def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
+    if gone := next((x for x in log if x.data is None and x.type.startswith("box-")), None):
+        raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
+    boxes = [box for box in logged_boxes(log) if box.count]
+    if not boxes:
+        raise Unreadable("Buổi họp này không có lần bỏ phiếu kín trên máy nào đã kiểm phiếu.")
+    for box in boxes:  # whose ids become the names of folders
+        attempt = box.request["attempt"]
+        if box.id != belenios.box_id(box.installation, box.session, box.motion, attempt):
+            raise Unreadable(_MALFORMED)
+    return boxes
+
+
+def _export(
+    log: Sequence[VerifiedEntry], box: LoggedBox, ballots: Mapping[str, str], folder: Path
+) -> bool:
+    """Writes a box's Belenios archive if it passes our checks, which are stricter than theirs."""
+    print_sanitised(f"Dòng {box.seq}: {box.title}")
+    findings = proof_findings(log, box, BoxEvidence(ballots))
+    if faults := [what for level, what in findings if level != "ok"]:
+        for fault in faults:
+            print_sanitised(f"  Không xuất được: {fault}")
+        return False
+    election, texts = box.read(), [ballots[digest] for _, digest in box.counted]
+    began = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
+    name, target = f"{box.id}.bel", folder / box.id
+    files = {
+        name: belenios.archive(election, texts, box.shares, began),
+        BALLOTS + name: belenios.empty_archive(election, texts, began),
+        **{ballot_file(belenios.digest(text)): text.encode() for text in texts},
+    }
+    (target / BALLOTS).mkdir(parents=True, exist_ok=True)
+    for file, content in files.items():
+        (target / file).write_bytes(content)
+    void = " (lần bỏ phiếu kín này đã bị hủy)" if box.voided else ""
+    print_sanitised(f"  {len(texts)} phiếu{void}: {target / name}")
+    return True

@@ -1,0 +1,219 @@
+"""`chibo recount`: recounts every announced result of a log with the naive count.
+
+It takes the ballots and each vote's base from the log as they are; `chibo verify`
+checks whether they are genuine. Of a secret vote on devices it also checks every proof and adds
+the ballots up again.
+"""
+
+import base64
+import sys
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.counting import independent_count
+from server.verify.files.box_proofs import BoxEvidence, proof_findings
+from server.verify.files.dossier import export_in
+from server.verify.findings import Findings
+from server.verify.log.amendments import AMENDED, listed_names
+from server.verify.log.box_reader import LoggedBox, ballots_in, logged_boxes
+from server.verify.log.paper_ballots import VERDICT_WORDS
+from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
+from voting.errors import VotingError
+
+_COLUMNS = {
+    2: " (đồng ý/không đồng ý)",
+    3: " (tán thành/không tán thành/không có ý kiến)",
+    4: " (xuất sắc/tốt/hoàn thành/không hoàn thành)",
+}
+_RESULTS = ("vote-announced", "count-announced")
+_MOTION_ENTRY_TYPES = (
+    "motion-proposed",
+    "vote-opened",
+    "count-entered",
+    "sheet-photographed",
+    "box-counted",
+)
+_NEEDED = (
+    "convened",
+    "rescheduled",
+    AMENDED,
+    "ballot-cast",
+    "box-requested",
+    "box-keyed",
+    "box-ballot",
+    "box-closed",
+    "box-share",
+    "hand-entered",
+    "hand-struck",
+    *_MOTION_ENTRY_TYPES,
+    *_RESULTS,
+)
+
+
+@dataclass(slots=True)
+class MotionEntries:
+    """All log entries about one motion."""
+
+    data: dict[str, Any] = field(default_factory=dict)
+    ballots: dict[str, str] = field(default_factory=dict)
+    hands: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class RecountResult:
+    seq: int
+    text: str
+    announced: str
+    agrees: bool
+    told: Sequence[str]
+    photo: bytes
+    whole: bool = True  # False if a box's ballots were not there to be added up
+
+
+def recount(
+    log: Sequence[VerifiedEntry], ballots: Mapping[str, str] | None = None
+) -> Iterator[RecountResult]:
+    """Recounts each announced vote. Proofs are checked only if encrypted `ballots` are given."""
+    boxes = {box.motion: box for box in logged_boxes(log)}
+    piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
+    names = listed_names(log)
+    rules: dict[str, Any] = {}
+    for entry in log:
+        data = entry.data or {}
+        if entry.type in ("convened", "rescheduled") and data.get("rules"):
+            rules = {row["key"]: row["value"] for row in data["rules"]["rules"]}
+        elif entry.type in _MOTION_ENTRY_TYPES:
+            piles[data["motion"]].data.update(data)
+        elif entry.type in ("ballot-cast", "box-ballot"):
+            ballot = data["ballot"]
+            piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
+        elif entry.type == "hand-entered":
+            piles[data["motion"]].hands[data["person"]] = data["choice"]
+        elif entry.type == "hand-struck":
+            piles[data["motion"]].hands.pop(data["person"], None)
+        elif entry.type in _RESULTS:
+            pile = piles.pop(data["motion"])
+            announced_vote = pile.data
+            threshold = rules[f"decision.{announced_vote['decision']}.threshold"]
+            if announced_vote.get("slip"):
+                count, sentences = _on_paper(announced_vote, threshold, rules, names)
+            else:
+                count, sentences = _by_name(pile, threshold)
+            agrees = bool(count) and all(data.get(key) == count[key] for key in count)
+            photo = base64.b64decode(announced_vote.get("jpeg", ""))
+            text = str(announced_vote["text"])
+            result = RecountResult(entry.seq, text, data["sentence"], agrees, sentences, photo)
+            if announced_vote.get("box"):
+                result = _with_box(result, log, boxes[data["motion"]], pile, ballots)
+            yield result
+
+
+def _with_box(
+    result: RecountResult,
+    log: Sequence[VerifiedEntry],
+    box: LoggedBox,
+    pile: MotionEntries,
+    ballots: Mapping[str, str] | None,
+) -> RecountResult:
+    checks = [] if ballots is None else proof_findings(log, box, BoxEvidence(ballots))
+    if sorted(box.counted) != sorted(pile.ballots.items()):
+        checks.append(("broken", "hòm phiếu không gồm đúng phiếu sau cùng của từng người."))
+    if not set(pile.ballots) <= set(pile.data["base"]):
+        checks.append(("broken", "có phiếu của người không thuộc diện biểu quyết."))
+    levels = {level for level, _ in checks}
+    sound = "broken" not in levels
+    lines = [f"bỏ phiếu kín trên máy: {what}" for level, what in checks if sound or level != "ok"]
+    agrees, whole = result.agrees and sound, not levels & {"unchecked", "erased"}
+    return replace(result, agrees=agrees, told=[*result.told, *lines], whole=whole)
+
+
+def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
+    base, if_voting = pile.data["base"], pile.data.get("if_voting", ())
+    count = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
+    template = (
+        "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
+        "{not_voted} không biểu quyết; cần {needed}/{base}: "
+    )
+    return count, [
+        template.format(**count) + VERDICT_WORDS["passed" if count["passed"] else "failed"]
+    ]
+
+
+def _on_paper(
+    vote: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
+) -> tuple[dict[str, Any], list[str]]:
+    slip, sheet, base = vote["slip"], vote["sheet"], len(vote["base"])
+    ballot_counts = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
+    ballot_counts = ballot_counts.format(**sheet)
+    if not independent_count.adds_up(slip, sheet, base):
+        return {}, [ballot_counts, "số phiếu cộng lại không khớp"]
+    count = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
+    heads = [names[person] for person in slip["names"]] or ["kết quả"]
+    rows = (
+        f"{head}: {'/'.join(map(str, marks))} phiếu, {VERDICT_WORDS[verdict]}"
+        for head, marks, verdict in zip(heads, sheet["marks"], count["verdicts"], strict=True)
+    )
+    columns = _COLUMNS.get(len(sheet["marks"][0]), "")
+    return count, [f"{ballot_counts}; cần {count['needed']}/{base}{columns}", *rows]
+
+
+def intact_log(lines: Sequence[bytes]) -> list[VerifiedEntry]:
+    """Parses a log and verifies its hash chain. Raises Unreadable if it is empty or broken."""
+    findings = Findings()
+    if not lines:
+        raise Unreadable(f"Không có nhật ký ({LOG}).")
+    log = read_log(lines, findings)
+    if broken := findings.first_break:
+        raise Unreadable(broken.sentence)
+    return log
+
+
+def recount_lines(
+    lines: Sequence[bytes], ballots: Mapping[str, str] | None = None
+) -> list[RecountResult]:
+    """Verifies a log's raw lines and recounts its votes. Raises Unreadable."""
+    log = intact_log(lines)
+    if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
+        raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
+    try:
+        return list(recount(log, ballots))
+    except (AttributeError, LookupError, TypeError, ValueError, VotingError):
+        raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
+
+
+def print_sanitised(words: str) -> None:
+    """Prints untrusted text with control characters replaced by spaces."""
+    print("".join(letter if letter.isprintable() else " " for letter in words))
+
+
+def main(path: Path, sheets: Path | None = None) -> int:
+    """Runs `chibo recount`. Returns 0 if all results agree, 1 if not, 2 if it is incomplete."""
+    try:
+        with open_source(path) as source:
+            export = export_in(source)
+            results = recount_lines(read_lines(export, LOG), ballots_in(export))
+        for vote in results:
+            print_sanitised(f"Dòng {vote.seq}: {vote.text}")
+            for result_line in vote.told:
+                print_sanitised(f"  {result_line}")
+            print_sanitised(f"  {'Khớp' if vote.agrees else 'KHÁC'} với công bố: {vote.announced}")
+            if sheets and vote.photo:
+                sheets.mkdir(parents=True, exist_ok=True)
+                file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
+                file.write_bytes(vote.photo)
+                print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
+    except (Unreadable, OSError, *DAMAGE) as error:
+        print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
+        return 2
+    agreeing = sum(vote.agrees for vote in results)
+    print(f"Kết luận: {agreeing}/{len(results)} kết quả khớp khi đếm lại.")
+    print("Chữ ký và danh sách người được tính do chibo verify kiểm tra.")
+    if agreeing < len(results):
+        return 1
+    if partly := sum(not vote.whole for vote in results):
+        print(f"{partly} kết quả bỏ phiếu kín không kèm phiếu nên chưa cộng lại được từ phiếu.")
+    return 2 if partly else 0

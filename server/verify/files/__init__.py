@@ -1,0 +1,1 @@
+"""Checks the files that carry evidence: reports, exports and dossiers."""

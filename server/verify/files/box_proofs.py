@@ -1,0 +1,199 @@
+"""Checks the cryptography of every secret vote on devices: key, ballots, sum, shares, result.
+
+`box_votes` checks what the log alone can show. Each counted box gets one finding that says what
+was checked, and what could not be.
+"""
+
+import hashlib
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
+
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, Findings, Level, box_code
+from server.verify.log.amendments import names_of
+from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox, logged_boxes
+from server.verify.log.paper_ballots import sheet_of
+from server.verify.log.session import VIETNAM
+from server.verify.log.vote_history import short_title
+from server.verify.recording.destruction import months_after
+from voting import belenios
+from voting.errors import BoxInvalid, VotingError
+from voting.rules import rules_of_log
+from voting.signing import PublicKey
+
+MAX_REMEMBERED = 10_000
+_MALFORMED = (LookupError, TypeError, ValueError, AttributeError, VotingError)
+_WHOSE = {CELL: "máy chủ chi bộ", COMMITTEE: "máy chủ cấp trên"}
+_WITHOUT_BALLOTS = (
+    "Khóa và việc mở hòm phiếu khớp với số phiếu đã ghi; không kiểm lại được từng phiếu "
+    "có đúng mẫu và tổng có cộng đúng từ các phiếu ấy không."
+)
+# Digests of the ballots that were found to give their sum. A verdict is computed at every view.
+_ADDED_UP: set[str] = set()
+
+
+@dataclass(frozen=True, slots=True)
+class BoxEvidence:
+    """The ballots and server keys, from outside the log, for verifying encrypted votes.
+
+    `proved_on_arrival`: the ballots are from this server's own store, which takes none whose
+    proofs fail.
+    """
+
+    ballots: Mapping[str, str] = field(default_factory=dict)  # by hash
+    cell: Sequence[PublicKey] = ()
+    committee: Sequence[PublicKey] = ()
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))
+    proved_on_arrival: bool = False
+
+
+def check_boxes(log: Sequence[VerifiedEntry], evidence: BoxEvidence, findings: Findings) -> None:
+    of_boxes = [entry for entry in log if entry.type.startswith("box-")]
+    if not of_boxes or any(entry.data is None for entry in (log[0], *of_boxes)):
+        return  # destroyed entries are named with the recount
+    try:
+        for box in logged_boxes(log):
+            if box.keyed:
+                findings.found += _findings(log, box, evidence)
+    except _MALFORMED:
+        findings.broken("Các dòng về bỏ phiếu kín trên máy không đúng mẫu.")
+
+
+def _findings(log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence) -> list[Finding]:
+    pairs = _all_or_faults([*_signatures(box, evidence), *proof_findings(log, box, evidence)])
+    about = f"Bỏ phiếu kín “{short_title(box.title)}”"
+    return [Finding(level, f"{about}: {what}", code=box_code(box.motion)) for level, what in pairs]
+
+
+def proof_findings(
+    log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence
+) -> list[tuple[Level, str]]:
+    """Verifies a keyed ballot box's proofs and count; server signatures are not checked here."""
+    try:
+        election = box.read()
+    except BoxInvalid:
+        return [("broken", "khóa hòm phiếu hoặc mẫu phiếu trên máy không đúng.")]
+    if not box.count:
+        return []
+    faults: list[tuple[Level, str]] = [("broken", why) for why in _count_faults(box, election)]
+    return _all_or_faults([*faults, *_ballots(log, box, election, evidence)])
+
+
+def _all_or_faults(findings: list[tuple[Level, str]]) -> list[tuple[Level, str]]:
+    """Returns only the broken findings if there are any, else all of them."""
+    return [finding for finding in findings if finding[0] == "broken"] or findings
+
+
+def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[tuple[Level, str]]:
+    """Verifies both servers' signatures on the box's key and on their decryption shares."""
+    signed = [(box.key_statement(box.keyed, sig), sig) for sig in box.keyed["signatures"]]
+    signed += [(box.share_statement(sig), sig) for sig in box.opened_by]
+    own = {key.key_id for key in evidence.cell}
+    for trustee, keys in ((CELL, evidence.cell), (COMMITTEE, evidence.committee)):
+        theirs = [(statement, sig) for statement, sig in signed if sig["trustee"] == trustee]
+        known, whose = {key.key_id: key for key in keys}, _WHOSE[trustee]
+        if trustee == COMMITTEE and any(sig["device"] in own for _, sig in theirs):
+            yield "broken", "phần khóa của cấp trên lại do chính máy chủ chi bộ giữ."
+        elif any(sig["device"] not in known for _, sig in theirs):
+            yield "unchecked", f"ở đây không có khóa để kiểm chữ ký ghi là của {whose}."
+        elif not all(known[sig["device"]].verify(it, sig["signature"]) for it, sig in theirs):
+            yield "broken", f"chữ ký của {whose} trên khóa hoặc khi mở hòm phiếu không đúng."
+
+
+def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[str]:
+    """Yields faults in decrypting the encrypted sum to the logged result and tally sheet."""
+    count, returned = box.count, len(box.counted)
+    try:
+        result = belenios.result(election, count["tally"], box.shares, returned)
+    except BoxInvalid:
+        yield "có bên mở hòm phiếu không đúng với khóa của mình hoặc với tổng số phiếu."
+        return
+    sheet = sheet_of(count["sheet"])
+    if result != count["result"]:
+        yield "kết quả ghi trong nhật ký khác với kết quả khi mở lại hòm phiếu."
+    elif sheet != belenios.sheet(box.slip, result, sheet.issued, returned):
+        yield "số phiếu ghi trong nhật ký khác với kết quả khi mở lại hòm phiếu."
+
+
+def _ballots(
+    log: Sequence[VerifiedEntry], box: LoggedBox, election: belenios.Box, evidence: BoxEvidence
+) -> Iterator[tuple[Level, str]]:
+    """Verifies that the counted ballots are present, valid, and add up to the encrypted sum."""
+    if not any(digest in evidence.ballots for _, digest in box.counted):
+        yield _absent(log, box, evidence.now)
+        return
+    names, texts = names_of(log), dict[str, str]()
+    for person, digest in box.counted:
+        text = evidence.ballots.get(digest)
+        if text is None:
+            yield "broken", f"thiếu phiếu của đồng chí {names[person]}."
+        elif belenios.digest(text) != digest:
+            yield "broken", f"phiếu của đồng chí {names[person]} khác với phiếu mà máy đã ký."
+        else:
+            texts[person] = text
+    if len(texts) < len(box.counted):
+        return
+    if faults := _sum_faults(box, election, texts, names, evidence.proved_on_arrival):
+        yield from (("broken", fault) for fault in faults)
+        return
+    when = " (máy chủ này đã kiểm khi nhận)" if evidence.proved_on_arrival else ""
+    yield (
+        "ok",
+        f"cả {len(texts)} phiếu đều đúng mẫu{when}; cộng lại thì khớp với số phiếu đã ghi. "
+        "Việc kiểm tra không mở phiếu của ai.",
+    )
+
+
+def _sum_faults(
+    box: LoggedBox,
+    election: belenios.Box,
+    texts: Mapping[str, str],
+    names: Mapping[str, str],
+    proved: bool,
+) -> list[str]:
+    """Returns faults in the ballots' proofs and sum. `texts` are hash-checked, by voter."""
+    claimed = [(digest, box.credentials.get(digest)) for _, digest in box.counted]
+    whole = repr((proved, election.election, box.count["tally"], claimed))
+    if (memo := hashlib.sha256(whole.encode()).hexdigest()) in _ADDED_UP:
+        return []
+    faults = []
+    for person, digest in box.counted:
+        text, name = texts[person], names[person]
+        try:
+            used = belenios.credential_of(text) if proved else belenios.check_ballot(election, text)
+        except BoxInvalid:
+            faults.append(f"phiếu của đồng chí {name} không đúng mẫu: có thể chọn quá số cho phép.")
+            continue
+        if used != box.credentials.get(digest):
+            faults.append(f"phiếu của đồng chí {name} mang mã khác với mã ghi trong nhật ký.")
+    if faults:
+        return faults
+    try:
+        if belenios.add_up(election, texts.values()) != box.count["tally"]:
+            return ["tổng đã mở không phải tổng của các phiếu trong hòm."]
+    except BoxInvalid:
+        return ["có phiếu chép từ phiếu khác."]
+    if len(_ADDED_UP) >= MAX_REMEMBERED:
+        _ADDED_UP.clear()
+    _ADDED_UP.add(memo)
+    return []
+
+
+def _absent(log: Sequence[VerifiedEntry], box: LoggedBox, now: datetime) -> tuple[Level, str]:
+    last = _last_day(log, box)
+    if now.astimezone(VIETNAM).date() > last:
+        return "erased", f"phiếu đã hết hạn lưu ngày {last:%d/%m/%Y}. {_WITHOUT_BALLOTS}"
+    why = f"ở đây không kèm các phiếu, vốn được lưu đến hết ngày {last:%d/%m/%Y}"
+    return "unchecked", f"{why}. {_WITHOUT_BALLOTS}"
+
+
+def _last_day(log: Sequence[VerifiedEntry], box: LoggedBox) -> date:
+    """Returns the last day on which the ballots must be retained, by the log's rules."""
+    stated = [
+        entry.data["rules"]
+        for entry in log
+        if entry.type in ("convened", "rescheduled") and entry.data and entry.data.get("rules")
+    ]
+    months = rules_of_log(stated[-1]).number("archive.ballots_months")
+    return months_after(log[box.seq - 1].time, months)

@@ -1,0 +1,144 @@
+"""Checks that the sealed report's minutes and report quote the log word for word.
+
+Their other wording and their PDF files are not checked here: the upper committee
+regenerates them from the log and compares.
+"""
+
+import hashlib
+import json
+import re
+from collections.abc import Iterator, Sequence
+from html import unescape
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.amendments import last_summons
+from server.verify.log.drafts import adoptions
+from server.verify.source import Source
+
+KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
+READ = "minutes-read.txt"
+CONCLUSION = "kết luận"
+OPINION = "ý kiến"
+MAX_QUOTED = 120  # characters
+_MARKUP = re.compile(r"<[^<>]*>")
+
+
+def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: str) -> list[str]:
+    """Returns a fault for each logged text that the sealed minutes or report do not quote."""
+    names = source.names()
+    missing = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
+    missing = [name for name in missing if name not in names]
+    if missing:
+        return [f"Báo cáo thiếu tệp {name}." for name in missing]
+    faults: dict[int, str] = {}  # by log entry: one document is enough to ask
+    if READ in names and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
+        faults[0] = "Biên bản đã đọc kèm theo báo cáo không phải bản ghi trong nhật ký."
+    for kind, title in KINDS.items():
+        page = _plain(_text(source.read(f"{kind}.html")))
+        for seq, what, words in _written(log, kind):
+            if _plain(words).rstrip(". ") not in page:
+                faults.setdefault(seq, _fault(title, seq, what, words))
+        try:
+            values = set(_values(json.loads(source.read(f"{kind}.json"))))
+        except (ValueError, RecursionError):
+            return [f"Tệp {kind}.json của báo cáo không đọc được."]
+        for seq, what, words in _data(log):
+            if _plain(words) not in values:
+                faults.setdefault(seq, _fault(f"Số liệu của {title.lower()}", seq, what, words))
+        if kind == "minutes" and (agreed := agreed_minutes(log)):
+            seq, text = agreed
+            for words in text.split("\n\n"):
+                if _plain(words) not in page:
+                    faults.setdefault(seq, _fault(title, seq, "đoạn đã đọc", words))
+    return list(faults.values())
+
+
+def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
+    """Returns the seq and text of the minutes as last read out and sealed verbatim.
+
+    None where the session was broken off, or held by a version that sealed other words.
+    """
+    if all(entry.type != "closed" for entry in log):
+        return None
+    read = [(entry.seq, entry.data) for entry in log if entry.type == "minutes-read" and entry.data]
+    seq, data = read[-1] if read else (0, {})
+    return (seq, data["text"]) if data.get("verbatim") else None
+
+
+def _text(page: bytes) -> str:
+    return unescape(_MARKUP.sub(" ", page.decode(errors="replace")))
+
+
+def _fault(title: str, seq: int, what: str, words: str) -> str:
+    return f"{title} không có {what} ghi ở dòng {seq} của nhật ký: “{quoted(words)}”."
+
+
+def quoted(words: str) -> str:
+    return words if len(words) <= MAX_QUOTED else words[:MAX_QUOTED] + "…"
+
+
+def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
+    """Yields (seq, kind, text) of logged values that the documents' JSON must contain."""
+    yield from logged_remarks(log)
+    summons = last_summons(log)
+    for entry in log:
+        if entry.data and entry is summons:
+            for row in entry.data["roster"]:
+                yield entry.seq, "đồng chí", row["name"]
+        elif entry.data and entry.type in ("vote-announced", "count-announced"):
+            yield entry.seq, "kết quả", entry.data["sentence"]
+
+
+def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
+    """Yields (seq, kind, text) of logged passages that the document's HTML must contain."""
+    for seq, what, words in logged_remarks(log):
+        if what != OPINION or kind == "minutes":
+            yield seq, what, words
+    for adopted in adoptions(log):
+        for row in (*adopted.version.text["parts"], *adopted.version.text["tasks"]):
+            yield adopted.seq, "nội dung nghị quyết đã thông qua", row["text"]
+    motions = {
+        entry.data["motion"]: entry.data["text"]
+        for entry in log
+        if entry.data and entry.type == "motion-proposed"
+    }
+    for entry in log:
+        if entry.data and entry.type == "vote-announced":
+            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
+            yield entry.seq, "tỷ lệ tán thành", f"{entry.data['approve']}/{entry.data['base']}"
+        elif entry.data and entry.type == "count-announced":
+            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
+            yield entry.seq, "kết quả", entry.data["sentence"]
+
+
+def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
+    """Yields (seq, kind, text) of conclusions, opinions, tasks and petitions not withdrawn."""
+    fields = {
+        "item-finished": (CONCLUSION, "conclusion"),
+        "concluded": (CONCLUSION, "text"),
+        "note-added": (OPINION, "text"),
+        "note-corrected": (OPINION, "text"),
+        "task-given": ("việc giao", "text"),
+        "petition-made": ("kiến nghị", "text"),
+    }
+    undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
+    undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}
+    for entry in log:
+        if entry.data and entry.type in fields:
+            what, name = fields[entry.type]
+            stands = undone.get(entry.data.get("id") or entry.data.get("note"), 0) <= entry.seq
+            if stands and (words := entry.data[name]):
+                yield entry.seq, what, words
+
+
+def _values(data: Any) -> Iterator[str]:
+    if isinstance(data, str):
+        yield _plain(data)
+    elif isinstance(data, dict | list):
+        for child in data.values() if isinstance(data, dict) else data:
+            yield from _values(child)
+
+
+def _plain(words: str) -> str:
+    return " ".join(words.split()).casefold()

@@ -1,0 +1,316 @@
+"""Verifies a session's dossier: its signature, its BagIt bag and all its contents.
+
+The result is one of five verdicts. docs/specifications/dossier-format.md specifies the checks.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from typing import Any, Literal
+
+from server.verify.answers import Answers
+from server.verify.files.bag import PAYLOAD, SEAL, TAG_LIST, SubfolderSource, bag_faults, find_bags
+from server.verify.files.enclosed import (
+    CLOCKS_DIFFER,
+    EVIDENCE,
+    RECEIPTS,
+    EnclosureChecker,
+    SignatureVerifier,
+    metadata_from_log,
+    upper_key_ids,
+)
+from server.verify.files.export import (
+    EXPORT,
+    KEYS,
+    OTHER_KEY,
+    Evidence,
+    Judge,
+    answers_of,
+    check_export,
+)
+from server.verify.files.fingerprints import (
+    KEY_OWNERS,
+    compare_fingerprints,
+    fingerprint_digits,
+    with_successors,
+)
+from server.verify.findings import Finding, Findings, fingerprint
+from server.verify.log.session import VIETNAM
+from server.verify.source import DAMAGE, LOG, Source, Unreadable, read_json
+from voting.errors import VotingError
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+FORMAT = "chibo-dossier/1"
+VerdictCode = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
+VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
+    "complete": "Hồ sơ đầy đủ và nguyên vẹn",
+    "gaps": "Hồ sơ nguyên vẹn, có phần còn thiếu đã nêu rõ",
+    "destroyed": "Có nội dung đã hủy theo quy định; phần còn lại không thấy chỗ sai",
+    "altered": "Hồ sơ đã bị sửa",
+    "unknown": "Chưa kết luận được",
+}
+_IN_PART: Mapping[VerdictCode, str] = {
+    "complete": "Những phần đã kiểm đều đúng",
+    "gaps": "Những phần đã kiểm đều đúng; hồ sơ có phần còn thiếu đã nêu rõ",
+}
+_WHO = {
+    "": "Bất kỳ ai từng cầm tệp này đều có thể đã sửa, hoặc tệp hỏng khi sao chép. Mời đồng chí "
+    "xin lại hồ sơ ở nơi lập.",
+    "cell": "Chỗ sai nằm dưới niêm phong của chi bộ: chỉ người có khóa hoặc vào được máy chủ của "
+    "chi bộ mới sửa được, trừ khi dữ liệu ở đó bị hỏng. Mời đồng chí so với hồ sơ của cấp trên.",
+    "committee": "Chỗ sai nằm dưới niêm phong của cấp trên: do người có khóa hoặc vào được máy chủ "
+    "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
+}
+_KEY_REPLACED = (
+    "Hồ sơ được niêm phong bằng khóa khác với khóa ghi khi triệu tập: hoặc chi bộ đã mất khóa cũ, "
+    "hoặc người khác đã lập hồ sơ này. Mời đồng chí so với hồ sơ của cấp trên."
+)
+_NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
+_NO_WORDING = "Lời văn và thẩm quyền ký của các văn bản, vì nhật ký không còn đủ nội dung."
+_NO_SIGNATURES = (
+    "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian. "
+    "Lời văn của nghị quyết và các văn bản lập sau buổi họp có đúng với nhật ký không."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Means:
+    """Optional inputs for verifying a dossier: law replay, signature check, known fingerprints."""
+
+    judge: Judge | None = None
+    signatures: SignatureVerifier | None = None
+    known: Sequence[str] = ()  # fingerprints and hashes that the reader has from elsewhere
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))
+
+
+@dataclass(slots=True)
+class DossierVerdict:
+    findings: Findings = field(default_factory=Findings)
+    sealed_by: str = ""  # cell or committee, if the files are those that it sealed
+    about: str = ""  # by its log: a sound dossier may be another month's
+    skipped: list[str] = field(default_factory=list)
+    evidence: Evidence | None = None
+
+    @property
+    def answers(self) -> Answers:
+        skipped = (Finding("unchecked", f"Không kiểm: {part}") for part in self.skipped)
+        return answers_of(self.evidence, [*self.findings.found, *skipped])
+
+    @property
+    def word(self) -> VerdictCode:
+        return self._weighed()[0]
+
+    @property
+    def headline(self) -> str:
+        """The verdict's headline, which never says "complete" if a check was skipped."""
+        return (_IN_PART if self.skipped else VERDICT_HEADLINES).get(
+            self.word, VERDICT_HEADLINES[self.word]
+        )
+
+    @property
+    def reasons(self) -> list[str]:
+        word, reasons = self._weighed()
+        return [*reasons[:3], _WHO[self.sealed_by]] if word == "altered" else reasons
+
+    @property
+    def caveats(self) -> list[str]:
+        """Warnings shown beside the headline, as few readers open the list of checks."""
+        return [] if self.word == "altered" else list(dict.fromkeys(self.findings.caveats))
+
+    def _weighed(self) -> tuple[VerdictCode, list[str]]:
+        def of(level: str) -> list[str]:
+            return [check.sentence for check in self.findings.found if check.level == level]
+
+        gaps = self.findings.gaps
+        if broken := of("broken"):
+            return "altered", broken
+        if unchecked := [sentence for sentence in of("unchecked") if sentence not in gaps]:
+            return "unknown", unchecked
+        if erased := of("erased"):
+            return "destroyed", erased + gaps
+        return "gaps" if gaps else "complete", gaps
+
+
+def unknown_verdict(why: str) -> DossierVerdict:
+    return DossierVerdict(Findings([Finding("unchecked", why)]))
+
+
+def check_dossier(source: Source, means: Means) -> DossierVerdict:
+    folders = find_bags(source)
+    if len(folders) > 1:
+        return unknown_verdict(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
+    bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
+    findings, seal = verdict.findings, None
+    with _report_format_errors(findings):
+        findings.add_result(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
+        seal = _seal(bag, findings)
+    if seal and seal["record"]["format"] != FORMAT:
+        other = seal["record"]["format"]
+        return unknown_verdict(f"Hồ sơ theo mẫu “{other}”; chương trình này chỉ biết mẫu {FORMAT}.")
+    with _report_format_errors(findings):
+        _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
+    return verdict
+
+
+def export_in(source: Source) -> Source:
+    """The export inside a dossier; any other evidence as it is. Raises Unreadable."""
+    folders = find_bags(source)
+    if len(folders) > 1:
+        raise Unreadable(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí chọn từng hồ sơ một.")
+    return SubfolderSource(source, folders[0] + PAYLOAD + EVIDENCE) if folders else source
+
+
+@contextmanager
+def _report_format_errors(findings: Findings) -> Iterator[None]:
+    try:
+        yield
+    except Unreadable as error:
+        findings.broken(str(error))
+    except (
+        ValueError,
+        LookupError,
+        TypeError,
+        AttributeError,
+        OverflowError,
+        VotingError,
+        *DAMAGE,
+    ):
+        findings.broken("Có phần của hồ sơ bị hỏng hoặc không đúng mẫu.")
+
+
+def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
+    seal: Mapping[str, Any] | None = read_json(bag, SEAL)
+    if seal is None:
+        findings.broken(f"Hồ sơ không có niêm phong ({SEAL}).")
+    elif not PublicKey.from_text(seal["spki"]).verify(seal["record"], seal["signature"]):
+        findings.broken("Chữ ký trên niêm phong của hồ sơ không đúng.")
+    elif TAG_LIST not in bag.names() or bag.sha256(TAG_LIST) != seal["record"]["tagmanifest"]:
+        findings.broken("Bản kê của hồ sơ không phải bản đã niêm phong.")
+    else:
+        return seal
+    return None
+
+
+def _contents(
+    data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: DossierVerdict
+) -> None:
+    """Verifies a dossier's payload; its log even under a broken seal, to locate the change."""
+
+    def skip_signatures(*_: bytes) -> list[Finding]:
+        verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
+        return []
+
+    findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
+    intact = findings.first_break is None
+    evidence = verdict.evidence = check_export(export, findings, means.now)
+    if evidence is None or seal is None or not intact:
+        return
+    known = ["".join(code.split()).lower() for code in means.known]
+    key, cell = PublicKey.from_text(seal["spki"]), list(evidence.cell)
+    if _key_replaced(export, key, findings):
+        cell.append(key)
+    elif _check_signing_key(seal, evidence, EXPORT in export.names(), known, findings):
+        verdict.sealed_by = seal["record"]["keeper"]
+    if findings.first_break or not evidence.cell:
+        return
+    verdict.about = _about(evidence)
+    _made_for(seal["record"], evidence, findings)
+    absent = {row["part"]: row for row in seal["record"]["absent"]}
+    made_at = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
+    enclosed = EnclosureChecker(data, evidence, absent, made_at, findings)
+    enclosed.check(means.signatures or skip_signatures)
+    emptied = any(entry.data is None for entry in evidence.log)
+    if not enclosed.whole_log:
+        verdict.skipped.append(_NO_WORDING)
+    if means.judge is None or emptied:
+        verdict.skipped.append(_NO_LAW)
+    else:
+        findings.found += means.judge(export.read(LOG))
+    rotations = (
+        *seal["rotations"],
+        *(read_json(export, KEYS) or {}).get("committee_rotations", ()),
+    )
+    changes = [Rotation(**row) for row in rotations]
+    upper = [with_successors(signer, changes) for signer in _as_the_committee(data, seal, evidence)]
+    compare_fingerprints(known, cell, upper, [entry.hash for entry in evidence.log], findings)
+
+
+def _about(evidence: Evidence) -> str:
+    from_log = metadata_from_log(evidence.log)
+    began = datetime.fromisoformat(from_log["date"].partition("/")[0]).astimezone(VIETNAM)
+    return f"{from_log['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{from_log['title']}”"
+
+
+def _countersigners(evidence: Evidence) -> list[PublicKey]:
+    """The committee's keys that signed in the log. Anybody can add another to the list of keys."""
+    used = upper_key_ids(evidence.log)
+    return [key for key in evidence.committee if key.key_id in used]
+
+
+def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence) -> list[PublicKey]:
+    """Every key that signed anything here in the committee's name."""
+    keys = _countersigners(evidence)
+    for receipt in read_json(data, RECEIPTS) or ():
+        keys += [
+            key for key in evidence.committee if key.verify(receipt["record"], receipt["signature"])
+        ]
+    if seal["record"]["keeper"] == "committee":
+        keys.append(PublicKey.from_text(seal["spki"]))
+    return list({key.spki: key for key in keys}.values())
+
+
+def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
+    """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
+    other = Finding("broken", OTHER_KEY)
+    if other not in findings.found:
+        return False
+    installation = (read_json(export, KEYS) or {}).get("installation")
+    if installation is None or PublicKey.from_text(installation["spki"]) != key:
+        return False
+    findings.found[findings.found.index(other)] = Finding("unchecked", _KEY_REPLACED)
+    return True
+
+
+def _check_signing_key(
+    seal: Mapping[str, Any],
+    evidence: Evidence,
+    of_cell: bool,
+    known: Sequence[str],
+    findings: Findings,
+) -> bool:
+    """Whether the sealing key is one that the log names, or follows from one."""
+    record, key = seal["record"], PublicKey.from_text(seal["spki"])
+    side = "cell" if of_cell else "committee"
+    logged = list(evidence.cell) if of_cell else _countersigners(evidence)
+    changes = [Rotation(**row) for row in seal["rotations"]]
+    logged += [new for old in logged for new in successors(old, record["installation"], changes)]
+    whose, printed = KEY_OWNERS[side], f"Mã đối chiếu: {fingerprint(key)}."
+    if record["keeper"] == side and (
+        key in logged or (not of_cell and fingerprint_digits(key) in known)
+    ):
+        findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {printed}")
+        return True
+    if record["keeper"] != side or (of_cell and logged):
+        findings.broken(f"Hồ sơ không được niêm phong bằng khóa của {whose}.")
+    else:  # the committee may have been unreachable during the session, or have lost its key since
+        findings.unchecked(
+            f"Nhật ký không nêu khóa đã niêm phong hồ sơ. Mời đồng chí hỏi {whose} mã đối chiếu "
+            "của máy chủ, rồi kiểm lại với mã đó."
+        )
+    return False
+
+
+def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings) -> None:
+    last = evidence.log[-1]
+    if (record["purpose"], record["session"]) != ("dossier", last.session):
+        findings.broken("Niêm phong của hồ sơ là của một buổi họp khác.")
+    when = datetime.fromisoformat(record["made_at"])
+    if when < last.time - CLOCKS_DIFFER:
+        findings.unchecked(
+            "Hồ sơ đề giờ lập trước cả dòng cuối của nhật ký: lùi ngày hoặc sai giờ."
+        )
+    findings.note(
+        f"Hồ sơ lập lúc {when.astimezone(VIETNAM):%H:%M ngày %d/%m/%Y}; việc sau đó không có ở đây."
+    )

@@ -1,0 +1,370 @@
+"""Verifies each part of a dossier other than the export against the log."""
+
+import hashlib
+import io
+import zipfile
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.files.export import COVERED, EXPORT, Evidence
+from server.verify.files.reports import MANIFEST, PACKAGE, check_report
+from server.verify.files.retention import retention_violation
+from server.verify.findings import Finding, Findings
+from server.verify.log.box_reader import ballot_files
+from server.verify.log.session import ENDS
+from server.verify.recording.manifest import FOLDER
+from server.verify.schema import ISSUED
+from server.verify.source import LOG, Source, ZipSource, read_json, read_lines
+from voting.signing import PublicKey, statement_hash
+
+EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"
+METADATA, RECEIPTS = "metadata.json", "receipts.json"
+CLOCKS_DIFFER = timedelta(minutes=15)
+_TO_BE_SIGNED = {
+    "minutes": "Biên bản",
+    "resolution": "Nghị quyết",
+    "report": "Báo cáo",
+    "addendum": "Phần bổ sung",
+}
+_ABSENT = {"lost": "nơi lập hồ sơ không còn tệp này", "at-the-cell": "tệp này lưu ở chi bộ"}
+_MAYBE_MORE = (
+    "Hồ sơ không tự chứng tỏ được là không còn bản sửa, văn bản hay ý kiến nào khác: mời đồng chí "
+    "so hồ sơ của chi bộ với của cấp trên. Bản mới nhất của từng văn bản ở đây: {held}."
+)
+_STRANGE_KEY = (
+    "{what} không khớp với khóa nào mà hồ sơ xác nhận: hoặc {whose} đã mất khóa và làm khóa mới, "
+    "hoặc đó là bản giả. Mời đồng chí so hồ sơ của hai bên."
+)
+_NOT_INDEPENDENT = (
+    "Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp: người quản trị máy chủ đó có "
+    "thể tự tạo ra. Khi cần chắc chắn, mời đồng chí hỏi lại người ký."
+)
+
+# Of a record, its PDF, the log. Once all have signed, a note names one that is not independent.
+SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
+
+
+def payloads_of(log: Sequence[VerifiedEntry], kind: str) -> list[dict[str, Any]]:
+    return [entry.data for entry in log if entry.type == kind and entry.data is not None]
+
+
+def upper_key_ids(log: Sequence[VerifiedEntry]) -> set[str]:
+    kinds = ("head-witnessed", "report-received", "report-reviewed")
+    return {data["key_id"] for kind in kinds for data in payloads_of(log, kind)}
+
+
+def attachments_of(log: Sequence[VerifiedEntry]) -> dict[str, dict[str, Any]]:
+    """The session's attachments, by their names in a dossier."""
+    attachments = [doc for first in payloads_of(log, "convened") for doc in first["documents"]]
+    attachments += [data["document"] for data in payloads_of(log, "document-added")]
+    withdrawn = {data["document"]["id"] for data in payloads_of(log, "document-withdrawn")}
+    not_withdrawn = [doc for doc in attachments if doc["id"] not in withdrawn]
+    return {f"{ATTACHMENTS}{number:02}.pdf": doc for number, doc in enumerate(not_withdrawn, 1)}
+
+
+def sealed_reports(log: Sequence[VerifiedEntry]) -> dict[int, str]:
+    """The hash of each version of the report that the log says was sealed."""
+    version, report_hashes = 1, {}
+    for entry in log:
+        version += entry.type == "report-corrected"
+        if entry.type == "report-sealed" and entry.data:
+            report_hashes[version] = entry.data["sha256"]
+    return report_hashes
+
+
+def former_report(version: int) -> str:
+    return f"{REPORT}returned-v{version}.zip"
+
+
+def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+    """That part of the metadata which follows from the log."""
+    first = log[0].data or {}
+    began = next((entry for entry in log if entry.type == "opened"), log[0])
+    ended = next((entry for entry in log if entry.type in ENDS), log[-1])
+    return {
+        "identifier": log[0].session,
+        "title": first.get("title", ""),
+        "type": first.get("kind", "monthly"),
+        "creator": first.get("cell_name", ""),
+        "audience": first.get("committee", ""),
+        "date": "/".join(entry.time.isoformat(timespec="seconds") for entry in (began, ended)),
+    }
+
+
+def readable_copies(report: Source) -> Iterator[tuple[str, str]]:
+    """Yields each PDF of a sealed report as (name in the dossier, name in the report)."""
+    return ((REPORT + name, name) for name in report.names() if name.endswith(".pdf"))
+
+
+def unzipped(data: bytes) -> Source:
+    return ZipSource(zipfile.ZipFile(io.BytesIO(data)))
+
+
+@dataclass
+class EnclosureChecker:
+    """Checks the parts of a dossier other than the export.
+
+    `absent` holds, by part, what the signed record declared missing at the time `made`.
+    """
+
+    data: Source
+    evidence: Evidence
+    absent: Mapping[str, Mapping[str, str]]
+    made: datetime
+    findings: Findings
+
+    def __post_init__(self) -> None:
+        self.log = self.evidence.log
+        self._there = set(self.data.names())
+        self._left = {name for name in self._there if not name.startswith(EVIDENCE + FOLDER)}
+        self._left -= {EVIDENCE + name for name in (*COVERED, *ballot_files(self.log))}
+        self.whole_log = b""  # what the documents were held against
+
+    def check(self, signatures: SignatureVerifier) -> None:
+        self._metadata()
+        self._papers()
+        package_path = EVIDENCE + PACKAGE
+        report = unzipped(self.data.read(package_path)) if package_path in self._there else None
+        self._reports(report)
+        self.whole_log = self._whole_log(report)
+        self._documents(report, signatures)
+        self._destroyed_lines()
+        for name in sorted(self._left):
+            self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
+
+    def _whole_log(self, report: Source | None) -> bytes:
+        """Returns the complete log, from the sealed report's copy if entries were erased here."""
+        if all(entry.data is not None for entry in self.log):
+            return self.data.read(EVIDENCE + LOG)
+        lines = read_lines(report, LOG) if report else []
+        hashes = [entry.hash for entry in read_log(lines, Findings()) if entry.data is not None]
+        same = hashes == [entry.hash for entry in self.log[: len(lines)]]
+        return b"".join(entry + b"\n" for entry in lines) if same else b""
+
+    def _has(self, part: str, what: str) -> bool:
+        """Whether a part is in the dossier. If not, reports a declared gap or else a fault."""
+        self._left.discard(part)
+        if part in self._there:
+            return True
+        reason = self.absent.get(part, {}).get("reason", "")
+        if reason in _ABSENT:
+            self.findings.gap(f"Hồ sơ không kèm {what}: {_ABSENT[reason]}.")
+        elif not self._destroyed(part, what):
+            self.findings.broken(f"Hồ sơ thiếu {what} ({part}) mà không nêu lý do.")
+        return False
+
+    def _destroyed(self, part: str, what: str) -> bool:
+        absence_record = self.absent.get(part, {})
+        if absence_record.get("reason") != "destroyed" or not absence_record.get("rule"):
+            return False
+        claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {absence_record['rule']}", ""
+        if not part.startswith("line/"):
+            why = retention_violation(
+                absence_record, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
+            )
+        if why:
+            self.findings.unchecked(f"{claim}, nhưng {why}. Mời đồng chí hỏi lại nơi lập hồ sơ.")
+        else:
+            self.findings.erased(f"{claim}; cần đối chiếu văn bản đó.")
+        return True
+
+    def _destroyed_lines(self) -> None:
+        for entry in self.log:
+            what = f"nội dung dòng {entry.seq} của nhật ký"
+            if entry.data is None and not self._destroyed(f"line/{entry.seq}", what):
+                self.findings.unchecked(f"Không còn {what}, mà hồ sơ không nêu quy định cho hủy.")
+
+    def _metadata(self) -> None:
+        if self._has(METADATA, "phiếu thông tin"):
+            metadata = read_json(self.data, METADATA)
+            wrong = [
+                name
+                for name, true in metadata_from_log(self.log).items()
+                if metadata.get(name) != true
+            ]
+            faults = [f"Phiếu thông tin ghi mục “{name}” khác với nhật ký." for name in wrong]
+            self.findings.add_result(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
+
+    def _papers(self) -> None:
+        for part, attachment in attachments_of(self.log).items():
+            if not self._has(part, f"tài liệu “{attachment['name']}”"):
+                continue
+            if self.data.sha256(part) == attachment["sha256"]:
+                self.findings.ok(
+                    f"Tài liệu “{attachment['name']}” đúng là bản đã gửi cho buổi họp."
+                )
+            else:
+                self.findings.broken(
+                    f"Tài liệu “{attachment['name']}” khác với bản ghi trong nhật ký."
+                )
+
+    def _reports(self, report: Source | None) -> None:
+        if report is None:
+            self.findings.gap("Hồ sơ chưa có biên bản và báo cáo đã niêm phong.")
+            return
+        for part, name in readable_copies(report):
+            if self._has(part, "bản để đọc") and self.data.sha256(part) != report.sha256(name):
+                self.findings.broken(f"Tệp {part} khác với bản trong báo cáo đã niêm phong.")
+        manifest = read_json(report, MANIFEST)
+        if manifest.get("version", 1) < max(sealed_reports(self.log), default=1):
+            self.findings.broken("Báo cáo trong hồ sơ là bản cũ, không phải bản đã bổ sung.")
+        for correction in payloads_of(self.log, "report-corrected"):
+            self._former(correction["version"] - 1, correction["corrects"])
+        self._receipts(statement_hash(manifest))
+
+    def _former(self, version: int, digest: str) -> None:
+        part, what = former_report(version), f"báo cáo bản {version} bị trả lại"
+        if not self._has(part, what):
+            return
+        former, findings = unzipped(self.data.read(part)), Findings()
+        later = [key.key_id for key in self.evidence.cell]
+        check_report(former, self.log, self.evidence.account, findings, later)
+        same = statement_hash(read_json(former, MANIFEST)) == digest
+        if same and findings.first_break is None and PACKAGE not in former.names():
+            self.findings.ok(f"Có {what}, còn nguyên niêm phong.")
+        else:
+            self.findings.broken(f"Tệp {part} không phải {what}.")
+
+    def _receipts(self, digest: str) -> None:
+        """Verifies the committee's receipt and review, which its dossier keeps outside the log."""
+        self._left.discard(RECEIPTS)
+        received = any(row["sha256"] == digest for row in payloads_of(self.log, "report-received"))
+        for receipt in read_json(self.data, RECEIPTS) or ():
+            review = receipt["record"]
+            if not _signed_by(self.evidence.committee, receipt):
+                self._strange_receipt()
+            elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
+                self.findings.broken("Biên nhận hoặc ý kiến của cấp trên là về một báo cáo khác.")
+            elif review["purpose"] == "report-receipt":
+                self.findings.ok(f"Cấp trên đã ký nhận báo cáo số {review['number']}.")
+                received = True
+            else:
+                what = "chấp nhận" if review["state"] == "accepted" else "trả lại"
+                self.findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo.")
+        if not received:
+            self.findings.gap("Hồ sơ chưa có biên nhận của cấp trên cho báo cáo này.")
+
+    def _strange_receipt(self) -> None:
+        """Reports a receipt signed by an unknown key; no fault if a key may have been lost."""
+        used, what = upper_key_ids(self.log), "Biên nhận hoặc ý kiến của cấp trên"
+        listed = bool(used) and used <= {key.key_id for key in self.evidence.committee}
+        if listed or EVIDENCE + EXPORT in self._there:
+            self.findings.broken(f"{what} có chữ ký không đúng.")
+        else:
+            self.findings.unchecked(_STRANGE_KEY.format(what=what, whose="cấp trên"))
+
+    def _documents(self, report: Source | None, signatures: SignatureVerifier) -> None:
+        newest: dict[str, Mapping[str, Any]] = {}
+        for part in sorted(self._left):
+            if part.startswith(DOCUMENTS) and part.endswith(".json"):
+                self._left.discard(part)
+                record = self._document(part, report, signatures)
+                if record["version"] >= newest.get(record["name"], record)["version"]:
+                    newest[record["name"]] = record
+        for part in sorted(self.absent.keys() - self._there):
+            if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._there:
+                self._destroyed(part, f"văn bản {part}")
+        numbered = [
+            kind
+            for data in payloads_of(self.log, "documents-numbered")
+            for kind, _ in data["numbers"]
+        ]
+        added = ["addendum"] if payloads_of(self.log, "report-corrected") else []
+        for name, title in _TO_BE_SIGNED.items():
+            if name not in newest and name in ("minutes", "report", *numbered, *added):
+                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số.")
+        for doc in newest.values():
+            if doc["signed"] < len(doc["signers"]):
+                so_far = f"{doc['signed']}/{len(doc['signers'])}"
+                self.findings.gap(f"{doc['title']}, bản {doc['version']}: mới có {so_far} chữ ký.")
+            self._other_versions(doc)
+        listed = "; ".join(f"{doc['title']}, bản {doc['version']}" for doc in newest.values())
+        self.findings.caveats.append(_MAYBE_MORE.format(held=listed or "chưa có"))
+
+    def _other_versions(self, newest: Mapping[str, Any]) -> None:
+        name, title, version = newest["name"], newest["title"], newest["version"]
+        if name == "addendum":  # numbered as the report that it came with
+            last = 1 + sum(entry.type == "report-corrected" for entry in self.log)
+            if version < last:
+                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số của bản {last}.")
+        elif EVIDENCE + EXPORT in self._there:  # the committee gets only those that all signed
+            for earlier in range(1, version):
+                if f"{DOCUMENTS}{name}-v{earlier}.json" not in self._there:
+                    self.findings.unchecked(
+                        f"{title}: hồ sơ có bản {version} mà thiếu bản {earlier}, không nêu lý do."
+                    )
+                    break
+
+    def _document(
+        self, part: str, report: Source | None, signatures: SignatureVerifier
+    ) -> Mapping[str, Any]:
+        signed_json, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
+        record: Mapping[str, Any] = signed_json["record"]
+        what = f"{record['title']}, bản {record['version']}"
+        pdf = self.data.read(file) if self._has(file, f"tệp PDF của {what}") else None
+        strange = self._of_strange_key(signed_json)
+        fault = self._record_fault(
+            part, record, strange or _signed_by(self.evidence.cell, signed_json)
+        )
+        if fault := fault or ("" if pdf is None else _pdf_fault(record, pdf, report)):
+            self.findings.broken(f"{what} ({part}) {fault}.")
+        elif strange:
+            self.findings.unchecked(_STRANGE_KEY.format(what=what, whose="chi bộ"))
+        elif pdf is not None:
+            self.findings.ok(f"{what} đúng là tệp mà máy chủ của chi bộ đã niêm phong.")
+            if record["signed"]:
+                self._signed(record, list(signatures(self.data.read(part), pdf, self.whole_log)))
+            else:
+                self.findings.caveats.append(f"{what} chưa ai ký nên lời văn không được đối chiếu.")
+        return record
+
+    def _signed(self, record: Mapping[str, Any], checks: Sequence[Finding]) -> None:
+        self.findings.found += checks
+        notes = sum(check.level == "note" for check in checks)  # each passed signature has one too
+        corrects = any(key.startswith("decided.") for key in record.get("texts", ()))
+        if corrects and self.whole_log and checks and checks[-1].level == "note":
+            notes -= 1  # the finding on the text, which states each correction
+            self.findings.caveats.append(checks[-1].sentence)
+        if record["signed"] == len(record["signers"]) and notes > len(record.get("passed", ())):
+            self.findings.caveats.append(_NOT_INDEPENDENT)
+
+    def _of_strange_key(self, sealed: Mapping[str, Any]) -> bool:
+        """Whether the record was signed by an unknown key, as after a cell lost its own."""
+        keys = (*self.evidence.cell, *self.evidence.committee)
+        named = any(key.key_id == sealed.get("key_id") for key in keys)
+        return not named and not _signed_by(keys, sealed)
+
+    def _record_fault(self, part: str, record: Mapping[str, Any], sealed: bool) -> str:
+        if not sealed or record["purpose"] != "issued-document":
+            return "không có niêm phong của chi bộ"
+        if part != f"{DOCUMENTS}{record['name']}-v{record['version']}.json":
+            return "bị đặt vào chỗ của văn bản khác"
+        if not record["signers"] or not 0 <= record["signed"] <= len(record["signers"]):
+            return "ghi sai số người phải ký"
+        line = self.log[record["seq"] - 1] if 0 < record["seq"] <= len(self.log) else None
+        if line is None or (line.session, line.hash) != (record["session"], record["head"]):
+            return "lập từ một nhật ký khác"
+        # Minutes and report bear the hour of the close, and are numbered after it.
+        ended = next((entry for entry in self.log[: line.seq] if entry.type in ENDS), line)
+        if datetime.fromisoformat(record["issued_at"]) < ended.time - CLOCKS_DIFFER:
+            return "đề ngày giờ trước cả việc mà nó ghi"
+        return ""
+
+
+def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
+    return any(key.verify(sealed["record"], sealed["signature"]) for key in keys)
+
+
+def _pdf_fault(record: Mapping[str, Any], pdf: bytes, report: Source | None) -> str:
+    if hashlib.sha256(pdf).hexdigest() != record["sha256"]:
+        return "có tệp PDF khác với lúc niêm phong"
+    if report is None or record["name"] not in ("minutes", "report", "addendum"):
+        return ""
+    if record["name"] == "addendum" and record["version"] < read_json(report, MANIFEST)["version"]:
+        return ""  # of a report that was returned again
+    unsigned = pdf[: record["unsigned_size"]] if record["signed"] else pdf
+    same = unsigned == report.read(f"{record['name']}.pdf")
+    return "" if same else "không phải bản trong báo cáo đã niêm phong"

@@ -1,0 +1,1 @@
+"""Checks a session log independently of the law that wrote it."""

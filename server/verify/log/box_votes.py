@@ -1,0 +1,164 @@
+"""The verifier's independent check of what a log says of a secret vote on devices.
+
+It covers the order of steps, the board's signatures, whose ballots count, and the announced
+result. `boxes` checks the cryptography, for which it needs more than the log.
+"""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+from typing import Any, Literal
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox
+from server.verify.log.paper_ballots import announcement_fault, sheet_of
+from server.verify.log.people import AttendanceChecker
+from voting import belenios
+from voting.ballot import Ballot, Motion
+from voting.box_limits import fewest_ballots
+from voting.methods import EncryptedBallot
+from voting.ruleset import RuleSet
+
+Data = Mapping[str, Any]
+Stage = Literal["keying", "ready", "open", "closed", "counting", "counted", "over"]
+# The stage in which each entry may stand, and the one that it leads to.
+_STEPS: Mapping[str, tuple[Stage, Stage]] = {
+    "box-keyed": ("keying", "ready"),
+    "vote-opened": ("ready", "open"),
+    "slip-shown": ("open", "open"),
+    "slip-hidden": ("open", "open"),
+    "vote-closed": ("open", "closed"),
+    "box-closed": ("closed", "counting"),
+    "box-share": ("counting", "counting"),
+    "box-counted": ("counting", "counted"),
+    "count-announced": ("counted", "over"),
+}
+BOX_ENTRY_TYPES = frozenset(_STEPS) - {"vote-opened", "vote-closed", "count-announced"}
+
+
+@dataclass(slots=True)
+class BoxVoteChecker:
+    """Checks one ballot box's log entries in order. Each check returns a fault or ""."""
+
+    box: LoggedBox
+    rules: RuleSet
+    roll: AttendanceChecker
+    stage: Stage = "keying"
+    opened: Motion | None = None
+    last: dict[str, str] = field(default_factory=dict)  # ballot hash by member, in log order
+    credentials: dict[str, str] = field(default_factory=dict)  # who used each
+    shares: dict[str, str] = field(default_factory=dict)  # the hash of the sum, by trustee
+    sheet: Data = field(default_factory=dict)
+    result: str = ""
+
+    def requested(self, attempt: int, elected: Collection[str]) -> str:
+        """Checks a box request's id, format and board. `attempt` is the previous box's, or 0."""
+        box, data = self.box, self.box.request
+        expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
+        if data["attempt"] <= attempt or box.id != expected:
+            return "mã hòm phiếu không phải của lần bỏ phiếu này"
+        if data["format"] != belenios.FORMAT:
+            return "hòm phiếu theo một mẫu khác"
+        if not set(box.board) <= set(elected):
+            return "ban kiểm phiếu không do chi bộ bầu"
+        size = len(set(box.board))
+        if size != len(box.board) or not size >= data["threshold"] == belenios.threshold(size):
+            return "số người của ban kiểm phiếu cần để mở hòm phiếu không đúng"
+        return ""
+
+    def read(self, line: VerifiedEntry, data: Data) -> str:
+        before, after = _STEPS.get(line.type, ("", self.stage))
+        if self.stage != before or data.get("box", self.box.id) != self.box.id:
+            return "không đúng trình tự bỏ phiếu kín"
+        self.stage = after
+        match line.type:
+            case "box-keyed":
+                return self._keyed(data)
+            case "vote-opened":
+                same = data["slip"] == self.box.request["slip"]
+                return "" if same else "mẫu phiếu khác với mẫu khi lập hòm phiếu"
+            case "slip-shown":
+                votes = self.opened is not None and data["person"] in self.opened.base
+                return "" if votes else "người mở phiếu không thuộc diện biểu quyết"
+            case "box-closed":
+                return self._closed(data)
+            case "box-share":
+                return self._share(line, data)
+            case "box-counted":
+                return self._counted(data)
+            case "count-announced":
+                return self._announced(data)
+            case _:
+                return ""
+
+    def cast(self, ballot: Ballot, credential: str) -> str:
+        """Records an accepted ballot. Returns a fault if its voter is absent or it is a copy."""
+        self.last.pop(ballot.member, None)
+        self.last[ballot.member] = ballot.choice
+        person = self.roll.people[ballot.member]
+        if not (person.here or person.dropped):
+            return f"đồng chí {person.name} bỏ phiếu khi không có mặt"
+        if (first := self.credentials.setdefault(credential, ballot.member)) != ballot.member:
+            names = person.name, self._name(first)
+            return "phiếu của đồng chí {} chép từ phiếu của đồng chí {}".format(*names)
+        return ""
+
+    def _name(self, person: str) -> str:
+        return self.roll.people[person].name
+
+    def _signed(self, statement: Data, signature: str) -> bool:
+        """Whether a board member's device signed the statement. The log lacks the servers' keys."""
+        key = self.roll.people[statement["trustee"]].keys.get(statement["device"])
+        return key is not None and key.verify(statement, signature)
+
+    def _keyed(self, data: Data) -> str:
+        signatures = data["signatures"]
+        if sorted(sig["trustee"] for sig in signatures) != sorted(self.box.trustees):
+            return "khóa hòm phiếu không có đủ chữ ký của hai máy chủ và ban kiểm phiếu"
+        if len({sig["device"] for sig in signatures}) < len(signatures):
+            return "một máy ký khóa hòm phiếu thay cho hai bên"
+        for sig in signatures:
+            statement = self.box.key_statement(data, sig)
+            if sig["trustee"] in self.box.board and not self._signed(statement, sig["signature"]):
+                name = self._name(sig["trustee"])
+                return f"chữ ký của đồng chí {name} trên khóa hòm phiếu không đúng"
+        return ""
+
+    def _closed(self, data: Data) -> str:
+        counted = [(person, digest) for person, digest in data["counted"]]
+        listed = dict(counted)
+        wrong = [voter for voter in self.last | listed if self.last.get(voter) != listed.get(voter)]
+        if wrong:
+            names = ", ".join(map(self._name, wrong))
+            return f"phiếu của đồng chí {names} bị bỏ sót, thay hoặc thêm vào hòm phiếu"
+        return "" if len(counted) == len(listed) else "có phiếu được tính hai lần"
+
+    def _share(self, line: VerifiedEntry, data: Data) -> str:
+        trustee, opened = data["trustee"], self.opened
+        if opened is None or trustee not in self.box.trustees or trustee in self.shares:
+            return "người mở hòm phiếu không giữ khóa, hoặc mở lần thứ hai"
+        self.shares[trustee] = data["tally"]
+        if len(self.last) < fewest_ballots(opened.threshold.needed(opened.base.size), self.rules):
+            return f"mở hòm phiếu khi chỉ có {len(self.last)} phiếu"
+        if trustee in self.box.board:
+            statement = self.box.share_statement(data)
+            if line.actor != trustee or not self._signed(statement, data["signature"]):
+                return f"chữ ký mở hòm phiếu của đồng chí {self._name(trustee)} không đúng"
+        return ""
+
+    def _counted(self, data: Data) -> str:
+        self.sheet = data["sheet"]
+        board = len(self.shares.keys() & set(self.box.board))
+        if not {CELL, COMMITTEE} <= self.shares.keys() or board < self.box.request["threshold"]:
+            return "có kết quả khi chưa đủ hai máy chủ và ban kiểm phiếu cùng mở hòm phiếu"
+        if set(self.shares.values()) != {belenios.digest(data["tally"])}:
+            return "các bên đã mở một tổng số phiếu khác"
+        if self.sheet["returned"] != len(self.last):
+            return "số phiếu thu về khác với số phiếu trong hòm"
+        return ""
+
+    def _announced(self, data: Data) -> str:
+        assert self.opened is not None
+        method = EncryptedBallot(self.box.slip, self.rules)
+        result = method.count(self.opened.base, self.opened.threshold, sheet_of(self.sheet))
+        self.result = result.sentence_vi
+        return announcement_fault(result, data)

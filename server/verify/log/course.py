@@ -1,0 +1,350 @@
+"""The verifier's independent check of procedure: each entry's author and order."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log import tasks
+from server.verify.log.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
+from server.verify.log.box_reader import CELL, COMMITTEE
+from server.verify.log.drafts import DraftChecker
+from server.verify.log.people import AttendanceChecker
+from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker, parse_log_time
+from voting.kinds import ONE_ROOM
+
+_RECESS_FROM = ("agenda", "items", "concluding", "minutes")
+# kind of entry: the stages it may stand in, and the one that it leads to
+_MOVES: Mapping[str, tuple[tuple[str, ...], str]] = {
+    "waiting-opened": (("convened",), "waiting"),
+    "opened": (("waiting",), "open"),
+    "roll-call-started": (("open",), "roll call"),
+    "roll-call-finished": (("roll call",), "agenda"),
+    "agenda-approved": (("agenda",), "items"),
+    "recess-begun": (_RECESS_FROM, "recess"),
+    "concluded": (("items",), "concluding"),
+    "minutes-read": (("concluding", "minutes"), "minutes"),
+    "closed": (("minutes",), "ended"),
+}
+_BREAKING_OFF = ("vote-voided", "floor-ended", "abandoned")
+_STAGES: Mapping[str, tuple[str, ...]] = {
+    "document-added": BEFORE_OPENING,
+    "document-withdrawn": BEFORE_OPENING,
+    "rescheduled": ("convened",),
+    "summons-amended": BEFORE_OPENING,
+    "resumed": ("recess",),
+    "item-started": ("items",),
+    "item-finished": ("items",),
+    "item-postponed": ("items",),
+    "paper-shown": ("open", "agenda", "items", "concluding"),
+    "score-claimed": ("concluding", "minutes"),
+    "score-agreed": ("concluding", "minutes"),
+    "minutes-agreed": ("minutes",),
+    "transcript-made": ("ended",),
+    "documents-numbered": ("ended",),
+}
+_SCORING = ("score-claimed", "score-agreed")  # since law 2 also under an agenda item
+_STRANGER = "nêu người không có trong danh sách"
+_INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
+_PLACES = {"device": "remote", "vouch": "remote", "code": "in_room", "secretary": "in_room"}
+_VOTE = {
+    "vote-opened": "open",
+    "vote-closed": "closed",
+    "vote-announced": "announced",
+    "count-announced": "announced",
+    "vote-voided": "void",
+}
+# What the rules below follow; without the content of one of them they would judge wrongly.
+_FOLLOWED = frozenset(
+    """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
+    item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
+    vote-closed vote-announced vote-voided left removed check-in-struck
+    count-announced standing-noted summons-amended box-requested""".split()  # noqa: SIM905
+)
+
+
+class ProcedureChecker:
+    """Checks the author and order of every entry, and collects faults as sentences.
+
+    It stops reporting after an entry that it needs but whose content was destroyed.
+    """
+
+    def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
+        self.roll = roll
+        self.faults: list[str] = []
+        self.chair, self.deputy = str(first["chair"]), first["deputy"]
+        self.convened_chair = self.chair
+        self.vacancy = ChairVacancyChecker(first, roll)
+        self.work = tasks.WorkChecker(first, roll, self.vacancy)
+        self.scores_in_items = first.get("law", 0) >= 2
+        self.drafts = DraftChecker(first)
+        self.one_room = first["mode"] == ONE_ROOM
+        self.conveners = {CONVENER} if first.get("kind") == "group" else set()
+        self.leaders = {*roll.people, *self.conveners}
+        self.breaking_off = False  # somebody without the chair has begun to end the session
+        self.secretary: str | None = None
+        self.stage, self.resume_to = "convened", "items"
+        self.items = {str(row["id"]): "waiting" for row in first["items"]}
+        self.current: str | None = None
+        self.documents = {str(row["id"]) for row in first["documents"]}
+        self.floor: str | None = None
+        self.chat = False
+        self.vouchers: dict[str, set[str]] = {}  # who has vouched for each person
+        self.vouching_known = True  # False once such an entry was destroyed
+        self.notes = 0
+        self.gap = 0
+        self.votes: dict[str, str] = {}
+        self.to_open: set[str] = set()  # motions that open as soon as their box has its key
+        self.numbered = False
+        self.blind = False
+        self.read_lines = 0
+
+    def note_erased(self, kind: str) -> None:
+        self.blind = (
+            self.blind or kind in _FOLLOWED or kind in _MOVES or kind in tasks.WORK_ENTRY_TYPES
+        )
+        self.blind = self.blind or self.drafts.needs(kind)
+        self.vouching_known = self.vouching_known and kind != "vouched"
+
+    def read(self, line: VerifiedEntry) -> None:
+        if self.blind:
+            return
+        self.read_lines += 1
+        data = line.data or {}
+        if not self._has_valid_author(line, data):
+            self._fault(line, "không do người có quyền ghi")
+        elif not self._in_its_stage(line):
+            self._fault(line, "không đúng trình tự buổi họp")
+        elif fault := self._contradiction(line, data) or self.drafts.contradiction(line, data):
+            self._fault(line, fault)
+        if self.breaking_off and line.type not in _BREAKING_OFF:
+            self._fault(line, "chen vào giữa lúc kết thúc buổi họp không có chủ trì")
+        self._follow(line, data)
+        self.work.follow(line, data)
+        self.drafts.follow(line, data)
+        self.vacancy.read(line, data)
+        if line.type == "summons-amended":
+            self.chair, self.deputy = self.vacancy.chair, self.vacancy.deputy
+            self.convened_chair = self.vacancy.convened
+            self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
+
+    def _fault(self, line: VerifiedEntry, why: str) -> None:
+        self.faults.append(f"Dòng {line.seq} ({line.type}) {why}.")
+
+    def _has_valid_author(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
+        person = str(data.get("person") or data.get("ballot", {}).get("member", ""))
+        for author in AUTHORS.get(line.type, ()):
+            match author:
+                case "chair" | "secretary":
+                    allowed = line.actor == getattr(self, author)
+                case "deputy":
+                    allowed = line.actor in (self.deputy, self.convened_chair)
+                case "self":
+                    # A reserved opinion is the member's own note; other notes are the secretary's.
+                    own = line.type != "note-added" or data["kind"] == "reserved"
+                    allowed = own and line.actor == person
+                case "leader":
+                    allowed = line.actor in self.leaders
+                case "leader after it":
+                    allowed = line.actor in {
+                        *(row["id"] for row in data["roster"]),
+                        *self.conveners,
+                    }
+                case "leader before the opening":
+                    early = self.stage in BEFORE_OPENING
+                    allowed = early and line.actor in self.leaders
+                case "system as ordered":
+                    allowed = line.actor == SYSTEM and data.get("motion") in self.to_open
+                    allowed = allowed and bool(data.get("box"))
+                case "trustee":
+                    server = data["trustee"] in (CELL, COMMITTEE)
+                    allowed = line.actor == (SYSTEM if server else data["trustee"])
+                case "leaderless":
+                    allowed = self.vacancy.may_end_session(line, self.stage, self.secretary)
+                    self.breaking_off = self.breaking_off or allowed
+                case _:
+                    allowed = author in ITSELF and line.actor == author
+            if allowed:
+                return True
+        return False
+
+    def _in_its_stage(self, line: VerifiedEntry) -> bool:
+        stages = _STAGES.get(line.type) or _MOVES.get(line.type, ((self.stage,), ""))[0]
+        if line.type in _SCORING and self.scores_in_items:
+            stages = (*stages, "items")
+        return self.stage in stages
+
+    def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+        """How the entry contradicts the entries before it; empty if it does not."""
+        checks: Sequence[tuple[bool, str]] = ()
+        item, person = str(data.get("item", "")), str(data.get("person", ""))
+        room = line.type == "muted" and person == "room"  # the meeting room's own device
+        named = data.get("person") is not None  # a note may be of nobody
+        if named and person not in self.roll.people and not room:
+            return _STRANGER
+        if line.type in tasks.WORK_ENTRY_TYPES:
+            return self.work.contradiction(line, data, self.current)
+        match line.type:
+            case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
+                checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
+            case "summons-amended":
+                rows, reckoned = data["roster"], data["eligibility"]
+                presiding = {data["chair"], data["deputy"] or data["chair"]}
+                hindered = sum(row["circumstance"] != "none" for row in rows)
+                checks = [
+                    (not data["reason"].strip(), "không ghi lý do"),
+                    (not presiding <= {row["id"] for row in rows}, _STRANGER),
+                    (not self.one_room and _ineligible(reckoned), _INELIGIBLE),
+                    (reckoned["cannot_meet"] > hindered, "tính điều kiện họp khác với danh sách"),
+                ]
+            case "checked-in":
+                place = _PLACES.get(data["how"])
+                offices = {self.chair, self.secretary}
+                vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
+                checks = [
+                    (data["place"] != place, "ghi cách điểm danh không có ở nơi đó"),
+                    (self.one_room and place != "in_room", "ghi dự trực tuyến khi họp tập trung"),
+                    (
+                        data["how"] == "vouch" and not vouched,
+                        "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận",
+                    ),
+                ]
+            case "document-added":
+                checks = [(data["document"]["id"] in self.documents, "thêm tài liệu đã có")]
+            case "document-withdrawn":
+                gone = data["document"]["id"] not in self.documents
+                checks = [(gone, "thu hồi tài liệu không có trong nhật ký")]
+            case "paper-shown":
+                unknown = data["document"] not in self.documents
+                checks = [(unknown, "chiếu tài liệu không có trong nhật ký")]
+            case "rescheduled":
+                past = parse_log_time(data["starts_at"]) <= line.time
+                checks = [(past, "dời buổi họp về quá khứ")]
+            case "adjourned":
+                checks = [(parse_log_time(data["until"]) <= line.time, "hoãn đến một lúc đã qua")]
+            case "abandoned":
+                since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
+                claimed = data.get("leaderless_since", "")
+                differs = (parse_log_time(claimed) if claimed else None) != since
+                checks = [(differs, "nêu sai việc không còn ai được quyền chủ trì")]
+            case "chair-taken":
+                stranger = person not in (self.deputy, self.convened_chair)
+                checks = [
+                    (stranger, "thay chủ trì mà không phải bí thư, phó bí thư"),
+                    (
+                        not self.vacancy.may_take_chair(line, self.stage),
+                        "thay chủ trì khi chủ trì còn đó",
+                    ),
+                ]
+            case "chair-asked" | "chair-answered":
+                checks = [(person != self.chair, "nêu người không giữ quyền chủ trì")]
+            case "chair-handed":
+                unfit = person not in self.roll.people or not self.roll.people[person].connected
+                checks = [(unfit, "giao chủ trì cho người không có mặt")]
+            case "standing-noted":
+                voting = any(stage in ("open", "closed") for stage in self.votes.values())
+                early = data["standing"] != "as_convened" and not data["since"]
+                checks = [
+                    (person == self.chair, "cho chủ trì thôi dự họp khi chưa giao quyền chủ trì"),
+                    (voting, "đổi người được tính khi đang biểu quyết"),
+                    (early, "không ghi từ ngày nào"),
+                ]
+            case "item-started":
+                free = self.items.get(item) in ("waiting", "postponed")
+                busy = self.current is not None
+                checks = [(not free or busy, "bắt đầu một mục không đến lượt")]
+            case "item-finished":
+                checks = [(self.current != item, "kết thúc một mục không đang bàn")]
+            case "item-postponed":
+                late = self.items.get(item) not in ("waiting", "current")
+                checks = [(late, "hoãn một mục đã xong hoặc không có")]
+            case "floor-asked" | "floor-given":
+                known = self.roll.people.get(person)
+                absent = known is None or not (known.here or known.dropped)
+                taken = line.type == "floor-given" and self.floor is not None
+                checks = [
+                    (absent, "cho người không có mặt phát biểu"),
+                    (taken, "cho phát biểu khi người khác đang nói"),
+                ]
+            case "floor-ended":
+                checks = [(self.floor != person, "kết thúc lượt nói của người không đang nói")]
+            case "message-said":
+                checks = [(not self.chat, "có tin nhắn khi chủ trì chưa cho nhắn tin")]
+            case "note-added":
+                odd = data["id"] != f"n{self.notes + 1}"
+                unknown_item = data["item"] is not None and data["item"] not in self.items
+                checks = [
+                    (odd, "đánh số ghi chép không liên tục"),
+                    (unknown_item, "ghi về mục không có"),
+                ]
+            case "vote-extended":
+                closed = self.votes.get(data["motion"]) != "open"
+                short = parse_log_time(data["closes_at"]) <= line.time
+                checks = [(closed or short, "gia hạn một lần biểu quyết không đang mở")]
+            case "objection-raised":
+                late = self.votes.get(data["motion"]) not in ("open", "closed")
+                checks = [(late, "ý kiến về một lần biểu quyết không còn chờ kết quả")]
+            case "recording-gap":
+                unsorted = data["number"] <= self.gap or data["from_ms"] > data["to_ms"]
+                checks = [(unsorted, "đánh số quãng trống không tăng dần")]
+            case "documents-numbered":
+                kinds = [kind for kind, _ in data["numbers"]]
+                twice = self.numbered or len(set(kinds)) < len(kinds)
+                checks = [(twice, "cấp số văn bản hai lần")]
+            case _:
+                pass
+        return next((why for wrong, why in checks if wrong), "")
+
+    def _follow(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        match line.type:
+            case "resumed":
+                self.stage = self.resume_to
+            case "adjourned" | "abandoned":
+                self.stage, self.breaking_off = "ended", False
+            case "document-added":
+                self.documents.add(data["document"]["id"])
+            case "document-withdrawn":
+                self.documents.discard(data["document"]["id"])
+            case "secretary-named":
+                self.secretary = data["person"]
+            case "vouched":
+                self.vouchers.setdefault(data["person"], set()).add(line.actor)
+            case "chair-taken" | "chair-handed":
+                self.chair = data["person"]
+                if self.secretary == self.chair:
+                    self.secretary = None
+            case "item-started":
+                self.current, self.items[data["item"]] = data["item"], "current"
+            case "item-finished" | "item-postponed":
+                done = "done" if line.type == "item-finished" else "postponed"
+                self.items[data["item"]] = done
+                self.current = None if self.current == data["item"] else self.current
+            case "floor-given":
+                self.floor = data["person"]
+            case "floor-ended":
+                self.floor = None
+            case "left" | "removed" | "check-in-struck" | "standing-noted":
+                self.floor = None if self.floor == data["person"] else self.floor
+            case "chat-allowed":
+                self.chat = data["allowed"]
+            case "note-added":
+                self.notes += 1
+            case "box-requested" if data.get("opens") and line.actor == self.chair:
+                self.to_open.add(data["motion"])
+            case kind if kind in _VOTE:
+                self.votes[data["motion"]] = _VOTE[line.type]
+            case "recording-gap":
+                self.gap = data["number"]
+            case "documents-numbered":
+                self.numbered = True
+            case _:
+                pass
+        if line.type == "concluded":
+            self.current = None
+        if line.type in _MOVES:
+            if line.type == "recess-begun":
+                self.resume_to = self.stage
+            self.stage = _MOVES[line.type][1]
+
+
+def _ineligible(reckoned: Mapping[str, Any]) -> bool:
+    return reckoned["eligible"] is not True or reckoned["cannot_meet"] < reckoned["needed"]

@@ -1,0 +1,119 @@
+"""The verifier's independent check of paper ballots.
+
+It covers the counting board, sums, photograph, signatures and result. People must check
+by eye that the photograph shows those figures and the board's signatures.
+"""
+
+import base64
+import hashlib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.people import AttendanceChecker
+from voting.ballot import Motion
+from voting.methods import PaperBallot
+from voting.paper import CONFIRMATIONS, PaperResult, Sheet, Slip, mismatches
+
+PAPER_ENTRY_TYPES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
+VERDICT_WORDS = {
+    "passed": "thông qua",
+    "failed": "không thông qua",
+    "elected": "trúng cử",
+    "tied": "bằng phiếu",
+    "not_elected": "không trúng cử",
+    "excellent": "hoàn thành xuất sắc nhiệm vụ",
+    "good": "hoàn thành tốt nhiệm vụ",
+    "fulfilled": "hoàn thành nhiệm vụ",
+    "unfulfilled": "không hoàn thành nhiệm vụ",
+    "unclassed": "chưa mức nào đủ phiếu",
+}
+
+
+@dataclass(slots=True)
+class PaperVoteChecker:
+    """Checks one paper ballot from its opening. Each check returns a fault or ""."""
+
+    method: PaperBallot
+    motion: Motion
+    board: Sequence[str]
+    roll: AttendanceChecker
+    heads: Sequence[str]
+    voters: set[str] = field(default_factory=set)
+    counting: bool = False
+    figures: Mapping[str, Any] | None = None
+    photo: str = ""
+    changed: int = 0
+    confirmed: dict[str, str] = field(default_factory=dict)  # key, by person
+    result: str = ""
+
+    def note_voters_in_room(self) -> None:
+        """Adds those now in the room to the voters who may have received a slip."""
+        in_room = [name for name, person in self.roll.people.items() if person.in_room]
+        self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
+
+    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+        if not self.counting:
+            return "nằm ngoài lúc kiểm phiếu"
+        if line.type == "count-announced":
+            return self._announced(data)
+        if line.actor not in self.board:
+            return "không do ban kiểm phiếu ghi"
+        if line.type == "count-confirmed":
+            return self._confirmed(line, data)
+        self.changed, self.confirmed = line.seq, {}
+        if line.type == "sheet-photographed":
+            self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
+            return "" if self.photo == data["sha256"] else "ảnh biên bản không khớp với mã của nó"
+        self.figures = data["sheet"]
+        wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
+        return "số phiếu cộng lại không khớp" if wrong else ""
+
+    def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+        statement, seen = data["statement"], data["statement"]["seen_seq"]
+        key = self.roll.people[line.actor].keys.get(statement["device"])
+        if key is None or not key.verify(statement, data["signature"]):
+            return "chữ ký xác nhận không đúng"
+        if not 0 < self.changed <= seen < line.seq:
+            return "xác nhận khi chưa thấy số liệu và ảnh"
+        expected = {
+            "purpose": "count",
+            "installation": self.motion.installation,
+            "session": self.motion.session,
+            "motion": self.motion.motion,
+            "names": list(self.method.slip.names),
+            "sheet": self.figures,
+            "photo": self.photo,
+            "member": line.actor,
+            "device": key.key_id,
+            "seen_seq": seen,
+            "seen_head": self.heads[seen - 1],
+        }
+        if statement != expected:
+            return "máy đã ký số liệu, ảnh hoặc nhật ký khác"
+        self.confirmed[line.actor] = key.key_id
+        return ""
+
+    def _announced(self, data: Mapping[str, Any]) -> str:
+        self.counting = False
+        if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
+            return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
+        result = self.method.count(self.motion.base, self.motion.threshold, sheet_of(self.figures))
+        self.result = result.sentence_vi
+        return announcement_fault(result, data)
+
+
+def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
+    claimed = [announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
+    if claimed != [count.base, count.needed, list(count.verdicts), count.passed, count.sentence_vi]:
+        return f"kết quả công bố khác với tính lại từ số phiếu (“{count.sentence_vi}”)"
+    return ""
+
+
+def slip_of(fields: Mapping[str, Any]) -> Slip:
+    return Slip(**{**fields, "names": tuple(fields["names"])})
+
+
+def sheet_of(figures: Mapping[str, Any]) -> Sheet:
+    return Sheet(**{**figures, "marks": tuple(map(tuple, figures["marks"]))})

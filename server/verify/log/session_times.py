@@ -1,0 +1,222 @@
+"""A session's timeline from its log, against which the recording is checked. Pure.
+
+Times are seconds since 1970; a span is a start and an end.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.amendments import names_of
+from server.verify.log.session import ENDS, VIETNAM
+
+Span = tuple[float, float]
+_HEADS = ("checkpointed", "recording-finished")
+_NOT_BY_PEOPLE = ("recorder", "upper")
+
+
+@dataclass(frozen=True, slots=True)
+class FloorTurn:
+    """One member's turn to speak."""
+
+    person: str
+    begin: float
+    end: float
+    in_room: bool  # together with others: the room's own device may have the voice
+
+
+@dataclass(slots=True)
+class SessionTimeline:
+    """The times of a session. Spans are sorted and disjoint."""
+
+    gathered: float  # since when the recorder is there
+    opened: float
+    ended: float
+    names: Mapping[str, str]
+    working: list[Span] = field(default_factory=list)  # without the breaks
+    stops: list[Span] = field(default_factory=list)  # the log says that nothing was recorded
+    heads: list[float] = field(default_factory=list)  # the recorder reported its manifest's end
+    lines: list[float] = field(default_factory=list)  # what others wrote from the opening on
+    gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
+    turns: list[FloorTurn] = field(default_factory=list)
+    pauses: dict[str, list[Span]] = field(default_factory=dict)  # by person: their slip was open
+    results: list[float] = field(default_factory=list)  # announced
+    stopped_for_good: float = float("inf")
+    closed: bool = True  # and not broken off
+
+    def name(self, person: str) -> str:
+        known = self.names.get(person)
+        return f"đồng chí {known}" if known else "phòng họp"
+
+
+def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
+    """Builds the session's timeline from its log; None if it never opened or has not ended."""
+    opening = next((entry for entry in log if entry.type == "opened"), None)
+    end = next((entry for entry in log if entry.type in ENDS), None)
+    if opening is None or end is None:
+        return None
+    gathering = next((entry for entry in log if entry.type == "waiting-opened"), opening)
+    times = SessionTimeline(
+        gathering.time.timestamp(),
+        opening.time.timestamp(),
+        end.time.timestamp(),
+        names_of(log),
+    )
+    times.closed = end.type == "closed"
+    _record(times, log)
+    _people(times, log[: end.seq])
+    for by_person in slip_pauses(log).values():
+        for person, spans in by_person.items():
+            times.pauses[person] = merge_spans([*times.pauses.get(person, ()), *spans])
+    breaks, since = list[Span](), None
+    for entry in log[: end.seq]:
+        if entry.type == "recess-begun":
+            since = entry.time.timestamp()
+        elif entry.type == "resumed" and since is not None:
+            breaks.append((since, entry.time.timestamp()))
+            since = None
+    breaks += [(since, times.ended)] if since is not None else []
+    times.working = subtract_spans([(times.opened, times.ended)], merge_spans(breaks))
+    return times
+
+
+def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
+    """Adds the recorder's logged checkpoints, gaps and stops to the timeline."""
+    stops, since = list[Span](), None
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
+        if entry.type in _HEADS:
+            times.heads.append(at)
+            times.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
+        elif entry.type == "recording-gap" and data:
+            times.gaps[data["number"]] = (data["track"], data["from_ms"], data["to_ms"])
+        elif entry.type in ("opened", "recorder-changed") and data:
+            recording = data.get("recorder", data.get("state")) == "recording"
+            if recording and since is not None:
+                stops.append((since, at))
+                since = None
+            elif not recording and since is None:
+                earlier = data.get("since")
+                since = datetime.fromisoformat(earlier).timestamp() if earlier else at
+        if times.opened < at <= times.ended and entry.actor not in _NOT_BY_PEOPLE:
+            times.lines.append(at)
+    stops += [(since, times.ended)] if since is not None and since < times.ended else []
+    times.stops = merge_spans(stops)
+
+
+_OFF_THE_FLOOR = ("floor-ended", "left", "removed", "check-in-struck", "standing-noted")
+
+
+def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
+    """Adds speaking turns and the times of announced results to the timeline."""
+    in_room = set[str]()
+    floor: tuple[str, float] | None = None
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
+        person = str(data.get("person", ""))
+        gone = entry.type in _OFF_THE_FLOOR and floor and floor[0] == person
+        if floor and (gone or entry.type in ("floor-given", *ENDS)):
+            times.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
+            floor = None
+        if entry.type == "checked-in":
+            (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+        elif entry.type == "floor-given":
+            floor = (person, at)
+        elif entry.type in ("vote-announced", "count-announced"):
+            times.results.append(at)
+
+
+def slip_pauses(
+    log: Iterable[VerifiedEntry], until: float | None = None
+) -> dict[str, dict[str, list[Span]]]:
+    """When camera and microphone paused for a secret slip, by motion and person.
+
+    A pause lies within its vote, whatever the log says. One that has not ended lasts `until` that
+    time, or is left out.
+    """
+    pauses, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
+    voting = None
+    for entry in log:
+        at, data = entry.time.timestamp(), entry.data or {}
+        person, ended = str(data.get("person")), list[str]()
+        in_vote = voting is not None and data.get("motion") == voting
+        if entry.type == "slip-shown" and in_vote:
+            since.setdefault(person, at)
+        elif entry.type == "slip-hidden" and in_vote and person in since:
+            ended = [person]
+        over = entry.type in ("vote-opened", *ENDS)
+        over = over or (in_vote and entry.type in ("vote-closed", "vote-voided"))
+        for who in list(since) if over else ended:
+            pauses.setdefault(str(voting), {}).setdefault(who, []).append((since.pop(who), at))
+        if over:
+            voting = data["motion"] if entry.type == "vote-opened" and data.get("box") else None
+    if until is not None:
+        for person, at in since.items():
+            pauses.setdefault(str(voting), {}).setdefault(person, []).append((at, until))
+    return pauses
+
+
+def span_of(segment: Mapping[str, Any]) -> Span:
+    """When a segment of the manifest was recorded."""
+    begin = segment["start_utc_ms"] / 1000
+    return begin, begin + segment["duration_ms"] / 1000
+
+
+def merge_spans(spans: Iterable[Span], join: float = 0) -> list[Span]:
+    """Sorts spans and merges those that overlap or are at most `join` apart."""
+    merged = list[Span]()
+    for begin, end in sorted(spans):
+        if merged and begin <= merged[-1][1] + join:
+            merged[-1] = (merged[-1][0], max(merged[-1][1], end))
+        elif end > begin:
+            merged.append((begin, end))
+    return merged
+
+
+def subtract_spans(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
+    """Returns the parts of `spans` outside `cut`. Both must be sorted and disjoint."""
+    remaining = list[Span]()
+    for begin, end in spans:
+        for hole in _touching(cut, begin, end):
+            if hole[0] > begin:
+                remaining.append((begin, hole[0]))
+            begin = max(begin, hole[1])
+        if end > begin:
+            remaining.append((begin, end))
+    return remaining
+
+
+def clip_spans(spans: Sequence[Span], begin: float, end: float) -> list[Span]:
+    """The parts of `spans` between the two times."""
+    return [(max(span[0], begin), min(span[1], end)) for span in _touching(spans, begin, end)]
+
+
+def span_containing(spans: Sequence[Span], at: float) -> Span | None:
+    return next(iter(_touching(spans, at, at)), None)
+
+
+def total_seconds(spans: Iterable[Span]) -> float:
+    return sum(end - begin for begin, end in spans)
+
+
+def format_clock(at: float) -> str:
+    return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M:%S")
+
+
+def format_duration(seconds: float) -> str:
+    return f"{round(seconds / 60)} phút" if seconds >= 60 else f"{round(seconds)} giây"
+
+
+def format_moment(at: float) -> str:
+    return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M %d/%m/%Y")
+
+
+def _touching(spans: Sequence[Span], begin: float, end: float) -> Iterable[Span]:
+    place = max(bisect_right(spans, (begin, float("inf"))) - 1, 0)
+    while place < len(spans) and spans[place][0] <= end:
+        if spans[place][1] > begin:
+            yield spans[place]
+        place += 1

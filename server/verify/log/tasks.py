@@ -1,0 +1,141 @@
+"""The verifier's independent check of tasks, petitions, corrected notes and the score."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import asdict
+from datetime import date, timedelta, timezone
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.people import AttendanceChecker
+from server.verify.log.vacancy import ChairVacancyChecker, parse_log_time
+from voting.electorate import not_expected
+from voting.kinds import least_minutes
+from voting.score import Measure, grade, score_lines
+
+VIETNAM = timezone(timedelta(hours=7))
+WORK_ENTRY_TYPES = frozenset(
+    """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
+    score-agreed step-begun note-corrected""".split()  # noqa: SIM905
+)
+_LETTERS = {"task-given": "t", "petition-made": "k"}
+Data = Mapping[str, Any]
+
+
+class WorkChecker:
+    """Checks tasks, petitions, note corrections and the score while following the log."""
+
+    def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
+        self.roll, self.vacancy = roll, vacancy
+        self.kind = first.get("kind", "monthly")
+        self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
+        self.papers = {row["id"]: row["uploaded_at"] for row in first["documents"]}
+        self.outcomes: dict[str, str] = {}
+        self.entered = Counter[str]()
+        self.standing: set[str] = set()  # tasks, petitions and notes that may be taken back
+        self.passed: set[str] = set()
+        self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
+        self.speakers: dict[str, str] = {}  # by themselves for the floor, else by a note's id
+        self.worked, self.since = timedelta(), vacancy.starts_at
+        self.total: int | None = None
+
+    def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
+        """How one of `WORK_ENTRY_TYPES` contradicts the entries before it; empty if it does not."""
+        letter = _LETTERS.get(line.type)
+        if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
+            return "đánh số không liên tục"
+        match line.type:
+            case "task-given" if data["motion"] not in (None, *self.passed):
+                return "giao việc theo một nội dung chưa được thông qua"
+            case "task-given" if data["motion"] in self.drafted:
+                return ""  # a deadline may pass between the opening of the vote and its result
+            case "task-given" | "task-reviewed" if _past(data["due"], line):
+                return "đặt thời hạn vào một ngày đã qua"
+            case "task-reviewed" if data["task"] not in self.brought:
+                return "kiểm điểm một việc không có khi triệu tập"
+            case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
+                return "" if _about(line, data) in self.standing else "sửa điều không được sửa"
+            case "step-begun" if data["item"] != current:
+                return "chuyển bước ở một mục không đang bàn"
+            case "score-claimed" if not self._adds_up(line, data):
+                return "ghi điểm khác với tính lại từ nhật ký"
+            case "score-agreed" if data["total"] != self.total:
+                return "thông qua số điểm không phải số đã chấm"
+            case _:
+                return ""
+
+    def _adds_up(self, line: VerifiedEntry, data: Data) -> bool:
+        rules, claimed = self.vacancy.rules, {row["key"]: row["points"] for row in data["lines"]}
+        lines = list(score_lines(rules, self._measures(line), claimed))
+        total = sum(row.points for row in lines)
+        expected = [
+            {**asdict(row), "label": ""} for row in lines
+        ]  # another version has other words
+        return (
+            expected == [{**row, "label": ""} for row in data["lines"]]
+            and all(0 <= row.points <= row.most for row in lines)
+            and (data["total"], data["grade"]) == (total, grade(total, rules))
+        )
+
+    def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
+        rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
+        expected = [person for person in people.values() if not not_expected(person.standing)]
+        absentees = [person for person in expected if not person.attended]
+        unexcused = any(not (person.excused or person.removed) for person in absentees)
+        came = {name for name, person in people.items() if person.attended}
+        latest = starts_at - timedelta(days=rules.number("materials.lead_days"))
+        day = starts_at.astimezone(VIETNAM).date().isoformat()
+        done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
+        owed = [task for task, due in self.brought.items() if due <= day or task in done]
+        minutes = int((self.worked + (line.time - self.since)).total_seconds() // 60)
+        timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
+        return {
+            "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
+            "present": Measure(len(expected) - len(absentees), len(expected), unexcused),
+            "papers": Measure(timely, len(self.papers)),
+            "speakers": Measure(len(came & set(self.speakers.values())), len(came)),
+            "tasks": Measure(len(done), len(owed)),
+        }
+
+    def follow(self, line: VerifiedEntry, data: Data) -> None:
+        match line.type:
+            case "opened" | "resumed":
+                self.since = line.time
+            case "recess-begun":
+                self.worked += line.time - self.since
+            case "document-added":
+                self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
+            case "document-withdrawn":
+                self.papers.pop(data["document"]["id"], None)
+            case "motion-proposed" if data.get("draft"):
+                self.drafted.add(data["motion"])
+            case "floor-given":
+                self.speakers[data["person"]] = data["person"]
+            case "vote-announced" | "count-announced" if data["passed"]:
+                self.passed.add(data["motion"])
+            case "note-added":
+                if data["kind"] not in ("task", "conclusion"):
+                    self.speakers[data["id"]] = data["person"]
+                if (data["kind"], data["person"]) != ("reserved", line.actor):
+                    self.standing.add(data["id"])
+            case "task-given" | "petition-made":
+                self.entered[line.type] += 1
+                self.standing.add(data["id"])
+            case "task-withdrawn" | "petition-withdrawn" | "note-corrected" if not data.get("text"):
+                self.standing.discard(_about(line, data))
+                self.speakers.pop(_about(line, data), None)
+            case "task-reviewed":
+                self.outcomes[data["task"]] = data["outcome"]
+            case "score-claimed":
+                self.total = data["total"]
+            case _:
+                pass
+
+
+def _about(line: VerifiedEntry, data: Data) -> str:
+    """The id of what is taken back or corrected: the field `task` of `task-withdrawn`."""
+    return str(data[line.type.partition("-")[0]])
+
+
+def _past(due: str | None, line: VerifiedEntry) -> bool:
+    return due is not None and date.fromisoformat(due) < line.time.astimezone(VIETNAM).date()

@@ -1,0 +1,117 @@
+"""The verifier's independent check of how long a session was leaderless.
+
+A session is leaderless while nobody entitled to the chair is connected.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.authors import SYSTEM
+from server.verify.log.people import AttendanceChecker
+from voting.electorate import barred_from_attending
+from voting.errors import RuleMissing
+from voting.rules import rules_of_log
+
+BEFORE_OPENING = ("convened", "waiting")
+
+
+class ChairVacancyChecker:
+    """Tracks who presides; `AttendanceChecker` tracks who is connected."""
+
+    def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
+        self.roll = roll
+        self.rules = rules_of_log(first["rules"])
+        self.chair, self.convened, self.deputy = first["chair"], first["chair"], first["deputy"]
+        self.starts_at = parse_log_time(first["starts_at"])
+        self.waiting_at: datetime | None = None
+        self.passed_at: datetime | None = None  # the chair, to another
+        self.asked_at: datetime | None = None  # the chair, who has done nothing since
+        self.heard: set[str] = set()  # who else has
+
+    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        match line.type:
+            case "waiting-opened":
+                self.waiting_at = line.time
+            case "rescheduled":
+                self.starts_at = parse_log_time(data["starts_at"])
+            case "summons-amended":
+                self._amended(data)
+            case "chair-taken" | "chair-handed":
+                self.chair, self.passed_at = data["person"], line.time
+                self.asked_at = None
+            case "chair-asked":
+                self.asked_at, self.heard = line.time, set()
+            case _:
+                pass
+        self.heard.add(line.actor)
+        if line.actor == self.chair:
+            self.asked_at = None
+
+    def _amended(self, data: Mapping[str, Any]) -> None:
+        """Applies a roster amendment. The acting chair stays unless barred or replaced by it."""
+        presiding = self.roll.people.get(self.chair)
+        barred = presiding is None or barred_from_attending(presiding.standing, self.rules)
+        if (barred or data["chair"] != self.convened) and data["chair"] != self.chair:
+            self.chair, self.passed_at, self.asked_at = data["chair"], None, None
+        self.convened, self.deputy = data["chair"], data["deputy"]
+
+    def _unanswered(self, stage: str) -> datetime | None:
+        """From when on a chair who was asked and does nothing counts as gone."""
+        pause = "recess_" if stage == "recess" else ""
+        if self.asked_at is None:
+            return None
+        return self.asked_at + timedelta(seconds=self.rules.number(f"chair.answer_{pause}seconds"))
+
+    def _away(self) -> datetime | None:
+        """Returns since when the chair has been disconnected, or None."""
+        chair = self.roll.people[self.chair]
+        if chair.connected or self.waiting_at is None:
+            return None
+        times = [time for time in (chair.cut_off, self.passed_at) if time is not None]
+        return max(times or (self.waiting_at, self.starts_at))
+
+    def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
+        """Whether the chair had been away or unresponsive long enough for a takeover."""
+        absent_since, unanswered = self._away(), self._unanswered(stage)
+        takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
+        times = (absent_since and absent_since + takeover, unanswered)
+        return any(time is not None and time <= line.time for time in times)
+
+    def leaderless_since(self, stage: str) -> datetime | None:
+        """Returns since when nobody entitled to chair has been present, or None."""
+        names = {self.chair, self.convened, self.deputy} - {None}
+        people = {n: p for n in names if not ((p := self.roll.people[n]).removed or p.barred)}
+        idle = {name for name, person in people.items() if person.connected}
+        unanswered = self._unanswered(stage)
+        absent_since = self._away() or unanswered
+        if absent_since is None or (idle and (unanswered is None or idle & self.heard)):
+            return None
+        hour = self.starts_at if stage in BEFORE_OPENING else None
+        cut_off = [p.cut_off for name, p in people.items() if name not in idle]
+        times = [absent_since, hour, unanswered if idle else None, *cut_off]
+        return max(time for time in times if time is not None)
+
+    def may_end_session(self, line: VerifiedEntry, stage: str, secretary: str | None) -> bool:
+        """Whether this entry's author may end the session for having been leaderless too long."""
+        since = self.leaderless_since(stage)
+        if since is None:
+            return False
+        pause = "recess_" if stage == "recess" else ""
+        if line.actor == SYSTEM:
+            who = "end"
+            pause = "waiting_" if stage in BEFORE_OPENING else pause
+        elif line.actor == secretary and stage not in BEFORE_OPENING:
+            who = "secretary"
+        else:
+            return False
+        try:
+            minutes = self.rules.number(f"leaderless.{who}_{pause}minutes")
+        except RuleMissing:
+            return False
+        return line.time - since >= timedelta(minutes=minutes)
+
+
+def parse_log_time(text: str) -> datetime:
+    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")

@@ -1,0 +1,325 @@
+"""The verifier's independent recount: bases, ballot signatures and order, tallies."""
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.log.box_reader import LoggedBox
+from server.verify.log.box_votes import BOX_ENTRY_TYPES, BoxVoteChecker
+from server.verify.log.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker, slip_of
+from server.verify.log.people import AttendanceChecker
+from voting.ballot import (
+    Ballot,
+    Choice,
+    DeviceKey,
+    Motion,
+    Rejected,
+    SignedBallot,
+    accept,
+    accept_encrypted,
+)
+from voting.chain import chain_breaks
+from voting.decision import BallotForm, Content, DecisionKind, bars_in, decision_rule, device_bars
+from voting.electorate import Base, quorum, voting_base
+from voting.errors import VotingError
+from voting.methods import PaperBallot
+from voting.ruleset import RuleSet
+from voting.tally import Origin, Tally, Vote, device_vote, tally
+
+
+@dataclass(slots=True)
+class MotionState:
+    """The state of a motion after the entries read so far."""
+
+    text_hash: str
+    decision: str
+    matter: Mapping[str, Any]
+    item: str
+    paper: PaperVoteChecker | None = None
+    box: BoxVoteChecker | None = None  # of a secret vote on devices
+    opened: Motion | None = None
+    open: bool = False
+    hands: dict[str, Vote] = field(default_factory=dict)
+    result: str = ""
+
+
+@dataclass(slots=True)
+class RecountLedger:
+    """The index of ballots and log heads that `voting.ballot.accept` queries in a recount."""
+
+    heads: list[str]
+    known: dict[str, Ballot] = field(default_factory=dict)
+    last: dict[str, Ballot] = field(default_factory=dict)
+    counting: dict[tuple[str, str], Ballot] = field(default_factory=dict)
+
+    def find(self, ballot_hash: str) -> Ballot | None:
+        return self.known.get(ballot_hash)
+
+    def last_of(self, member: str) -> Ballot | None:
+        return self.last.get(member)
+
+    def counted(self, motion: str, member: str) -> Ballot | None:
+        return self.counting.get((motion, member))
+
+    def head_hash(self, seq: int) -> str | None:
+        return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
+
+
+class VoteChecker:
+    """Checks every entry about votes, and collects faults as sentences."""
+
+    def __init__(
+        self, rules: RuleSet, roll: AttendanceChecker, session: str, heads: list[str]
+    ) -> None:
+        self.rules = rules
+        self.roll = roll
+        self.session = session
+        self.ledger = RecountLedger(heads)
+        self.motions: dict[str, MotionState] = {}
+        self.faults: list[str] = []
+        self.ballots = 0
+        self.announced = 0
+        self.mode = "online"
+        self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
+        self.board: list[str] = []  # as elected last
+        self.notes: list[str] = []
+
+    def read(self, line: VerifiedEntry) -> None:
+        data = line.data or {}
+        match line.type:
+            case "convened":
+                self.mode = data["mode"]
+                congress = ("congress",) if data.get("kind") == "congress" else ()
+                for item in data["items"]:
+                    self.contents[item["id"]] = (*item.get("contents", ()), *congress)
+            case "box-requested":
+                self._requested(line, data)
+            case "motion-proposed":
+                self._proposed(line, data)
+            case "vote-opened":
+                self._opened(line, data)
+            case "ballot-cast" | "box-ballot":
+                self._cast(line, data)
+            case "hand-entered":
+                self._hand(line, data)
+            case "hand-struck":
+                self._struck(line, data)
+            case "vote-closed" | "vote-voided":
+                self._closed(line, data)
+            case "count-announced" if self.motions[data["motion"]].box:
+                self._of_box(line, data)
+            case kind if kind in BOX_ENTRY_TYPES:
+                self._of_box(line, data)
+            case kind if kind in PAPER_ENTRY_TYPES:
+                self._counted(line, data)
+            case "vote-announced":
+                self._announced(line, data)
+            case _:
+                pass
+        if why := data.get("why_ordinary"):
+            self.notes.append(
+                f"Dòng {line.seq} có thể thuộc loại việc khác; chủ trì nêu lý do “{why}”."
+            )
+
+    def end(self) -> None:
+        """Checks, after the last entry, that each member's chain of ballots is unbroken."""
+        for link in chain_breaks(self.ledger.known.values()):
+            name = self.roll.people[link.member].name
+            self.faults.append(f"Chuỗi phiếu của đồng chí {name} bị đứt tại phiếu {link.at[:16]}.")
+
+    def _proposed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        covered = f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]
+        if hashlib.sha256(covered.encode()).hexdigest() != data["hash"]:
+            self.faults.append(f"Nội dung biểu quyết ở dòng {line.seq} không khớp với mã của nó.")
+        self.motions[data["motion"]] = MotionState(
+            data["hash"], data["decision"], data.get("matter") or {}, data["item"]
+        )
+
+    def _requested(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        attempt = put.box.box.request["attempt"] if put.box else 0
+        logged = LoggedBox(self.roll.installation, self.session, put.text_hash, data)
+        put.box = BoxVoteChecker(logged, self.rules, self.roll)
+        late = "lập hòm phiếu khi đã bắt đầu biểu quyết" if put.opened else ""
+        self._box_fault(line, late or put.box.requested(attempt, self.board))
+
+    def _of_box(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        self._box_fault(line, put.box.read(line, data) if put.box else "không có hòm phiếu")
+        if put.box and put.box.result and not put.result:
+            put.result = put.box.result
+            self.announced += 1
+
+    def _box_fault(self, line: VerifiedEntry, fault: str) -> None:
+        if fault:
+            self.faults.append(f"Bỏ phiếu kín ở dòng {line.seq}: {fault}.")
+
+    def _opened(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        kind = DecisionKind(put.decision)
+        rule = decision_rule(kind, self.rules)
+        standings = [person.standing for person in self.roll.people.values()]
+        here = self.roll.present
+        roll = self.roll
+        base = voting_base(standings, here, self.rules, rule.base, roll.excused, roll.came)
+        logged_base = Base(tuple(data["base"]), (), base.if_voting)
+        if logged_base.members != base.members:
+            self.faults.append(
+                f"Số được biểu quyết ghi ở dòng {line.seq} khác với tính lại từ nhật ký."
+            )
+        needed = rule.threshold.needed(base.size)
+        if (data["needed"], data["threshold"]) != (needed, rule.threshold.value):
+            self.faults.append(f"Mức cần đạt ghi ở dòng {line.seq} khác với quy định.")
+        if not quorum(base, here, self.rules).can_pass(rule.threshold):
+            self.faults.append(f"Biểu quyết ở dòng {line.seq} mở khi chưa đủ người.")
+        secret = rule.ballot is BallotForm.SECRET
+        if data.get("box"):
+            if device_bars(kind, [*map(Content, self.contents.get(put.item, ()))], self.rules):
+                self._box_fault(line, "cấp trên chưa cho phép bỏ phiếu kín trên máy về việc này")
+        elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
+            self.faults.append(f"Nội dung ở dòng {line.seq} không được biểu quyết trực tuyến.")
+        put.opened = Motion(
+            self.roll.installation,
+            self.session,
+            data["motion"],
+            put.text_hash,
+            data["rule_version"],
+            kind,
+            rule.threshold,
+            logged_base,
+            line.seq,
+        )
+        put.box = put.box if data.get("box") else None
+        if data.get("box"):
+            self._of_box(line, data)
+            if put.box:
+                put.box.opened = put.opened
+        elif slip := data.get("slip"):
+            method = PaperBallot(slip_of(slip), self.rules)
+            put.paper = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
+            put.paper.note_voters_in_room()
+            if len(put.paper.voters) < needed:
+                self.faults.append(f"Phát phiếu ở dòng {line.seq} khi phòng họp chưa đủ người.")
+            if not set(data["board"]) <= set(self.board):
+                self.faults.append(f"Ban kiểm phiếu ở dòng {line.seq} không do chi bộ bầu.")
+        put.open = put.paper is None
+
+    def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put, to_count = self.motions[data["motion"]], line.type == "vote-closed"
+        put.open = False
+        if put.paper:
+            put.paper.note_voters_in_room()
+            put.paper.counting = to_count
+        elif put.box and to_count:
+            self._of_box(line, data)
+        elif put.box:
+            put.box.stage = "over"
+
+    def _counted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        if fault := put.paper.read(line, data) if put.paper else "không phải phiếu giấy":
+            self.faults.append(f"Kiểm phiếu ở dòng {line.seq}: {fault}.")
+        elif put.paper and put.paper.result:
+            put.result = put.paper.result
+            self.announced += 1
+            self.notes.append(
+                f"Kết quả ở dòng {line.seq} tính từ số liệu mà ban kiểm phiếu đã ký trên máy; "
+                "phiếu giấy và ảnh biên bản kiểm phiếu phải do người đối chiếu."
+            )
+
+    def _cast(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        try:
+            ballot = Ballot.from_statement(data["ballot"])
+        except VotingError:
+            self.faults.append(f"Phiếu ở dòng {line.seq} không đúng mẫu.")
+            return
+        put = self.motions.get(ballot.motion)
+        person = self.roll.people.get(ballot.member)
+        if put is None or put.opened is None or not put.open or person is None:
+            self.faults.append(f"Phiếu ở dòng {line.seq} nằm ngoài lúc biểu quyết.")
+            return
+        if (line.type == "box-ballot") != bool(put.box):
+            self.faults.append(f"Phiếu ở dòng {line.seq} không theo hình thức của lần biểu quyết.")
+            return
+        if data.get("motion", ballot.motion) != ballot.motion:
+            self.faults.append(f"Phiếu ở dòng {line.seq} thuộc một nội dung biểu quyết khác.")
+            return
+        if line.actor != ballot.member or ballot.ballot_hash != data["hash"]:
+            self.faults.append(f"Phiếu ở dòng {line.seq} không khớp với mã của nó.")
+            return
+        if ballot.device in person.revoked:
+            revoked = person.revoked[ballot.device]
+            self.faults.append(
+                f"Phiếu ở dòng {line.seq} ký bằng khóa máy đã thu hồi ở dòng {revoked}."
+            )
+            return
+        key = person.keys.get(ballot.device)
+        verdict = (accept_encrypted if put.box else accept)(
+            SignedBallot(ballot, data["signature"]),
+            self.ledger,
+            put.opened,
+            DeviceKey(ballot.member, key) if key else None,
+            line.time,
+        )
+        if isinstance(verdict, Rejected) or verdict.repeated:
+            why = verdict.code.text_vi if isinstance(verdict, Rejected) else "lặp lại"
+            whose = f" của đồng chí {person.name}" if put.box else ""
+            self.faults.append(f"Phiếu{whose} ở dòng {line.seq}: {why}")
+            return
+        if put.box:
+            self._box_fault(line, put.box.cast(ballot, data["credential"]))
+        self.ballots += 1
+        self.ledger.known[ballot.ballot_hash] = ballot
+        self.ledger.last[ballot.member] = ballot
+        self.ledger.counting[ballot.motion, ballot.member] = ballot
+
+    def _hand(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions.get(data["motion"])
+        person = self.roll.people.get(data["person"])
+        in_room = person is not None and person.here and person.in_room
+        if put is None or not put.open or put.box or not in_room:
+            self.faults.append(f"Giơ tay ghi ở dòng {line.seq} không hợp lệ.")
+            return
+        vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, line.seq)
+        put.hands[data["person"]] = vote
+
+    def _struck(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put = self.motions.get(data["motion"])
+        if put is None or not put.open or put.hands.pop(data["person"], None) is None:
+            self.faults.append(f"Việc xóa ý kiến giơ tay ở dòng {line.seq} không hợp lệ.")
+
+    def _announced(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        motion = data["motion"]
+        put = self.motions.get(motion)
+        if put is None or put.opened is None or put.open or put.paper or put.box:
+            self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
+            return
+        count = self._tally(motion, put, put.opened)
+        claimed = {
+            "motion": motion,
+            "approve": count.approve,
+            "disapprove": count.disapprove,
+            "abstain": count.abstain,
+            "not_voted": count.not_voted,
+            "base": count.base,
+            "needed": count.needed,
+            "passed": count.passed,
+            "sentence": count.sentence_vi,
+        }
+        if claimed != data:
+            self.faults.append(
+                f"Kết quả công bố ở dòng {line.seq} là “{data.get('sentence')}”, "
+                f"kiểm lại từng phiếu là “{count.sentence_vi}”."
+            )
+        put.result = count.sentence_vi
+        if count.passed and put.matter.get("purpose") == "board":
+            self.board = put.matter["names"]
+        self.announced += 1
+
+    def _tally(self, motion: str, put: MotionState, opened: Motion) -> Tally:
+        cast = [
+            device_vote(ballot) for (of, _), ballot in self.ledger.counting.items() if of == motion
+        ]
+        return tally(opened.base, [*cast, *put.hands.values()], opened.threshold)

@@ -1,0 +1,1 @@
+"""Checks a recording, and compares it with the session log."""

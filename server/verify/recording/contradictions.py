@@ -1,0 +1,199 @@
+"""Detects recordings that contradict the log or show signs of forgery. Pure.
+
+Whoever also tampers with the recorder can make files with any content. The evidence
+still reveals some of that: voices of people logged as absent, one file repeated, a track
+that changes its owner.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding
+from server.verify.log.session_times import (
+    SessionTimeline,
+    Span,
+    clip_spans,
+    format_clock,
+    merge_spans,
+    span_of,
+    total_seconds,
+)
+from server.verify.recording.manifest import decrypted_name, person_of
+
+Record = Mapping[str, Any]
+SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody
+LONG = 60  # of picture or sound: no farewell, and no device that was left on for a moment
+OVERLAP = 2  # seconds by which two segments of one track may touch unremarked
+STILL = 2000  # bytes a second; silence takes a quarter of it
+SEAL = 400  # bytes that encryption adds to a small file, at most
+MAX_NAMED = 5
+_ABSENCE_TEXTS = {
+    "disconnected": "mất kết nối",
+    "left": "đã rời buổi họp",
+    "removed": "đã bị mời ra",
+    "standing-noted": "không được dự họp",
+    "marked-absent": "vắng mặt",
+    "check-in-struck": "vắng mặt",
+}
+_BACK = ("connected", "checked-in")
+Away = tuple[float, float, str]
+
+
+def find_contradictions(
+    log: Sequence[VerifiedEntry], timeline: SessionTimeline, records: Iterable[Record]
+) -> Iterator[Finding]:
+    segments = [record for record in records if record["type"] == "segment"]
+    yield from _recorded_while_absent(log, timeline, segments)
+    yield from _tracks(timeline, segments)
+    yield from _duplicates(timeline, segments)
+    if (log[0].data or {}).get("mode") == "online":
+        strangers = {person_of(record) for record in segments} - timeline.names.keys()
+        if strangers:
+            yield Finding(
+                "broken",
+                "Bản ghi có hình, tiếng của người không có trong danh sách triệu tập, trong khi "
+                "nhật ký ghi là không có phòng họp chung.",
+            )
+    long = total_seconds(timeline.working) > 5 * LONG
+    if segments and long and all(record["kind"] != "audio" for record in segments):
+        yield Finding(
+            "unchecked",
+            "Bản ghi không có tiếng của ai trong cả buổi họp: chưa kiểm được đã nói gì.",
+        )
+
+
+def _recorded_while_absent(
+    log: Sequence[VerifiedEntry], timeline: SessionTimeline, segments: Iterable[Record]
+) -> Iterator[Finding]:
+    """Reports members whose media was recorded while the log says that they were absent.
+
+    A device may lose only the page's connection and keep the media's. That matters if a vote was
+    closed or the session abandoned meanwhile.
+    """
+    media = defaultdict[str, list[Span]](list)
+    for segment in segments:
+        media[person_of(segment)].append(span_of(segment))
+    decided = [
+        entry.time.timestamp() for entry in log if entry.type in ("vote-closed", "abandoned")
+    ]
+    cases, harmless = [], 0
+    for person, spans in _absences(log, timeline).items():
+        seen = merge_spans(media.get(person, ()), SLACK)
+        for begin, end, why in spans:
+            there = clip_spans(seen, begin + SLACK, end)
+            if total_seconds(there) >= LONG:
+                matters = any(begin <= at <= end for at in decided)
+                if why == _ABSENCE_TEXTS["disconnected"] and not matters:
+                    harmless += 1
+                else:
+                    cases.append((not matters, person, begin, end, why))
+    if harmless:
+        yield Finding(
+            "note",
+            f"Có {harmless} lần một máy mất kết nối với trang họp mà vẫn gửi hình, tiếng. Trong "
+            "lúc ấy không có biểu quyết nào kết thúc.",
+        )
+    for minor, person, begin, end, why in sorted(cases)[:MAX_NAMED]:
+        span = f"từ {format_clock(begin)} đến {format_clock(end)}"
+        if why == _ABSENCE_TEXTS["disconnected"]:
+            message = f"Một máy mất kết nối với trang họp {span} mà vẫn gửi hình, tiếng"
+            message += ", như khi mạng yếu."
+        else:
+            message = f"Nhật ký ghi {timeline.name(person)} {why} {span}"
+            message += ", trong khi máy của đồng chí ấy vẫn gửi hình hoặc tiếng."
+        if minor:
+            yield Finding("note", message)
+        else:
+            ask = "Chưa kiểm được người dùng máy ấy có bị lỡ biểu quyết không."
+            yield Finding("unchecked", f"{message} {ask}")
+    if len(cases) > MAX_NAMED:
+        more = f"Còn {len(cases) - MAX_NAMED} chỗ khác như vậy."
+        yield Finding("note" if all(case[0] for case in cases) else "unchecked", more)
+
+
+def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
+    absences, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
+    for entry in log:
+        at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
+        if at > times.ended:
+            break
+        if entry.type in _ABSENCE_TEXTS:
+            since.setdefault(person, (at, _ABSENCE_TEXTS[entry.type]))
+        elif entry.type in _BACK and person in since:
+            # Reconnecting does not bring back a person who was counted out.
+            begin, why = since[person]
+            if entry.type == "checked-in" or why == _ABSENCE_TEXTS["disconnected"]:
+                absences[person].append((begin, at, why))
+                del since[person]
+    for person, (begin, why) in since.items():
+        absences[person].append((begin, times.ended, why))
+    opened = times.opened
+    return {
+        person: [(max(begin, opened), end, why) for begin, end, why in spans if end > opened]
+        for person, spans in absences.items()
+    }
+
+
+def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+    tracks = defaultdict[str, list[Record]](list)
+    for segment in segments:
+        tracks[segment["track"]].append(segment)
+    touching = 0
+    for records in tracks.values():
+        people = list(dict.fromkeys(person_of(segment) for segment in records))
+        if len(people) > 1:
+            names = ", ".join(timeline.name(person) for person in people)
+            yield Finding("broken", f"Một đường hình hoặc tiếng của bản ghi mang tên {names}.")
+        spans = sorted(map(span_of, records))
+        over = [after[0] for before, after in pairwise(spans) if before[1] - after[0] > OVERLAP]
+        if over and _longer_than_it_ran(records):
+            yield Finding(
+                "broken",
+                f"Một đường hình hoặc tiếng của bản ghi dài hơn thời gian máy ghi đã chạy: có "
+                f"{len(over)} chỗ hai đoạn mang cùng một giờ, từ {format_clock(over[0])}.",
+            )
+        else:
+            touching += len(over)
+    if touching:
+        yield Finding(
+            "note",
+            f"Giờ của {touching} đoạn ghi chờm lên đoạn liền kề. Máy ghi ước giờ theo lúc tín hiệu "
+            "đến, nên có chênh khi một máy kết nối lại, đường truyền chậm hoặc đồng hồ đổi giờ.",
+        )
+
+
+def _longer_than_it_ran(track: Sequence[Record]) -> bool:
+    """Whether a track holds more than can have arrived while it was written.
+
+    A segment's start is an estimate, which delay and the sender's clock move either way. But the
+    recorder writes each segment when it ends, and notes that time by its own clock.
+    """
+    spans = [span_of(record) for record in track]
+    length = total_seconds(spans)
+    written: list[float] = [record["time_ms"] / 1000 for record in track if "time_ms" in record]
+    ran = total_seconds(spans[:1]) + sum(max(0, b - a) for a, b in pairwise(written))
+    return length > max(ran, total_seconds(merge_spans(spans))) + SLACK
+
+
+def _content(record: Record) -> tuple[str, int]:
+    """Hash and size of what a file holds: encrypting the same data twice gives different files."""
+    if decrypted_name(record):
+        return str(record["clear_sha256"]), record["bytes"] - SEAL
+    return record["sha256"], record["bytes"]
+
+
+def _duplicates(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+    """Reports identical recording segments, except small ones (silence, a covered camera)."""
+    segments = [seg for seg in segments if _content(seg)[1] * 1000 > STILL * seg["duration_ms"]]
+    times = Counter(_content(seg)[0] for seg in segments)
+    again = [seg for seg in segments if times[_content(seg)[0]] > 1]
+    if again:
+        names = ", ".join(dict.fromkeys(timeline.name(person_of(seg)) for seg in again))
+        yield Finding(
+            "broken",
+            f"{len(again)} tệp của bản ghi giống hệt nhau ({names}): hình, tiếng thật không lặp "
+            "lại như vậy.",
+        )

@@ -1,0 +1,189 @@
+"""Verifies that recordings and files were destroyed under a rule, after their retention.
+
+A certificate counts only with the upper committee's signature, because a cell's
+operator holds the cell's signing key. The format is in docs/specifications/recording-format.md.
+"""
+
+import calendar
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date, datetime, timedelta, timezone
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Findings, fingerprint
+from server.verify.log.session import ENDS
+from server.verify.schema import Shape, shape_mismatch
+from voting.errors import VotingError
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+PURPOSE = "recording-destruction"
+Certificate = Mapping[str, Any]
+_VIETNAM = timezone(timedelta(hours=7))
+_OF_COMMITTEE = ("head-witnessed", "report-received", "report-reviewed")
+_SIDES = {"cell": "chi bộ", "committee": "cấp trên"}
+_ACTION: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
+_SIGNATURE: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
+_CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SIGNATURE}}
+_CERTIFICATE: Shape = {
+    "statement": {
+        **dict.fromkeys(("purpose", "session", "installation", "side", "time", "head"), str),
+        "rule": {"months": int, "source": str},
+        "asked": _ACTION,
+        "approved": _ACTION,
+        "files": int,
+        "lost": [int],
+    },
+    "seal": _SIGNATURE,
+}
+
+
+def months_after(time: datetime, months: int) -> date:
+    """Returns the date in Vietnam `months` later, clamped to the end of that month."""
+    day = time.astimezone(_VIETNAM).date()
+    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
+    if year > date.max.year:
+        return date.max
+    return date(year, month + 1, min(day.day, calendar.monthrange(year, month + 1)[1]))
+
+
+def consent_statement(certificate: Certificate) -> dict[str, Any]:
+    return {
+        "purpose": "destruction-consent",
+        "statement": certificate["statement"],
+        "sealed_by": certificate["seal"]["spki"],
+        **{name: certificate["consent"][name] for name in ("time", "lost")},
+    }
+
+
+def signed_certificate_fault(certificate: Any) -> str:
+    """Returns a destruction certificate's fault in form, signature or two-person rule, or ""."""
+    if shape_mismatch(certificate, _CERTIFICATE) is not None:
+        return "không đúng mẫu"
+    statement = certificate["statement"]
+    fits = (
+        statement["purpose"] == PURPOSE
+        and statement["side"] in _SIDES
+        and statement["rule"]["months"] >= 0
+    )
+    if not fits or _day(certificate) == date.min:
+        return "không đúng mẫu"
+    if not _signs(certificate["seal"], statement):
+        return "có chữ ký không đúng"
+    if statement["asked"]["account"] == statement["approved"]["account"]:
+        return "không do hai người quyết định"
+    return ""
+
+
+def certificate_fault(certificate: Any) -> str:
+    """Returns a destruction certificate's fault, including missing committee consent, or ""."""
+    if (fault := signed_certificate_fault(certificate)) or certificate["statement"][
+        "side"
+    ] != "cell":
+        return fault
+    has_consent = shape_mismatch(certificate, _CONSENT) is None
+    if has_consent and _signs(certificate["consent"], consent_statement(certificate)):
+        return ""
+    return "không có chữ ký đồng ý của cấp trên"
+
+
+def check_certificate(
+    certificate: Any,
+    log: Sequence[VerifiedEntry],
+    heads: Collection[str],
+    known: Collection[PublicKey],
+    findings: Findings,
+) -> bool:
+    """Verifies a destruction certificate; returns whether it explains the missing files.
+
+    `heads` are the manifest's hashes; `known` are committee keys from outside the evidence.
+    """
+    if fault := certificate_fault(certificate) or _not_of(certificate, log, heads):
+        findings.broken(f"Chứng nhận hủy bản ghi {fault}.")
+        return False
+    upper = certificate["consent" if certificate["statement"]["side"] == "cell" else "seal"]
+    key = PublicKey.from_text(upper["spki"])
+    compare = f"Mã đối chiếu: {fingerprint(key)}."
+    trusted = key in known or _is_committee_key(key, upper["rotations"], log)
+    if trusted:
+        findings.erased(f"{describe_certificate(certificate)} {compare}")
+    else:
+        other = "Chứng nhận hủy bản ghi ký bằng khóa mà nhật ký không cho thấy là của cấp trên"
+        findings.unchecked(f"{other}, nên chưa coi là đã hủy. {compare}")
+    for sentence in loss_sentences(certificate):
+        findings.broken(sentence)
+    return trusted
+
+
+def describe_certificate(certificate: Certificate) -> str:
+    body = certificate["statement"]
+    months = body["rule"]["months"]
+    term = f"lưu {months} tháng" if months else "lưu đến khi báo cáo được chấp nhận"
+    return (
+        f"Bản ghi ở máy của {_SIDES[body['side']]} đã hủy theo quy định ngày "
+        f"{_day(certificate):%d/%m/%Y}: {body['files']} tệp, {term} ({body['rule']['source']}). "
+        f"Đồng chí {body['asked']['name']} đề nghị, đồng chí {body['approved']['name']} duyệt, "
+        "máy chủ của cấp trên ký xác nhận."
+    )
+
+
+def loss_sentences(certificate: Certificate) -> list[str]:
+    """Returns a sentence on files that were already lost before the destruction, if any."""
+    body = certificate["statement"]
+    seen = certificate["consent"]["lost"] if body["side"] == "cell" else ()
+    lost = [str(seq + 1) for seq in sorted({*body["lost"], *seen})]
+    sentence = (
+        f"{len(lost)} tệp ở máy của {_SIDES[body['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
+        f"không phải hủy theo quy định (bản kê, dòng {abbreviate_list(lost)})."
+    )
+    return [sentence] if lost else []
+
+
+def abbreviate_list(names: Sequence[str], most: int = 8) -> str:
+    return ", ".join(names[:most]) + (", …" if len(names) > most else "")
+
+
+def _not_of(certificate: Certificate, log: Sequence[VerifiedEntry], heads: Collection[str]) -> str:
+    statement = certificate["statement"]
+    if statement["session"] != log[0].session or statement["head"] not in heads:
+        return "là của bản ghi khác"
+    ended = next((entry.time for entry in log if entry.type in ENDS), None)
+    if ended is None or _day(certificate) < months_after(ended, statement["rule"]["months"]):
+        return "được lập khi chưa hết thời hạn lưu"
+    return ""
+
+
+def _is_committee_key(
+    key: PublicKey, rotations: Sequence[Any], log: Sequence[VerifiedEntry]
+) -> bool:
+    """Whether `key` is the committee's first key in the log, or a successor of it.
+
+    Only the first counts, as entries with other keys could have been appended.
+    """
+    first = next((x.data["key_id"] for x in log if x.type in _OF_COMMITTEE and x.data), None)
+    try:
+        changes = [Rotation(**row) for row in rotations]
+        formers = ((PublicKey.from_text(change.former), change.installation) for change in changes)
+        return key.key_id == first or any(
+            key in successors(former, of, changes)
+            for former, of in formers
+            if former.key_id == first
+        )
+    except (VotingError, TypeError):
+        return False
+
+
+def _signs(seal: Mapping[str, Any], statement: Any) -> bool:
+    try:
+        return PublicKey.from_text(seal["spki"]).verify(statement, seal["signature"])
+    except VotingError:
+        return False
+
+
+def _day(certificate: Certificate) -> date:
+    """Returns the certificate's date in Vietnam, or `date.min` if it is invalid."""
+    try:
+        time = datetime.fromisoformat(certificate["statement"]["time"])
+        return time.astimezone(_VIETNAM).date() if time.tzinfo else date.min
+    except (ValueError, OverflowError):
+        return date.min

@@ -1,0 +1,371 @@
+"""Verifies a recording: the recorder's signed statements, the manifest and each file."""
+
+import hashlib
+import json
+import time
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+from typing import Any
+
+from server.verify.chain import FIRST_PREV, VerifiedEntry
+from server.verify.findings import Findings
+from server.verify.log.session import ENDS
+from server.verify.recording import supplement
+from server.verify.recording.destruction import abbreviate_list, check_certificate
+from server.verify.schema import SAID, STATEMENT, shape_mismatch
+from server.verify.source import Source, read_json, read_lines
+from voting.signing import PublicKey
+
+STATEMENTS = "statements.jsonl"
+FOLDER = "recording/"
+MANIFEST = FOLDER + "manifest.jsonl"
+SUPPLEMENT = FOLDER + supplement.NAME
+DESTRUCTION = FOLDER + "destruction.json"
+_NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
+_SILENT = ("resume", "pause", "end")  # allowed after the final report: these hold no media
+
+
+@dataclass(frozen=True, slots=True)
+class Manifest:
+    """The recorder's verified chain of records, and the line number of each head hash."""
+
+    records: Sequence[dict[str, Any]]
+    heads: Mapping[str, int]
+
+    @property
+    def segments(self) -> list[dict[str, Any]]:
+        return [record for record in self.records if record["type"] == "segment"]
+
+
+@dataclass(frozen=True, slots=True)
+class Supplement:
+    """The list of late-sent speech: its bytes, and its pieces up to any broken line."""
+
+    data: bytes
+    pieces: Sequence[supplement.Piece]
+    head: str
+    broken_line: int | None
+
+
+@dataclass(frozen=True, slots=True)
+class LocalKnowledge:
+    """Extra inputs when the cell's server verifies its own, necessarily complete, recording."""
+
+    committees: Collection[PublicKey]
+    unasked: Collection[str] = ()  # files in a store that does not answer
+
+
+def person_of(record: Mapping[str, Any]) -> str:
+    """Returns the person in a record's participant identity, `<person>.<device>`."""
+    return str(record["participant"]).partition(".")[0]
+
+
+def decrypted_name(record: Mapping[str, Any]) -> str:
+    """What an encrypted segment is called once decrypted; empty if no hash of that was recorded."""
+    name: str = record["file"]
+    return name.removesuffix(".age") if name.endswith(".age") and "clear_sha256" in record else ""
+
+
+def hashes_by_name(record: Mapping[str, Any]) -> dict[str, str]:
+    """The hash of a segment by each name under which it may stand in an export."""
+    clear = {decrypted_name(record): record["clear_sha256"]} if decrypted_name(record) else {}
+    return {record["file"]: record["sha256"], **clear}
+
+
+def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
+    """Whether any of these manifest records is more than a pause, resume or end marker."""
+    return any(record["type"] not in _SILENT for record in records)
+
+
+def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
+    """The manifest, or the number of the first line that does not follow the one before it."""
+    records: list[dict[str, Any]] = []
+    heads: dict[str, int] = {}
+    prev = FIRST_PREV
+    for number, raw in enumerate(lines):
+        try:
+            record = json.loads(raw)
+            linked = (record["seq"], record["prev"]) == (number, prev)
+            if record["type"] == "segment":
+                linked = linked and shape_mismatch(record, {"file": str, "sha256": str}) is None
+        except (ValueError, KeyError, TypeError, RecursionError):
+            return number + 1
+        if not linked:
+            return number + 1
+        prev = hashlib.sha256(raw).hexdigest()
+        heads[prev] = number + 1
+        records.append(record)
+    return Manifest(records, heads)
+
+
+def read_supplement(data: bytes) -> Supplement:
+    """Parses the hash-chained list of late-sent speech, up to its first broken line."""
+    *lines, torn = data.split(b"\n")
+    chain = read_manifest(lines)
+    while isinstance(chain, int):
+        chain = read_manifest(lines[: chain - 1])
+    pieces = [row for row in takewhile(bool, map(supplement.piece_of, chain.records)) if row]
+    broken_line = len(pieces) + 1 if torn or len(pieces) < len(lines) else None
+    return Supplement(data, pieces, [FIRST_PREV, *chain.heads][len(pieces)], broken_line)
+
+
+def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
+    """Returns each recording manifest hash that the log names, with its log entry."""
+    reported = [
+        (entry, entry.data) for entry in log if entry.type in _NAMED and entry.data is not None
+    ]
+    heads = [(entry, str(data[_NAMED[entry.type]])) for entry, data in reported]
+    return [(entry, head) for entry, head in heads if head]
+
+
+def check_recording(
+    source: Source,
+    log: Sequence[VerifiedEntry],
+    key: PublicKey | None,
+    findings: Findings,
+    part: bool = False,
+    home: LocalKnowledge | None = None,
+) -> Manifest | None:
+    """Verifies the recorder's statements, manifest and files against the log and each other.
+
+    Returns the manifest, or None if it is missing or broken. With `part`, files may be missing.
+    """
+    signed = _statements(source, log, key, findings)
+    lines = read_lines(source, MANIFEST)
+    wanted = logged_heads(log)
+    if not lines:
+        _no_manifest(source, log, findings)
+        return None
+    manifest = read_manifest(lines)
+    if isinstance(manifest, int):
+        findings.broken(f"Bản kê bản ghi bị sửa tại dòng {manifest}.")
+        return None
+    logged = [(f"nhật ký đã xác nhận ở dòng {line.seq}", head) for line, head in wanted]
+    logged += [(f"máy ghi đã ký trong báo cáo thứ {number}", head) for number, head in signed]
+    for where, head in logged:
+        if head not in manifest.heads:
+            findings.broken(f"Bản ghi không có đoạn mà {where}: bản kê bị sửa hoặc bị cắt.")
+            return manifest
+    if logged:
+        findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
+    vouched = max((manifest.heads[head] for _, head in logged), default=0)
+    gone = _destroyed(source, log, manifest, findings, part, home)
+    late = _late_pieces(source, log, manifest, findings, home)
+    _files(source, [*manifest.segments, *late], vouched, findings, part, home, gone)
+    _tail(manifest, vouched, log, findings)
+    if home is None:  # a verdict has its own sentence, beside a timeline that shows them
+        _gaps(manifest, findings)
+    return manifest
+
+
+def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings) -> None:
+    """Reports files in an export's recording folder that the manifest does not list."""
+    if manifest is None:
+        return  # what is wrong has been named
+    files = [*manifest.segments, *_supplement_in(source).pieces]
+    listed = {
+        MANIFEST,
+        SUPPLEMENT,
+        DESTRUCTION,
+        *(FOLDER + name for record in files for name in hashes_by_name(record)),
+    }
+    for name in source.names():
+        if not name.startswith(FOLDER) or name in listed:
+            continue
+        if name.rpartition("/")[2].startswith("."):  # put there by the system that unpacked it
+            findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
+        else:
+            findings.broken(f"Tệp {name} không có trong bản kê của máy ghi.")
+
+
+def _supplement_in(source: Source) -> Supplement:
+    return read_supplement(source.read(SUPPLEMENT) if SUPPLEMENT in source.names() else b"")
+
+
+def _late_pieces(
+    source: Source,
+    log: Sequence[VerifiedEntry],
+    manifest: Manifest,
+    findings: Findings,
+    home: LocalKnowledge | None,
+) -> Sequence[supplement.Piece]:
+    """Checks the supplement's list, and returns its pieces, each with the result as `valid`."""
+    late, names = _supplement_in(source), set(source.names())
+    valid = False
+    if late.broken_line:
+        findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {late.broken_line}.")
+    elif late.pieces:
+        valid = supplement.check_pieces(late.pieces, log, manifest.records, findings)
+    if home is None and any(FOLDER + piece["file"] in names for piece in late.pieces):
+        findings.unchecked("Có tệp lời gửi sau còn mã hóa nên chưa so được với chữ ký thiết bị.")
+    return [{**piece, "valid": valid} for piece in late.pieces]
+
+
+def _statements(
+    source: Source, log: Sequence[VerifiedEntry], key: PublicKey | None, findings: Findings
+) -> list[tuple[int, str]]:
+    """Verifies the recorder's statements; returns (statement number, signed manifest head)."""
+    posted: dict[str, tuple[Any, ...]] = {}
+    signed: list[tuple[int, str]] = []
+    good = 0
+    for number, raw in enumerate(read_lines(source, STATEMENTS), 1):
+        row, statement = _read(raw)
+        if row is None or statement is None:
+            findings.broken(f"Báo cáo thứ {number} của máy ghi không đúng mẫu.")
+            return signed
+        body = row["body"].encode()
+        if key is not None and row["key_id"] == key.key_id:
+            if not key.verify_bytes(body, row["signature"]):
+                findings.broken(f"Báo cáo thứ {number} của máy ghi có chữ ký không đúng.")
+                return signed
+            good += 1
+            if statement.get("head"):
+                signed.append((number, statement["head"]))
+        claimed = (row["key_id"], *(statement.get(name) for name in ("session_id", "seq", "head")))
+        posted[hashlib.sha256(body).hexdigest()] = claimed
+    points = [(entry, entry.data) for entry in log if entry.type == "checkpointed" and entry.data]
+    if points and key is not None and all(data["key_id"] != key.key_id for _, data in points):
+        signed = []  # a key that the log does not name vouches for nothing
+    for entry, data in points if posted else ():
+        claimed = (data["key_id"], entry.session, data["manifest_seq"], data["manifest_head"])
+        if data["hash"] not in posted:
+            findings.broken(
+                f"Báo cáo của máy ghi nêu ở dòng {entry.seq} của nhật ký không còn hoặc bị sửa."
+            )
+            return signed
+        if posted[data["hash"]] != claimed:
+            findings.broken(f"Dòng {entry.seq} của nhật ký ghi khác với báo cáo mà máy ghi đã ký.")
+            return signed
+    if not posted:
+        missing = "Bản xuất không kèm báo cáo của máy ghi"
+        if points:
+            findings.unchecked(f"{missing} mà nhật ký nêu ở dòng {points[0][0].seq}.")
+        else:
+            findings.note(f"{missing}.")
+    elif good:
+        findings.ok(f"{good} báo cáo của máy ghi có chữ ký đúng.")
+    if posted and good < len(posted):
+        left = len(posted) - good
+        findings.note(f"{left} báo cáo của máy ghi không có khóa để kiểm chữ ký.")
+        findings.caveats.append(findings.found[-1].sentence)
+    return signed
+
+
+def _read(raw: bytes) -> tuple[Any, Any]:
+    """Parses a recorder statement and its signed content; None for each that is malformed."""
+    try:
+        row = json.loads(raw)
+        if shape_mismatch(row, STATEMENT) is not None:
+            return None, None
+        statement = json.loads(row["body"])
+    except (ValueError, RecursionError):
+        return None, None
+    return row, statement if shape_mismatch(statement, SAID) is None else None
+
+
+def _no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
+    named = next((entry.seq for entry in log if entry.type in _NAMED), 0)
+    if any(name.startswith(FOLDER) and name != MANIFEST for name in source.names()):
+        findings.broken("Có tệp bản ghi mà không có bản kê của máy ghi.")
+    elif named:
+        findings.unchecked(f"Bản xuất không kèm bản ghi mà nhật ký nêu ở dòng {named}.")
+    else:
+        findings.note("Bản xuất không kèm bản ghi âm, ghi hình.")
+
+
+def _destroyed(
+    source: Source,
+    log: Sequence[VerifiedEntry],
+    manifest: Manifest,
+    findings: Findings,
+    part: bool,
+    home: LocalKnowledge | None,
+) -> bool:
+    """Whether a valid certificate explains missing files; a cell needs one of its own."""
+    known, destroyed = home.committees if home else (), False
+    for certificate in read_json(source, DESTRUCTION) or ():
+        if check_certificate(certificate, log, manifest.heads, known, findings):
+            destroyed |= part or certificate["statement"]["side"] == "cell"
+    return destroyed
+
+
+def _files(
+    source: Source,
+    records: Sequence[Mapping[str, Any]],
+    vouched: int,
+    findings: Findings,
+    part: bool,
+    home: LocalKnowledge | None,
+    destroyed: bool,
+) -> None:
+    """Checks each recorded file against its manifest hash. A name listed twice is a fault."""
+    names = set(source.names())
+    seen: set[str] = set()
+    missing: list[str] = []
+    checked = good = 0
+    for record in records:
+        name = record["file"]
+        if name in seen:
+            findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
+            return
+        seen.add(name)
+        digests = {
+            form: digest
+            for form, digest in hashes_by_name(record).items()
+            if FOLDER + form in names
+        }
+        if not digests:
+            missing += [] if home and name in home.unasked else [name]
+            continue
+        for form, digest in digests.items():
+            if source.sha256(FOLDER + form) != digest:
+                findings.broken(f"Tệp bản ghi {form} bị sửa.")
+                return
+        checked += 1
+        good += record["valid"] if supplement.is_late(record) else record["seq"] < vouched
+    if destroyed or not missing:
+        if good or not seen:
+            findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
+    elif checked == 0 and home is None:
+        findings.note(f"Bản xuất chỉ kèm bản kê, không kèm {len(seen)} tệp bản ghi.")
+    elif part:
+        findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
+        findings.gap(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.", "unchecked")
+    else:
+        findings.broken(
+            f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {abbreviate_list(missing)}."
+        )
+
+
+def _gaps(manifest: Manifest, findings: Findings) -> None:
+    """Adds a note on the periods in which the manifest says nothing was recorded."""
+
+    def clock(ms: int) -> str:
+        return time.strftime("%H:%M:%S", time.gmtime((ms // 1000 + 7 * 3600) % 86400))  # in Vietnam
+
+    gaps = [
+        record for record in manifest.records if record["type"] == "gap" and not record["track"]
+    ]
+    spans = [f"từ {clock(gap['from_ms'])} đến {clock(gap['to_ms'])}" for gap in gaps]
+    if spans:
+        findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {abbreviate_list(spans)}.")
+
+
+def _tail(
+    manifest: Manifest, vouched: int, log: Sequence[VerifiedEntry], findings: Findings
+) -> None:
+    """Reports manifest records after the last attested head, which anybody could have added."""
+    tail = manifest.records[vouched:]
+    files = sum(record["type"] == "segment" for record in tail)
+    if any(entry.type == "recording-finished" and entry.data for entry in log):
+        if recording_continues(tail):
+            findings.broken(
+                f"Bản kê bản ghi bị viết thêm từ dòng {vouched + 1}, sau khi máy ghi đã báo xong."
+            )
+    elif files:
+        destroyed = [str(entry.seq) for entry in log if entry.type in _NAMED and entry.data is None]
+        why = f" Nội dung dòng {', '.join(destroyed)} của nhật ký đã hủy." if destroyed else ""
+        message = f"{files} tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký.{why}"
+        ended = any(entry.type in ENDS for entry in log)
+        findings.unchecked(message) if ended else findings.note(message)

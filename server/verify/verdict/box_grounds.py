@@ -1,0 +1,106 @@
+"""The verdict's grounds and figures for secret votes on devices. Pure."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from server.verify.answers import BoxRow, Ground, SecretVote, Tone, worst_first
+from server.verify.log.amendments import listed_names
+from server.verify.log.paper_ballots import VERDICT_WORDS, slip_of
+from server.verify.log.session_times import format_duration, slip_pauses, total_seconds
+from server.verify.log.vote_history import HeldVote, History
+from voting.paper import Slip
+
+LONG_PAUSE = 15 * 60  # seconds: nobody marks a slip for so long
+_COLUMNS = {
+    "approve": "tán thành",
+    "disapprove": "không tán thành",
+    "abstain": "không có ý kiến",
+    "votes": "phiếu",
+    "agree": "đồng ý",
+    "disagree": "không đồng ý",
+    "excellent": "xuất sắc",
+    "good": "tốt",
+    "fulfilled": "hoàn thành",
+    "unfulfilled": "không hoàn thành",
+}
+_ONE_OPERATOR = (
+    "Nếu hai máy chủ thông đồng, hoặc do cùng một người quản trị, thì lựa chọn của từng người có "
+    "thể bị lộ, dù ban kiểm phiếu làm đúng. Hồ sơ không cho biết ai quản trị."
+)
+
+
+def box_grounds(history: History) -> Iterator[Ground]:
+    """Yields lawfulness notes on encrypted votes: unannounced counts, and the collusion risk."""
+    votes = [vote for vote in history.votes.values() if vote.on_devices]
+    for vote in votes:
+        if vote.sheet and vote.state not in ("announced", "voided"):
+            sentence = (
+                f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả không được công "
+                f"bố. Số phiếu đã kiểm: {_all_figures(history, vote)}."
+            )
+            yield Ground("doubt", "counted_unannounced", sentence, vote.last.seq)
+    if votes:
+        yield Ground("info", "one_operator", _ONE_OPERATOR)
+
+
+def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
+    """Turns a voided vote's ground into a doubt, with the counts, if its box was decrypted."""
+    if not (vote.on_devices and vote.sheet):
+        return void
+    sentence = f"{void.sentence} Khi hủy, hòm phiếu đã mở: {_all_figures(history, vote)}."
+    code = void.code if void.tone == "doubt" else "counted_unannounced"
+    return Ground("doubt", code, sentence, void.seq)
+
+
+def pause_grounds(history: History) -> Iterator[Ground]:
+    """Yields notes on members whose camera and microphone paused while they voted secretly."""
+    for motion, by_person in slip_pauses(history.log).items():
+        vote, longest = history.votes[motion], max(map(total_seconds, by_person.values()))
+        sentence = (
+            f"“{vote.title}”: hình và tiếng của {len(by_person)} đồng chí tạm dừng trong lúc mở "
+            f"phiếu kín, lâu nhất {format_duration(longest)}. Bản ghi không cho biết lúc ấy có ai "
+            "ở bên cạnh không."
+        )
+        tone: Tone = "doubt" if longest > LONG_PAUSE else "info"
+        yield Ground(tone, "slip_pause", sentence, vote.opening.seq)
+
+
+def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> SecretVote | None:
+    """Summarises a counted encrypted vote; `checks` are the integrity grounds about it."""
+    if not vote.on_devices or not vote.sheet:
+        return None
+    slip = slip_of((vote.opening.data or {})["slip"])
+    listed = listed_names(history.log)
+    names = [listed[person] for person in slip.names] or [""]
+    rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
+    return SecretVote(
+        voted=len(vote.box_voters),
+        invalid=int(vote.sheet["invalid"]),
+        opened_by=", ".join(listed[person] for person in vote.opened_by),
+        sentence=str(vote.result["sentence"]),
+        rows=tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows),
+        checks=worst_first(_untitled(check, vote) for check in checks),
+    )
+
+
+def _untitled(check: Ground, vote: HeldVote) -> Ground:
+    """Strips the vote's title from a finding that is shown under that vote."""
+    rest = check.sentence.partition(f"“{vote.title}”: ")[2] or check.sentence
+    return replace(check, sentence=rest[0].upper() + rest[1:])
+
+
+def _all_figures(history: History, vote: HeldVote) -> str:
+    slip = slip_of((vote.opening.data or {})["slip"])
+    listed = listed_names(history.log)
+    names = [f"{listed[person]}: " for person in slip.names] or [""]
+    rows = zip(names, vote.sheet["marks"], strict=False)
+    return "; ".join(name + _sums(slip, marks) for name, marks in rows)
+
+
+def _figures(slip: Slip, marks: Sequence[int], verdict: str) -> str:
+    return f"{_sums(slip, marks)}: {VERDICT_WORDS[verdict]}"
+
+
+def _sums(slip: Slip, marks: Sequence[int]) -> str:
+    sums = zip(slip.columns, marks, strict=False)
+    return ", ".join(f"{int(n)} {_COLUMNS[name]}" for name, n in sums)

@@ -1,0 +1,143 @@
+"""The verdict's grounds on a session's lawfulness: permit, eligibility, notice and quorum."""
+
+from collections.abc import Iterator
+from datetime import date, datetime, timedelta
+
+from server.verify.answers import Ground
+from server.verify.log.session import VIETNAM
+from server.verify.log.vote_history import History
+from voting.eligibility import Circumstance, MemberCircumstance, eligibility
+from voting.kinds import ONE_ROOM, held_under, least_minutes
+from voting.rules import RuleSet, rules_of_log
+
+FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
+
+
+def session_grounds(history: History) -> Iterator[Ground]:
+    terms = history.terms
+    rules = held_under(rules_of_log(terms["rules"]), terms.get("kind", "monthly"), terms["mode"])
+    if terms["mode"] == ONE_ROOM:
+        yield Ground("good", "permit_unneeded", "Họp tập trung nên không cần văn bản cho phép.")
+    else:
+        yield _permit(history, rules)
+        yield _eligibility(history, rules)
+    yield from _notice(history, rules)
+    yield from _quorum(history)
+    yield from _ending(history, rules)
+
+
+def attendance(history: History) -> tuple[int, int] | None:
+    """Returns the peak number of voters present, at roll call or any vote, and the base."""
+    roll = history.first("roll-call-finished")
+    if roll is None or roll.data is None:
+        return None
+    counts = [(int(roll.data["present"]), int(roll.data["base"]))]
+    for vote in history.votes.values():
+        present = int((vote.opening.data or {})["present"])
+        counts.append((present, max(vote.base.size, counts[0][1])))
+    return max(counts, key=lambda count: count[0])
+
+
+def _starts_at(history: History) -> datetime:
+    return datetime.fromisoformat(history.terms["starts_at"])
+
+
+def _permit(history: History, rules: RuleSet) -> Ground:
+    permit = history.terms["authorisation"]
+    if not permit["number"]:
+        required = rules.flag("online.authorisation_required")
+        sentence = "Nhật ký không nêu văn bản cho phép họp trực tuyến."
+        return Ground("doubt" if required else "info", "permit_missing", sentence, 1)
+    opened, until = history.first("opened"), date.fromisoformat(permit["valid_until"])
+    if opened and until < opened.time.astimezone(VIETNAM).date():
+        sentence = (
+            f"Văn bản cho phép số {permit['number']} hết hạn ngày {until:%d/%m/%Y}, trước buổi họp."
+        )
+        return Ground("doubt", "permit_expired", sentence, opened.seq)
+    sentence = (
+        f"Chi bộ nêu văn bản cho phép số {permit['number']} của {permit['issuer']}, có hạn đến "
+        f"{until:%d/%m/%Y}; chưa đối chiếu với bản lưu của cấp trên."
+    )
+    return Ground("info", "permit_cited", sentence, 1)
+
+
+def _eligibility(history: History, rules: RuleSet) -> Ground:
+    claim, people = history.terms["eligibility"], history.roll.people
+    claimed, needed = claim["cannot_meet"], claim["needed"]
+    share = f"{claimed}/{claim['denominator']} đồng chí không thể họp tập trung"
+    if claimed < needed:
+        return Ground("bad", "ineligible", f"Chỉ {share}, cần {needed} mới được họp trực tuyến.", 1)
+    roster = (
+        MemberCircumstance(history.roll.convened[row["id"]], Circumstance(row["circumstance"]))
+        for row in history.terms["roster"]
+    )
+    hindered = eligibility(roster, rules).cannot_meet_members
+    came = sum(people[person].attended and people[person].in_room for person in hindered)
+    if not came:
+        return Ground("good", "eligible", f"{share}, cần {needed}: đủ điều kiện họp trực tuyến.", 1)
+    sentence = f"Chi bộ khai {share}, nhưng {came} người trong số đó dự tại phòng họp"
+    if claimed - came >= needed:
+        return Ground("info", "eligible", f"{sentence}; số còn lại vẫn đủ điều kiện.", 1)
+    left = f"Còn {max(claimed - came, 0)}, trong khi cần {needed} mới được họp trực tuyến."
+    return Ground("doubt", "eligibility_contradicted", f"{sentence}. {left}", 1)
+
+
+def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
+    """Yields grounds on notice period (never a fault), late documents and an early opening."""
+    starts_at = _starts_at(history)
+    summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
+    ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
+    what = "Triệu tập" if summons.type == "convened" else "Báo đổi lịch"
+    when = f"trước giờ họp {_duration(ahead)}" if ahead.total_seconds() >= 60 else "sát giờ họp"
+    yield Ground("good" if ahead >= lead else "info", "notice", f"{what} {when}.", summons.seq)
+    added = (
+        row.data["document"] for row in history.log if row.type == "document-added" and row.data
+    )
+    if late := sum(bool(doc.get("late_reason")) for doc in (*history.terms["documents"], *added)):
+        yield Ground("info", "documents_late", f"{late} tài liệu gửi muộn, có nêu lý do.")
+    opened = history.first("opened")
+    missed = sum(
+        not (person.attended or person.excused or person.barred or person.standing.exempt)
+        for person in history.roll.people.values()
+    )
+    if opened and missed and starts_at - opened.time > FAR_TOO_EARLY:
+        sentence = (
+            f"Khai mạc sớm hơn giờ triệu tập {_duration(starts_at - opened.time)}; "
+            f"{missed} đồng chí không dự."
+        )
+        yield Ground("doubt", "opened_early", sentence, opened.seq)
+
+
+def _quorum(history: History) -> Iterator[Ground]:
+    if (counts := attendance(history)) is None:
+        return
+    present, base = counts
+    share = f"{present}/{base} đồng chí được biểu quyết có mặt"
+    if 2 * present > base:
+        yield Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
+    else:
+        closed = history.first("closed") is not None
+        yield Ground("doubt" if closed else "info", "quorum_low", f"Chỉ {share}, chưa quá nửa.")
+
+
+def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
+    end, opened = history.end, history.first("opened")
+    if end is None:
+        yield Ground("open", "unfinished", "Buổi họp chưa kết thúc.")
+    elif end.type != "closed":
+        how = "đã hoãn" if end.type == "adjourned" else "dừng giữa chừng"
+        reason = str((end.data or {}).get("reason", "")).rstrip(". ")
+        why = f": “{reason}”" if reason else ""
+        yield Ground("open", "unfinished", f"Buổi họp {how}{why}.", end.seq)
+    elif opened:
+        least = least_minutes(history.terms.get("kind", "monthly"), rules)
+        if (length := end.time - opened.time) < timedelta(minutes=least):
+            sentence = f"Họp {_duration(length)}, ngắn hơn mức {least} phút."
+            yield Ground("info", "short", sentence, end.seq)
+
+
+def _duration(length: timedelta) -> str:
+    minutes = max(1, int(length.total_seconds() // 60))
+    if length.days:
+        return f"{length.days} ngày"
+    return f"{minutes // 60} giờ" if minutes >= 180 else f"{minutes} phút"

@@ -1,0 +1,171 @@
+"""The verdict's grounds on votes that were voided, repeated, or lack members' ballots."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from server.verify.answers import Ground
+from server.verify.log.vote_history import HeldVote, History
+from server.verify.verdict.box_grounds import box_grounds, with_count
+from server.verify.verdict.missing_ballots import missing_ballot_grounds
+
+# So large a part of the voters put out is worth a look even if the arithmetic stands.
+LARGE_PART = 1 / 4
+RESEMBLING = 2 / 3  # of the words of two motions are in both
+
+
+def vote_grounds(history: History) -> Iterator[Ground]:
+    votes = list(history.votes.values())
+    for place, vote in enumerate(votes):
+        later = [other for other in votes[place + 1 :] if other.state == "announced"]
+        if vote.state == "voided":
+            yield with_count(history, vote, _voided(vote, _repeat_of(vote, later, history)))
+        elif vote.state == "announced":
+            yield from _asked_again(vote, later)
+    yield from box_grounds(history)
+    yield from _put_out(history)
+    yield from missing_ballot_grounds(history)
+
+
+def _repeat_of(void: HeldVote, later: Sequence[HeldVote], history: History) -> HeldVote | None:
+    """Returns a void vote's declared repeat, or else the next vote on the same subject."""
+    chain = {void.proposal["motion"]}
+    for vote in history.votes.values():
+        if vote.proposal["repeats"] in chain:
+            chain.add(vote.proposal["motion"])
+    declared = (vote for vote in later if vote.proposal["motion"] in chain)
+    reworded = (vote for vote in later if _subject(vote) == _subject(void))
+    return next(declared, None) or next(reworded, None)
+
+
+def _subject(vote: HeldVote) -> tuple[object, ...]:
+    draft = vote.proposal.get("draft") or {}
+    about = draft.get("amendment"), draft.get("part"), vote.proposal.get("matter")
+    return vote.proposal["item"], *about
+
+
+def _settled(vote: HeldVote) -> bool | None:
+    """Whether a vote had passed when it was voided; None if the outcome was still open."""
+    if vote.secret:
+        count, needed = vote.secret_in_favour, vote.threshold.needed(vote.base.size)
+        return None if count is None else count >= needed
+    tally = vote.count()
+    waiting = sum(row.choice is None and row.member in vote.there for row in tally.by_member)
+    return tally.passed if tally.passed or tally.approve + waiting < tally.needed else None
+
+
+def _figures(vote: HeldVote) -> str:
+    if not vote.secret:
+        tally = vote.count()
+        return (
+            f"{tally.approve}/{tally.base} tán thành, {tally.disapprove} không tán thành, "
+            f"cần {tally.needed}"
+        )
+    if vote.secret_in_favour is None:
+        return "bỏ phiếu kín"
+    return f"{vote.secret_in_favour}/{vote.base.size} tán thành"
+
+
+def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
+    reason = str(vote.result["reason"]).rstrip(". ")
+    sentence = f"Biểu quyết “{vote.title}” bị hủy ({_figures(vote)}), lý do: “{reason}”."
+    passed, seq = _settled(vote), vote.last.seq
+    if repeat is None:
+        if passed:
+            return Ground(
+                "doubt", "voided_passed", f"{sentence} Đã đủ phiếu mà không làm lại.", seq
+            )
+        return Ground("info", "voided", f"{sentence} Không biểu quyết lại.", seq)
+    again = repeat.result["sentence"]
+    if passed is None and _turned_by_other_choices(vote, repeat):
+        turned = "Làm lại thì có người chọn khác, và điều đó quyết định kết quả"
+        if vote.cut_off.intersection(vote.base.members) - vote.counted.keys():
+            return Ground("info", "repeated", f"{sentence} {turned}: {again}.", seq)
+        return Ground("doubt", "chosen_anew", f"{sentence} {turned}: {again}.", seq)
+    if passed is None or passed == repeat.result["passed"]:
+        return Ground("info", "repeated", f"{sentence} Biểu quyết lại: {again}.", seq)
+    return Ground("doubt", "reversed", f"{sentence} Làm lại thì kết quả đảo ngược: {again}.", seq)
+
+
+def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
+    """Whether the repeat would have ended otherwise, had those who voted before not changed."""
+    if void.secret or repeat.secret or not _same_question(void, repeat):
+        return False
+    earlier = {who: cast for who, cast in void.counted.items() if who in repeat.base.members}
+    return bool(repeat.count(earlier).passed != repeat.result["passed"])
+
+
+def _words(vote: HeldVote) -> list[str]:
+    return re.findall(r"\w+", str(vote.proposal["text"]).casefold())
+
+
+def _is_plain(vote: HeldVote) -> bool:
+    """Whether the motion is plain text, not about a draft resolution, people or procedure."""
+    return not (vote.proposal.get("draft") or vote.proposal.get("matter"))
+
+
+def _same_question(vote: HeldVote, other: HeldVote) -> bool:
+    if vote.proposal["item"] == other.proposal["item"] and _is_plain(vote) and _is_plain(other):
+        return _words(vote) == _words(other)
+    return vote.proposal["hash"] == other.proposal["hash"] and _subject(vote) == _subject(other)
+
+
+def _resembles(vote: HeldVote, other: HeldVote) -> bool:
+    words, others = set(_words(vote)), set(_words(other))
+    return _is_plain(other) and len(words & others) >= RESEMBLING * len(words | others)
+
+
+def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
+    """Reports a question that was voted on twice. Further election rounds do not count."""
+    if vote.proposal.get("matter"):
+        return
+    first = vote.result["sentence"]
+    if again := next((other for other in later if _same_question(vote, other)), None):
+        sentence = (
+            f"“{vote.title}” được biểu quyết hai lần. Lần đầu {first}; "
+            f"lần sau {again.result['sentence']}."
+        )
+        if again.result["passed"] != vote.result["passed"]:
+            yield Ground("doubt", "reversed", sentence, again.last.seq)
+        else:
+            yield Ground("info", "repeated", sentence, again.last.seq)
+    elif _is_plain(vote) and not vote.result["passed"]:
+        passed = (other for other in later if other.result["passed"] and _resembles(vote, other))
+        if again := next(passed, None):
+            sentence = (
+                f"Sau “{vote.title}” ({first}), chi bộ biểu quyết một nội dung gần giống: "
+                f"“{again.title}” ({again.result['sentence']})."
+            )
+            yield Ground("info", "reworded", sentence, again.last.seq)
+
+
+def _put_out(history: History) -> Iterator[Ground]:
+    """Reports removed or barred members, one ground per group that missed the same votes."""
+    missed: dict[tuple[str, ...], list[HeldVote]] = {}
+    for vote in history.announced:
+        out = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
+        if voters := tuple(person for person in out if history.could_vote(vote, person)):
+            missed.setdefault(voters, []).append(vote)
+    for people, votes in missed.items():
+        yield _missed(history, people, votes)
+    named = {person for people in missed for person in people}
+    for person, entry in history.put_out.items():
+        if entry.type == "removed" and person not in named:
+            reason = str((entry.data or {})["reason"]).rstrip(". ")
+            sentence = f"Đồng chí {history.names([person])} bị mời ra khỏi buổi họp: “{reason}”."
+            yield Ground("info", "removed", sentence, entry.seq)
+
+
+def _missed(history: History, people: Sequence[str], votes: Sequence[HeldVote]) -> Ground:
+    entries = [history.put_out[person] for person in people]
+    words = {"removed": "bị mời ra", "standing-noted": "bị ghi là không được dự họp"}
+    how = " hoặc ".join(dict.fromkeys(words[entry.type] for entry in entries))
+    changed = [vote for vote in votes if vote.could_change(people)]
+    vote = (changed or votes)[0]
+    more = f" và {len(votes) - 1} nội dung khác" if len(votes) > 1 else ""
+    effect = "có thể làm đổi kết quả" if changed else "không đủ làm đổi kết quả"
+    sentence = (
+        f"{len(people)} đồng chí ({history.names(people)}) {how} trước khi biểu quyết "
+        f"“{vote.title}”{more}. Số phiếu ấy {effect}."
+    )
+    many = len(people) > 1 and len(people) >= vote.base.size * LARGE_PART
+    return Ground("doubt" if changed or many else "info", "put_out", sentence, entries[0].seq)
