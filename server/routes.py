@@ -33,9 +33,11 @@ from server.federation.committee import (
     restores,
     unmatched_cells,
 )
+from server.federation.committee import api as api_module
 from server.federation.committee import register as rosters
 from server.federation.committee.reviews import list_reviews
 from server.federation.committee.tree import compare_tree
+from server.federation.peers import api as peers_api
 from server.federation.peers import reporting
 from server.federation.protocol import revocations as ar
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
@@ -98,12 +100,10 @@ from server.ops import api as ops
 from server.ops.fleet import api as fleet
 from server.ops.onboarding import api as onboarding
 from server.ops.recovery import revocations
-from server.oversight import access_alerts
-from server.oversight import leaders_view as leaders
-from server.oversight import peer_api as peers
 from server.oversight.confirmations import contacts
 from server.oversight.confirmations import member_api as confirming
 from server.oversight.confirmations import officer_api as witnesses
+from server.oversight.desk import access_alerts
 from server.oversight.desk import api as desk
 from server.oversight.dispatches import sending, visits
 from server.oversight.enrolment import member_api as enrolling
@@ -114,8 +114,9 @@ from server.oversight.exports import api as reports
 from server.oversight.monthly_summaries import api as monthly
 from server.oversight.monthly_summaries import receiving as summary_inbox
 from server.oversight.portal import api as portal
-from server.oversight.portal import attachments, documents, resolutions, tally_sheets
+from server.oversight.portal import attachments, documents, leaders_api, resolutions, tally_sheets
 from server.oversight.register import api as register
+from server.recordings import access_api
 from server.recordings import api as recordings
 from server.recordings.committee import lost_recordings
 from server.recordings.films import api as films
@@ -130,7 +131,6 @@ from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES, receiv
 from server.recordings.transcription.search import search_speech
 from server.secret_ballots import protocol as secret_ballots_protocol
 from server.secret_ballots.cell import api as boxes
-from server.secret_ballots.cell import models as bx
 from server.secret_ballots.committee import api as committee_api
 from server.secret_ballots.committee import status
 from server.session.law.case import Law
@@ -323,9 +323,9 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/boxes/{box}", Who.PARTICIPANT, boxes.show_box),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/key", Who.COUNTING_BOARD, boxes.send_key_round, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/boxes/{box}/part", Who.COUNTING_BOARD, boxes.report_part, rate=COMMAND_RATE),
-    Route("POST", "/api/sessions/{session_id}/boxes/{box}/ballots", Who.PARTICIPANT, boxes.cast_ballot, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/boxes/{box}/ballots", Who.PARTICIPANT, boxes.cast_ballot, max_body=session.MAX_BALLOT_BODY, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/boxes/{box}/ballots", Who.COUNTING_BOARD, boxes.list_ballots, rate=HEAVY_RATE),
-    Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", Who.COUNTING_BOARD, boxes.send_share, max_body=bx.MAX_BALLOT_BODY, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/boxes/{box}/shares", Who.COUNTING_BOARD, boxes.send_share, max_body=session.MAX_BALLOT_BODY, rate=HEAVY_RATE),
     *starmap(command_route, LAWS.items()),
     # transcription
     Route("POST", "/api/scribe/jobs", Who.WORKER, recogniser_api.list_jobs),
@@ -354,11 +354,11 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/recording/{file}", Who.SESSION_LEADER, recordings.read_file, StepUp.PLAYBACK, rate=PLAYBACK_RATE),
     Route("GET", "/api/sessions/{session_id}/late-speech", Who.PARTICIPANT, show_late_speech, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/late-speech", Who.PARTICIPANT, receive_late_piece, max_body=MAX_PIECE_BODY, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/access", Who.PARTICIPANT, peers.show_access, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/access", Who.PARTICIPANT, access_api.show_access, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/verdict", Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/answers", Who.SESSION_LEADER, leaders.show_answers, rate=HEAVY_RATE),
-    Route("GET", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders.list_explanations),
-    Route("POST", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders.explain, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/answers", Who.SESSION_LEADER, leaders_api.show_answers, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.list_explanations),
+    Route("POST", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.explain, rate=HEAVY_RATE),
     # the archive
     Route("GET", "/api/verifier", Who.ANYONE, archive.show_verifier, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/dossier", Who.SESSION_LEADER, archive.download_dossier, rate=HEAVY_RATE),
@@ -406,7 +406,7 @@ ROUTES: list[Route] = [
     # reports
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", Who.SESSION_LEADER, reports.read_report, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/export", Who.SESSION_LEADER, reports.export_session, rate=HEAVY_RATE),
-    Route("POST", "/api/worker/notes", Who.WORKER, peers.receive_worker_event, max_body=bx.MAX_BALLOT_BODY),
+    Route("POST", "/api/worker/notes", Who.WORKER, session.receive_worker_event, max_body=session.MAX_BALLOT_BODY),
     # dues, and the prepared score
     Route("GET", "/api/cells/{cell_id}/dues/{year}", Who.CELL_LEADER, dues.show_year),
     Route("POST", "/api/cells/{cell_id}/dues/{year}", Who.CELL_LEADER, dues.record, max_body=768 * 1024, rate=HEAVY_RATE),
@@ -431,23 +431,23 @@ ROUTES: list[Route] = [
     # between installations
     Route("GET", "/api/admin/reporting", Who.ADMINISTRATOR, reporting.show_reporting),
     Route("PUT", "/api/admin/bodies/{body_id}/committee", Who.ADMINISTRATOR, reporting.choose_committee, StepUp.RECENT),
-    Route("GET", "/api/admin/peers", Who.ADMINISTRATOR, peers.list_peers),
+    Route("GET", "/api/admin/peers", Who.ADMINISTRATOR, peers_api.list_peers),
     Route("GET", "/api/admin/peers/health", Who.ADMINISTRATOR, fleet.show_health),
     Route("POST", "/api/peer/health", Who.PEER_BELOW, fleet.receive_health, rate=PEER_RATE),
-    Route("POST", "/api/admin/peers/code", Who.ADMINISTRATOR, peers.create_enrolment_code),
-    Route("POST", "/api/admin/peers", Who.ADMINISTRATOR, peers.enrol),
-    Route("POST", "/api/admin/peers/{peer_id}/confirm", Who.ADMINISTRATOR, peers.confirm_peer_fingerprint, StepUp.RECENT),
-    Route("POST", "/api/admin/peers/{peer_id}/address", Who.ADMINISTRATOR, peers.change_address, StepUp.RECENT),
-    Route("POST", "/api/admin/peers/{peer_id}/removal", Who.ADMINISTRATOR, peers.remove_peer, StepUp.RECENT),
-    Route("POST", "/api/admin/peers/{peer_id}/contact", Who.ADMINISTRATOR, peers.set_peer_contact),
-    Route("POST", "/api/admin/peers/{peer_id}/key", Who.ADMINISTRATOR, peers.accept_key, StepUp.RECENT),
-    Route("POST", "/api/admin/peers/{peer_id}/key/refuse", Who.ADMINISTRATOR, peers.refuse_key, StepUp.RECENT),
-    Route("POST", "/api/peer/key", Who.ANYONE, peers.receive_key_rotation),
-    Route("POST", "/api/peer/enrol", Who.ANYONE, peers.accept_enrolment),
-    Route("POST", "/api/peer/enrol/committee", Who.ANYONE, peers.accept_lower_committee),
-    Route("POST", "/api/peer/formats", Who.PEER_BELOW, peers.exchange_formats, rate=PEER_RATE),
-    Route("POST", "/api/peer/schedule", Who.PEER, peers.receive_schedule, rate=PEER_RATE),
-    Route("POST", "/api/peer/running", Who.PEER, peers.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/admin/peers/code", Who.ADMINISTRATOR, peers_api.create_enrolment_code),
+    Route("POST", "/api/admin/peers", Who.ADMINISTRATOR, peers_api.enrol),
+    Route("POST", "/api/admin/peers/{peer_id}/confirm", Who.ADMINISTRATOR, peers_api.confirm_peer_fingerprint, StepUp.RECENT),
+    Route("POST", "/api/admin/peers/{peer_id}/address", Who.ADMINISTRATOR, peers_api.change_address, StepUp.RECENT),
+    Route("POST", "/api/admin/peers/{peer_id}/removal", Who.ADMINISTRATOR, peers_api.remove_peer, StepUp.RECENT),
+    Route("POST", "/api/admin/peers/{peer_id}/contact", Who.ADMINISTRATOR, peers_api.set_peer_contact),
+    Route("POST", "/api/admin/peers/{peer_id}/key", Who.ADMINISTRATOR, peers_api.accept_key, StepUp.RECENT),
+    Route("POST", "/api/admin/peers/{peer_id}/key/refuse", Who.ADMINISTRATOR, peers_api.refuse_key, StepUp.RECENT),
+    Route("POST", "/api/peer/key", Who.ANYONE, peers_api.receive_key_rotation),
+    Route("POST", "/api/peer/enrol", Who.ANYONE, peers_api.accept_enrolment),
+    Route("POST", "/api/peer/enrol/committee", Who.ANYONE, peers_api.accept_lower_committee),
+    Route("POST", "/api/peer/formats", Who.PEER_BELOW, peers_api.exchange_formats, rate=PEER_RATE),
+    Route("POST", "/api/peer/schedule", Who.PEER, api_module.receive_schedule, rate=PEER_RATE),
+    Route("POST", "/api/peer/running", Who.PEER, api_module.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE, urgent=True),
     Route("GET", "/api/peer/parcels/{sha256}", Who.PEER_BELOW, chunks.list_chunks, rate=PEER_RATE),
     Route("POST", "/api/peer/parcels/{sha256}/{place}", Who.PEER_BELOW, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/holdings", Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
@@ -461,20 +461,20 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/lost-recordings/{session_id}/{file}", Who.PEER, lost_recordings.return_recording_file, rate=PEER_RATE),
     Route("POST", "/api/peer/lost-dispatches", Who.PEER_BELOW, dispatches.restore_dispatch, max_body=MAX_PDF, rate=PEER_RATE),
     Route("POST", "/api/peer/access-heads", Who.PEER, access_heads.exchange_heads, max_body=256 * 1024, rate=PEER_RATE),
-    Route("POST", "/api/peer/reports", Who.PEER, peers.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
+    Route("POST", "/api/peer/reports", Who.PEER, api_module.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
     Route("POST", "/api/peer/reviews", Who.PEER, list_reviews, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}", Who.PEER, peers.show_report_status, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/access", Who.PEER, peers.peer_access, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/readings", Who.PEER, peers.peer_access_log, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}", Who.PEER, api_module.show_report_status, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/access", Who.PEER, access_api.peer_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/readings", Who.PEER, access_api.peer_access_log, rate=PEER_RATE),
     Route("GET", "/api/peer/readings", Who.PEER, access_alerts.peer_unusual_access, rate=PEER_RATE),
     Route("GET", "/api/peer/recordings", Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}", Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}/{file}", Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
     Route("POST", "/api/peer/supplements/{session_id}", Who.PEER, receive_supplement, max_body=MAX_SUPPLEMENT_BYTES, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/recording", Who.OWN_COMMITTEE, peers.peer_recording, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", Who.OWN_COMMITTEE, peers.peer_recording_file, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", Who.OWN_COMMITTEE, peers.peer_evidence, rate=PEER_RATE),
-    Route("GET", "/api/peer/sessions/{session_id}/answers", Who.PEER, leaders.answer_peer, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording", Who.OWN_COMMITTEE, access_api.peer_recording, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", Who.OWN_COMMITTEE, access_api.peer_recording_file, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", Who.OWN_COMMITTEE, access_api.peer_evidence, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/answers", Who.PEER, leaders_api.answer_peer, rate=PEER_RATE),
     # the upper committee as trustee of a secret vote
     Route("POST", "/api/peer/boxes/{box}/key", Who.PEER, committee_api.make_key, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),
     Route("POST", "/api/peer/boxes/{box}/election", Who.PEER, committee_api.sign_election, max_body=secret_ballots_protocol.MAX_REQUEST_BYTES, rate=PEER_RATE, urgent=True),

@@ -44,7 +44,7 @@ from server.ops.onboarding.job import handle_next_list
 from server.outbox_kinds import lanes
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.desk.indexing import Indexer
-from server.oversight.document_rechecks import recheck_next_document
+from server.oversight.verdict.document_rechecks import recheck_next_document
 from server.oversight.verdict.summaries import VerdictChecker
 from server.recordings.committee.evidence import ManifestCollector
 from server.recordings.films.queue import render_next_film

@@ -2,8 +2,9 @@
 
 from starlette.websockets import WebSocket
 
-from server.base.errors import NotFound
+from server.base.errors import BadInput, NotFound
 from server.base.model import Done
+from server.federation.protocol.models import WorkerNote
 from server.http.call import Call
 from server.http.routing import Handler
 from server.meeting.live import hall
@@ -21,6 +22,8 @@ from server.session.view.drafts import version_view
 from server.session.view.motions import still_to_vote
 from server.session.view.signed import header_of
 from server.store.meeting import presence
+
+MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
 
 
 async def show_view(call: Call) -> m.SessionView:
@@ -128,3 +131,15 @@ async def join_as_room(call: Call[m.PairBody]) -> m.RoomDevice:
 
 async def show_room(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
     return await hall.hall_device_view(call)
+
+
+async def receive_worker_event(call: Call[WorkerNote]) -> Done:
+    """Append an event for the worker; only the application writes to a session's log."""
+    note = call.body
+    try:
+        await session_service(call.services).append_system_event(
+            note.session_id, note.type, note.data, call.now
+        )
+    except (ValueError, KeyError):
+        raise BadInput("bad_fields", fields="data") from None
+    return Done()

@@ -44,10 +44,10 @@ from server.store.database import Connection
 from server.store.federation import holdings, outbox
 from server.store.meeting import sessions
 from server.store.recordings import handovers as store
+from server.store.recordings.handovers import KIND
 
 PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
-KIND = "recording"
 POLL_INTERVAL = timedelta(minutes=1)  # between two requests for what officers have asked for
 SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
 log = structlog.get_logger()

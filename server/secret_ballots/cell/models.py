@@ -7,8 +7,6 @@ from pydantic import Field
 from server.base.model import Model
 from server.session.law.requests import BoxBallotStatement
 
-MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
-
 Hash = Annotated[str, Field(pattern="^[0-9a-f]{64}$")]
 KeyRound = Literal["cert", "polynomial", "verification_key", "signature"]
 

@@ -10,6 +10,8 @@ from server.store.rows import fetch_first
 from server.store.tables.meeting import session
 from server.store.tables.recordings import HandoverRow, handover, recording
 
+KIND = "recording"
+
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:
     """Queues a recording for transfer to the committee, unless it is already queued."""

@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from server.base.probe_state import ProbeState
+from server.federation.peers import api as peers_api
 from server.federation.protocol import formats
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
-from server.oversight import peer_api
 from server.oversight.verdict.secret_ballots import compare_counts
 from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
 from server.secret_ballots.committee.erasure import erase_abandoned_parts
@@ -145,7 +145,7 @@ async def test_committee_gives_ballot_key_only_under_own_ruling(
     await enter_ruling(both.committee, {"online.barred_contents": ()})
     assert await trustee.key() == await trustee.key()
     assert not await alarmed()
-    monkeypatch.setattr(peer_api, "own_formats", lambda: formats.RELEASE_0_2_0)
+    monkeypatch.setattr(peers_api, "own_formats", lambda: formats.RELEASE_0_2_0)
     assert await refused(trustee.key()) == "committee_older"
 
 

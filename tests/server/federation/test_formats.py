@@ -9,8 +9,8 @@ import pytest
 
 from server import app
 from server.federation.cell.progress import build_live_status, header_of
+from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0, Formats, own_formats
-from server.oversight import peer_api
 from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.federation import outbox
@@ -80,7 +80,7 @@ async def test_newer_format_report_is_sent_after_committee_upgrade(
     cell_side, committee = pair
     async with cell_side.worker():
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(peer_api, "own_formats", lambda: older)
+            patch.setattr(peers_api, "own_formats", lambda: older)
             await cell_side.hold(closed(cell_side))
             assert "phiên bản 0.2.9, chưa kiểm tra được báo cáo" in await why_it_waits(cell_side)
             assert "Đảng ủy xã Thử (0.2.9)" in (await alarms(cell_side))["committee_older"]
@@ -95,7 +95,7 @@ async def test_compatible_report_is_sent_to_older_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell_side, _ = pair
-    monkeypatch.setattr(peer_api, "own_formats", lambda: without_type(e.RecessBegun))
+    monkeypatch.setattr(peers_api, "own_formats", lambda: without_type(e.RecessBegun))
     async with cell_side.worker():
         await cell_side.hold(closed(cell_side))
         assert await until(lambda: cell_side.events("report-received"))

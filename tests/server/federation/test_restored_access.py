@@ -13,10 +13,10 @@ from server.accounts.identity.installation import first_administrator_link
 from server.accounts.identity.sign_in import add_factor, add_recovery
 from server.base.keys import new_id
 from server.base.times import vietnam_day
+from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import own_formats
 from server.ops.backup.restored_copy import take_over
 from server.ops.recovery import revocations
-from server.oversight import peer_api
 from server.routes import ROUTES
 from server.store.accounts import accounts, assignments, outside_identities, people
 from server.store.columns import whole_schema
@@ -293,7 +293,7 @@ async def test_restored_cell_learns_departure_from_committee_register(
     if older:
         formats, new = own_formats(), ("revocations", "departures", "comparisons")
         del formats.versions["access_revocations"]
-        monkeypatch.setattr(peer_api, "own_formats", lambda: formats)
+        monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
         monkeypatch.setattr(app, "ROUTES", [r for r in ROUTES if not any(n in r.path for n in new)])
         await cell.committee.stop()
         await cell.committee.start()

@@ -9,7 +9,7 @@ import httpx
 from argon2 import PasswordHasher
 
 from server.base.keys import token_hash
-from server.oversight.document_rechecks import recheck_next_document
+from server.oversight.verdict.document_rechecks import recheck_next_document
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
 from server.store.meeting import convening

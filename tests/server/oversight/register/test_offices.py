@@ -6,8 +6,8 @@ import pytest
 
 from server.accounts.people.offices import OfficeChange, apply_change
 from server.base.keys import new_id
+from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0
-from server.oversight import peer_api
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -36,7 +36,7 @@ async def test_secretary_changes_reach_committee_register_once_if_supported(
     await synchronise(below)
     await below.services.database.write(appoint, 1)
     with monkeypatch.context() as older:
-        older.setattr(peer_api, "own_formats", lambda: RELEASE_0_2_0)
+        older.setattr(peers_api, "own_formats", lambda: RELEASE_0_2_0)
         await send_once(below.services, "office_list", "offices")
     assert not await above.services.database.read(reported_offices)
     await send_once(below.services, "office_list", "offices")

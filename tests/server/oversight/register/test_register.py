@@ -5,8 +5,8 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import func
 
+from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0
-from server.oversight import peer_api
 from server.store import key_values
 from server.store.federation import outbox
 from server.store.oversight import register as store
@@ -93,7 +93,7 @@ async def test_roster_is_not_sent_or_queued_for_older_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     below, above = pair
-    monkeypatch.setattr(peer_api, "own_formats", lambda: RELEASE_0_2_0)
+    monkeypatch.setattr(peers_api, "own_formats", lambda: RELEASE_0_2_0)
     await with_members(below)
     await synchronise(below)
     assert not await above.services.database.read(store.cells)

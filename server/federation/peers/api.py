@@ -1,12 +1,7 @@
-"""HTTP handlers for the peer API and for the page on which installations are paired."""
+"""HTTP handlers for pairing installations and changing their keys."""
 
-import contextlib
 from collections.abc import Mapping
 
-from starlette.responses import Response
-
-from server.accounts.access.audit_log import build_access_log
-from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
 from server.base.errors import BadInput, NotFound
 from server.base.fingerprints import fingerprint
 from server.base.model import Done
@@ -14,18 +9,13 @@ from server.base.names import normalise_phone
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.federation.committee import inbox
-from server.federation.committee.access_heads import load_access_log
-from server.federation.committee.chunks import read_upload
 from server.federation.peers import hierarchy, key_rotation, pairing
 from server.federation.peers.formats import remember_formats
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import Formats, own_formats
 from server.federation.protocol.models import (
     AddressBody,
     CommitteeHello,
     ContactBody,
-    Countersignature,
     EnrolBody,
     EnrolmentCode,
     KeyRotations,
@@ -37,28 +27,17 @@ from server.federation.protocol.models import (
     ProposedKey,
     RecordingsWaiting,
     RemovalBody,
-    ReportReceipt,
-    ReportStatus,
-    RunningBody,
-    ScheduleBody,
     SeenKeyBody,
     WaitingMessage,
-    WorkerNote,
 )
-from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.live.service import session_service
-from server.recordings.cell.handover import KIND as RECORDING
-from server.recordings.models import Handover, PeerRecording, SessionAccess
-from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
-from server.store.accounts import audit_log
 from server.store.database import Connection
-from server.store.federation import outbox, peer_keys, routing
+from server.store.federation import outbox, peer_keys
 from server.store.federation import peers as store
 from server.store.federation.outbox import TitledMessage
 from server.store.recordings import handovers
+from server.store.recordings.handovers import KIND as RECORDING
 from server.store.tables.federation import PeerRow, ProposedKeyRow
-from server.store.tables.recordings import HandoverRow
 from voting.signing import from_base64url
 
 
@@ -242,118 +221,3 @@ async def exchange_formats(call: Call[Formats]) -> Formats:
     peer_id = call.principal.peer_id or ""
     await call.services.database.write(remember_formats, peer_id, call.body, call.now)
     return own_formats()
-
-
-async def receive_schedule(call: Call[ScheduleBody]) -> Done:
-    await inbox.store_schedule(call.services, _sender(call), call.body, call.now)
-    return Done()
-
-
-async def receive_live_status(call: Call[RunningBody]) -> Countersignature:
-    return await inbox.countersign_head(call.services, _sender(call), call.body, call.now)
-
-
-async def receive_report(call: Call) -> ReportReceipt:
-    data = await read_upload(call)
-    return await inbox.store_report(call.services, _sender(call), data, call.now)
-
-
-async def show_report_status(call: Call) -> ReportStatus:
-    return await inbox.report_status(call.services, _sender(call), call.path["session_id"])
-
-
-def _sender(call: Call) -> str:
-    assert call.principal.peer_id is not None
-    return call.principal.peer_id
-
-
-async def receive_worker_event(call: Call[WorkerNote]) -> Done:
-    """Append an event for the worker; only the application writes to a session's log."""
-    note = call.body
-    try:
-        await session_service(call.services).append_system_event(
-            note.session_id, note.type, note.data, call.now
-        )
-    except (ValueError, KeyError):
-        raise BadInput("bad_fields", fields="data") from None
-    return Done()
-
-
-async def peer_recording(call: Call) -> PeerRecording:
-    """Describes a session's recording to the upper committee's installation, for playback."""
-    return PeerRecording.from_row(await build_recording(call.services, call.path["session_id"]))
-
-
-async def peer_recording_file(call: Call) -> Response:
-    return await open_recording_file(call.services, call.path["session_id"], call.path["file"])
-
-
-async def peer_evidence(call: Call) -> Response:
-    """Serves a recording's evidence file, so that the committee can verify it independently."""
-    return await open_evidence(call.services, call.path["session_id"], call.path["file"])
-
-
-RELEASED_ACTS = ("opened", "played", "accepted", "returned")
-
-
-async def peer_access(call: Call) -> AccessRecord:
-    """Return the access log in the older format of `/access`, with fewer kinds of access."""
-    record = await peer_access_log(call)
-    lines = [
-        AccessLine(at=line.at, name=line.name, act=line.act)
-        for line in record.lines
-        if line.act in RELEASED_ACTS
-    ]
-    return AccessRecord(lines=lines, intact=record.intact)
-
-
-async def peer_access_log(call: Call) -> ReadingRecord:
-    """Return our access log for a session that the calling installation reported."""
-    read, session_id = call.services.database.read, call.path["session_id"]
-    if await read(store.inbox_row, _sender(call), session_id) is None:
-        raise NotFound
-    return await read(load_access_log, session_id)
-
-
-async def show_access(call: Call) -> SessionAccess:
-    """Show a session's members the access logs of the cell and of the upper committee.
-
-    The committee's log is fetched on each request. Leaders also see the progress of the
-    recording's transfer.
-    """
-    services, session_id = call.services, call.path["session_id"]
-    cell_log = build_access_log(await services.database.read(audit_log.list_entries, session_id))
-    committee = await services.database.read(
-        routing.committee_of_session, session_id, call.actor.today
-    )
-    committee_log = await _committees_readings(call, committee) if committee else None
-    row = await services.database.read(handovers.get_handover, session_id)
-    if row is None or not leads(call.principal, call.principal.cell_id or ""):
-        return SessionAccess(cell=cell_log, committee=committee_log)
-    errors = await services.database.read(outbox.errors, RECORDING, session_id)
-    handover = _handover(row, errors.get(session_id, ""))
-    return SessionAccess(cell=cell_log, committee=committee_log, handover=handover)
-
-
-async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:
-    """Fetch the committee's access log; None if it does not answer.
-
-    An older committee serves only a shorter log, under `/access`, which is tried second.
-    """
-    to = PeerAddress(committee.id, committee.url)
-    async with PeerClient(call.services.keys, call.services.clock) as client:
-        for name in ("readings", "access"):
-            with contextlib.suppress(PeerUnavailable, PeerRefused):
-                path = f"/api/peer/reports/{call.path['session_id']}/{name}"
-                return await client.get(to, path, ReadingRecord)
-    return None
-
-
-def _handover(row: HandoverRow, why: str) -> Handover:
-    return Handover(
-        done=row.state == "done",
-        files_left=row.files_left,
-        bytes_left=row.bytes_left,
-        at=row.changed_at,
-        why=why,
-    )
