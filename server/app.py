@@ -28,8 +28,8 @@ from server.ops.backup.restored_copy import require_original
 from server.ops.monitoring.monitor import Monitor
 from server.recordings.keys.recipients import RecipientCache
 from server.routes import ROUTES
+from server.store import downtime
 from server.store.composition import build_core, utc_now
-from server.store.ops import downtime
 from server.store.schema import require_current
 
 

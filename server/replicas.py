@@ -9,11 +9,11 @@ from server.federation.cell.attachments import ATTACHMENTS
 from server.federation.cell.dispatches import DISPATCHES
 from server.federation.cell.documents import DOCUMENTS
 from server.federation.cell.lost_reports import LOST_REPORTS, LOST_SCHEDULES
-from server.federation.cell.member_notices import NOTICE_READERS
 from server.federation.cell.reviews import LOST_REVIEWS, REVIEWS
 from server.federation.committee.comparison import answer_comparison
 from server.federation.protocol.comparison import ComparisonAnswer, ComparisonRequest
 from server.http.call import Call
+from server.notebook.notices.replicas import NOTICE_READERS
 from server.ops.recovery.attachments import LOST_ATTACHMENTS
 from server.ops.recovery.outbox import RESTORE_STATEMENTS
 from server.ops.recovery.recordings import LOST_RECORDINGS

@@ -41,7 +41,6 @@ from server.federation.peers import api as peers_api
 from server.federation.peers import reporting
 from server.federation.protocol import revocations as ar
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
-from server.federation.protocol.notices import MAX_REPORT_BYTES as MAX_READERS_BYTES
 from server.federation.protocol.register import MAX_ROSTER_BYTES
 from server.federation.protocol.tree import MAX_CLAIM_BYTES
 from server.http.call import Call
@@ -83,6 +82,7 @@ from server.notebook.dues import api as dues
 from server.notebook.notices import cell_api as cell_notices
 from server.notebook.notices import committee_api as committee_notices
 from server.notebook.notices import own_api as own_notices
+from server.notebook.notices.models import MAX_REPORT_BYTES as MAX_READERS_BYTES
 from server.notebook.opinions import cell_api as cell_opinions
 from server.notebook.opinions import member_api as writing
 from server.notebook.opinions import officer_api as committee_opinions

@@ -56,8 +56,7 @@ from server.secret_ballots.committee.erasure import erase_abandoned_parts
 from server.store import comparisons
 from server.store.composition import build_core
 from server.store.core import CoreServices
-from server.store.federation import routing
-from server.store.oversight import verdicts
+from server.store.federation import routing, verdicts
 from server.store.schema import require_current
 from signaling.shared.tasks import spawn
 

@@ -8,10 +8,13 @@ from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
 from server.accounts.access import audit_log
-from server.archive import disposal
+from server.accounts.access.queries import name_of
+from server.archive import disposal, queries
 from server.archive.dossier import load_dossier_source, write_dossier
 from server.archive.fixity_job import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
 from server.archive.metadata import KINDS, Retention, retention_schedule
+from server.archive.queries import ArchivedSession
+from server.archive.tables import FilingRow
 from server.archive.transfer_package import build_filing_package
 from server.archive.verifier_page import verifier_page
 from server.base.errors import BadInput, Conflict
@@ -30,13 +33,9 @@ from server.oversight.exports.downloads import record_download, wants_recording
 from server.recordings.keys.session_keys import is_cell
 from server.store import key_values
 from server.store.accounts import assignments
-from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import RuleBook, rules_of_session, rules_on
-from server.store.archive import sessions as store
-from server.store.archive.sessions import ArchivedSession
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
-from server.store.tables.ops import FilingRow
 from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session
@@ -112,10 +111,10 @@ async def show_archive_status(call: Call) -> Archived:
     """
     row, read = await _received_dossier(call), call.services.database.read
     await wants_recording(call)
-    stored = await read(store.get_session, call.path["session_id"])
+    stored = await read(queries.get_session, call.path["session_id"])
     if stored is None:
         raise Conflict("archive_not_ended")
-    filings = await read(store.filings, stored.session_id)
+    filings = await read(queries.filings, stored.session_id)
     rules = await read(rules_of_session, stored.session_id, call.actor.today, stored.peer_id)
     owner = "officer" if row else f"cells/{stored.cell_id}"
     return Archived(
@@ -137,7 +136,7 @@ async def record_filing(call: Call[FilingBody]) -> Archived:
         raise Conflict("filings_too_many", most=MAX_FILINGS)
     by = await call.services.database.read(name_of, call.principal.account_id or "")
     values = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
-    await call.services.database.write(store.add_filing, call.path["session_id"], values)
+    await call.services.database.write(queries.add_filing, call.path["session_id"], values)
     return await show_archive_status(call)
 
 
@@ -159,13 +158,13 @@ async def download_transfer_list(call: Call) -> Response:
 
     def rows(conn: Connection) -> list[list[Value]]:
         if "cell_id" in call.path:
-            stored = store.sessions_of_cell(conn, call.path["cell_id"])
+            stored = queries.sessions_of_cell(conn, call.path["cell_id"])
         else:
             me = call.principal.account_id or ""
             scope = assignments.access_scope(conn, me, call.actor.today)
-            stored = store.received_sessions(conn, scope)
+            stored = queries.received_sessions(conn, scope)
         stored = sorted(stored, key=lambda session: title_order(session.cell_name))
-        book, transfers = RuleBook(conn), store.transferred(conn)
+        book, transfers = RuleBook(conn), queries.transferred(conn)
         rules = (
             book.of_records((s.peer_id, s.cell_id), s.starts_at, call.actor.today) for s in stored
         )
@@ -200,10 +199,10 @@ def _transfer_list_row(
 async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
         request = key_values.get(conn, CHECK_REQUESTED_KEY)
-        damaged = [Damaged.from_row(row) for row in store.damaged(conn)]
-        sums = store.archive_totals(conn, request[1] if request else None)
+        damaged = [Damaged.from_row(row) for row in queries.damaged(conn)]
+        sums = queries.archive_totals(conn, request[1] if request else None)
         check, listed = (
-            store.last_full_fixity_check(conn),
+            queries.last_full_fixity_check(conn),
             {fault for session in damaged for fault in session.faults},
         )
         return StoreChecked.from_row(

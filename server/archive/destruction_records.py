@@ -15,18 +15,18 @@ from server.base.model import Done
 from server.base.texts import say
 from server.federation.outbox import RetryLater
 from server.federation.protocol.recovery_models import DestructionRecord
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
 from server.federation.replication import Link, Replica, Scope
 from server.http.call import Call
 from server.recordings.committee.handover import require_reported
 from server.recordings.keys.session_keys import is_cell
+from server.recordings.queries import received_files
 from server.recordings.retention.destruction import mark_destroyed
-from server.store.archive import disposals
+from server.store.archive import disposals, retention
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import holdings
-from server.store.federation.holdings import Held
-from server.store.oversight import verdicts
-from server.store.recordings import received_files, retention
+from server.store.federation import verdicts
 from server.store.tables.ops import DisposalKind
 from server.verify.recording.destruction import certificate_fault
 from voting.errors import VotingError

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import get_args
 
+from server.archive import queries
 from server.archive.metadata import Retention, retention_schedule
 from server.base.errors import Conflict
 from server.base.texts import say
@@ -17,11 +18,10 @@ from server.recordings.retention.rules import RetentionState, changes_for_action
 from server.recordings.retention_models import Keeping, KeepingBody
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals as store
-from server.store.archive import sessions as sessions_store
+from server.store.archive import retention
+from server.store.archive.retention import RetainedSession
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.recordings import retention
-from server.store.recordings.retention import RetainedSession
 from server.store.tables.ops import DisposalKind, DisposalRow
 
 
@@ -60,7 +60,7 @@ def load_disposal_state(
     conn: Connection, session_id: str, kind: DisposalKind, today: date
 ) -> tuple[DisposalState, RetainedSession]:
     """Returns the disposal state and its session. Raises Conflict if that has not ended."""
-    ended = sessions_store.get_session(conn, session_id)
+    ended = queries.get_session(conn, session_id)
     if ended is None:
         raise Conflict("archive_not_ended")
     recording, subject = retention_status.load_retention_state(conn, session_id, today)

@@ -13,22 +13,24 @@ from server.base.errors import Conflict, Refused
 from server.base.texts import say
 from server.base.times import VIETNAM, to_text
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, sha256_of
 from server.documents.issuing.search_passages import drop_from_index
 from server.documents.issuing.signature_status import update_signature_summary
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Holdings
+from server.federation.queries import attachments
+from server.meeting.convening.queries import drafts
 from server.recordings.keys.session_keys import is_cell
 from server.store.accounts import people
 from server.store.archive import disposals as store
+from server.store.archive import retention
 from server.store.attachment_blobs import attachment_folder
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing
-from server.store.federation import attachments, routing
-from server.store.meeting import convening, drafts
-from server.store.recordings import retention
+from server.store.federation import routing
+from server.store.meeting import convening
 from server.store.tables.ops import DisposalKind
 
 RETRY_DELAY = timedelta(seconds=30)

@@ -18,6 +18,7 @@ from server.federation.cell.reports import package_blob
 from server.federation.committee.inbox import report_status
 from server.federation.protocol import statements
 from server.federation.protocol.models import ReportReceipt
+from server.federation.queries import attachments
 from server.http.services import Services
 from server.oversight.exports import cell as of_cell
 from server.oversight.exports import committee as of_committee
@@ -27,7 +28,7 @@ from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
-from server.store.federation import attachments, peer_keys, peers, routing
+from server.store.federation import peer_keys, peers, routing
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files import enclosed as parts

@@ -6,35 +6,36 @@ from functools import partial
 
 import structlog
 
+from server.archive import queries
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.texts import say
 from server.base.threads import in_long_task_pool
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, Sealed, sha256_of
 from server.documents.reports.bundle import PackageUnusable, log_as_jsonl, unpack_report
 from server.federation.cell.reports import package_blob
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.chain_check import check_hash_chain
+from server.federation.queries import attachments
 from server.oversight.verdict.own_records import check_own_records
 from server.recordings.committee.assessment import Record as Segment
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.films.sources import film_file_name
 from server.recordings.playback.reader import RecordingReader, open_recording, verify_and_decrypt
+from server.recordings.queries import films, received_files, transcripts
 from server.recordings.storage import committee_copies, derived
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.storage.segments import read_supplement_list
 from server.recordings.transcription import storage as words
 from server.session.log import events as e
-from server.store.archive import disposals
-from server.store.archive import sessions as store
+from server.store.archive import disposals, retention
 from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import stream_sha256
 from server.store.blobs import BlobMissing
 from server.store.core import BlobStream, CoreServices
-from server.store.documents import issuing
-from server.store.federation import attachments, peer_keys, peers, restores
+from server.store.federation import peer_keys, peers, restores
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting import events, sessions
-from server.store.recordings import films, received_files, retention, transcripts
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.enclosed import attachments_of, payloads_of, sealed_reports
 from server.verify.findings import Findings
@@ -120,7 +121,7 @@ class SessionFixityCheck:
                 self._tally(False, blob)
 
     async def _documents(self) -> None:
-        wanted = await self.read(store.report_files, self.session)
+        wanted = await self.read(queries.report_files, self.session)
         if not await self.read(disposals.destroyed, self.session, "papers"):
             received = await self.read(attachments.received, self._sender, self.session)
             wanted |= {blob: sha256 for sha256, blob in received.items()}
@@ -154,7 +155,7 @@ class SessionFixityCheck:
             self._tally(logged <= stored, say("archive.part.checkpoint"))
 
     async def headers(self) -> None:
-        if rows := await self.read(store.witnessed, self._sender, self.session):
+        if rows := await self.read(queries.witnessed, self._sender, self.session):
             headers = [json.loads(row.header) for row in rows]
             await in_long_task_pool(check_hash_chain, self.session, headers)
             same = [header["hash"] for header in headers] == [row.hash for row in rows]

@@ -2,16 +2,16 @@
 
 from datetime import datetime, timedelta
 
+from server.archive import queries
 from server.archive.fixity_inventory import check_store_fixity
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.documents.reports import queries as reports_queries
 from server.store import key_values
 from server.store.accounts.rulings import rules_on
-from server.store.archive import sessions as store
 from server.store.archive import stored_files
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import reports
 
 CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
 DAY, MAX_LISTED = timedelta(days=1), 20
@@ -33,7 +33,7 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
             check, began = SessionFixityCheck(services, session_id), services.clock()
             await check.run()
             await database.write(
-                store.record_fixity_check,
+                queries.record_fixity_check,
                 session_id,
                 check.files,
                 _truncate_faults(check.faults),
@@ -48,7 +48,7 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
     if before and (faults := await check_store_fixity(services, before, goes_on)) is not None:
         files = await database.read(stored_files.count)
         await database.write(
-            store.record_fixity_check, store.WHOLE, files, _truncate_faults(faults), began
+            queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), began
         )
 
 
@@ -63,20 +63,20 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
     if (
         request
         and request[1] <= now
-        and (due := store.due_for_fixity_check(conn, request[1], request[1], request[1]))
+        and (due := queries.due_for_fixity_check(conn, request[1], request[1], request[1]))
     ):
         return due
-    if reports.running(conn):
+    if reports_queries.running(conn):
         return []
-    return store.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
+    return queries.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
 
 
 def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
     """Returns the recheck cutoff if the daily or a requested store check is due, else None."""
-    asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
+    asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), queries.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]
-    if reports.running(conn) or (last and now - DAY <= last.checked_at):
+    if reports_queries.running(conn) or (last and now - DAY <= last.checked_at):
         return None
     return now - _period(conn, now)
 

@@ -5,12 +5,16 @@ from datetime import date, datetime, timedelta
 from server.accounts.messages.member_notices import publish
 from server.accounts.people.party_dates import months_after
 from server.base.keys import new_id
+from server.meeting.convening.queries import summonses
+from server.notebook.dues import queries as dues_queries
+from server.notebook.dues.tables import DuesMarkRow
+from server.notebook.notices import queries as notices_queries
+from server.notebook.opinions import queries as opinions_queries
+from server.notebook.opinions.tables import CellOpinionRow
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.meeting import convening, summonses
-from server.store.notebook import dues, notices, opinions
+from server.store.meeting import convening
 from server.store.tables.messages import CellNoticeRow
-from server.store.tables.people import CellOpinionRow, DuesMarkRow
 
 SECRETARY, ELDEST = "Lò Văn Chung", "Lường Thị Sen"
 UNPAID = 4  # members, in the present month
@@ -45,7 +49,7 @@ def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months
             year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
             if (year, month + 1) >= (admitted_on.year, admitted_on.month):
                 paid = DuesMarkRow(member.id, f"{year}-{month + 1:02}", "paid", secretary_id, now)
-                dues.put_mark(conn, paid)
+                dues_queries.put_mark(conn, paid)
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
     notice = CellNoticeRow(new_id(), cell_id, "", cell.name, SECRETARY, *NOTICE, now)
@@ -53,8 +57,8 @@ def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months
     publish(conn, notice, [member.id for member in readers], now)
     for member in readers[::2]:
         if member.name != ELDEST:
-            notices.mark_read(conn, notice.id, member.id, now)
-    opinions.create(conn, CellOpinionRow(new_id(), members[-1].id, QUESTION, now))
+            notices_queries.mark_read(conn, notice.id, member.id, now)
+    opinions_queries.create(conn, CellOpinionRow(new_id(), members[-1].id, QUESTION, now))
 
 
 def _admission(name: str, kind: str, index: int, today: date) -> date:

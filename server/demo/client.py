@@ -10,12 +10,13 @@ import httpx
 import pyotp
 
 from server.accounts.identity import codes
+from server.accounts.identity.queries import factors
 from server.accounts.identity.sign_in import secret_of
 from server.base.keys import Keyring
 from server.config import Config
 from server.demo.headless import Account, ServerRefused
 from server.demo.people import FictionalPerson
-from server.store.accounts import factors, people
+from server.store.accounts import people
 from server.store.database import Database
 
 POLL_SECONDS = 1.0

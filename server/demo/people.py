@@ -8,12 +8,14 @@ import httpx
 import pyotp
 
 from server.accounts.identity import codes
+from server.accounts.identity.queries import factors
 from server.accounts.identity.sign_in import secret_of
 from server.accounts.messages import wording
+from server.accounts.messages.queries import messages
 from server.accounts.messages.sender import link_to
 from server.demo import models
 from server.http.services import Services
-from server.store.accounts import factors, messages, people
+from server.store.accounts import people
 from server.store.database import Connection
 
 

@@ -25,12 +25,12 @@ from server.federation.outbox import (
 )
 from server.federation.protocol.chunked_upload import upload_resumable
 from server.federation.protocol.client import M, PeerClient
+from server.federation.queries.holdings import EVERYTHING, Held
 from server.session.log.events import Event
 from server.store import comparisons
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox, peers, subjects
-from server.store.federation.holdings import EVERYTHING, Held
 from server.store.federation.subjects import Subjects
 
 LONGEST_RETRY_DELAY = timedelta(days=1)  # for what only an upgrade or a repair can change

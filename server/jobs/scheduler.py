@@ -10,10 +10,10 @@ from functools import partial
 import structlog
 
 from server.base.errors import Refused
+from server.jobs import queries
 from server.store import changes, notifications
 from server.store.changes import Change
 from server.store.core import CoreServices
-from server.store.ops import jobs as store
 from server.store.tables.ops import JobStatus
 from signaling.shared.tasks import spawn
 
@@ -70,7 +70,7 @@ class Scheduler:
 
         Every job runs once at the start, because nobody may have listened until now.
         """
-        stored = {row.name: row for row in await self._database.read(store.all_statuses)}
+        stored = {row.name: row for row in await self._database.read(queries.all_statuses)}
         now = self._clock()
         self._statuses = {name: stored.get(name) or JobStatus(name, now) for name in self.jobs}
         self._runs = {name: {None: (row.failures, now)} for name, row in self._statuses.items()}
@@ -143,7 +143,7 @@ class Scheduler:
             await asyncio.sleep(SAVE_DELAY)
             self._save_now.clear()
             try:
-                await self._database.write(store.replace_all, list(self._statuses.values()))
+                await self._database.write(queries.replace_all, list(self._statuses.values()))
             except Exception as error:
                 log.warning("job_status_not_saved", reason=_name(error))
 

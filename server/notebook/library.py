@@ -4,13 +4,13 @@ from datetime import datetime
 
 from server.base.model import Model
 from server.documents.issuing.kinds import ANNEXES, FOR_MEMBERS, kind_of
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.http.authorise import leads
 from server.http.call import Call
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.accounts import permissions
 from server.store.database import Connection
-from server.store.documents import issuing
 from server.store.meeting import convening
 
 # These documents are shown on their session's page.

@@ -7,6 +7,7 @@ from starlette.responses import JSONResponse, Response
 from server.accounts.identity.throttling import is_any_address_throttled
 from server.base.errors import Unavailable
 from server.http.call import Call
+from server.jobs import queries as queries_jobs
 from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import evaluate_alarms
@@ -14,7 +15,7 @@ from server.ops.models import Alarms, BackgroundJobs
 from server.ops.monitoring.gauges import gauges
 from server.ops.monitoring.health_checks import are_processes_well, check_health
 from server.ops.monitoring.job_status import describe_job, job_gauges
-from server.store.ops import counts, jobs
+from server.ops.queries import counts
 
 COUNTED = {
     "sign_ins": "Sign-ins that have not ended.",
@@ -66,7 +67,7 @@ async def metrics(call: Call) -> Response:
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
                 services.metrics.set_gauge(name, COUNTED[name], count)
-            statuses = await services.database.read(jobs.all_statuses)
+            statuses = await services.database.read(queries_jobs.all_statuses)
             for name, (text, values) in job_gauges(statuses).items():
                 services.metrics.set_labelled_gauge(name, text, "name", values)
     for name, (text, value) in gauges(health, call.now).items():
@@ -83,7 +84,7 @@ async def list_alarms(call: Call) -> Alarms:
 
 async def list_jobs(call: Call) -> BackgroundJobs:
     """Lists the background jobs with their next run, last success and last failure."""
-    statuses = await call.services.database.read(jobs.all_statuses)
+    statuses = await call.services.database.read(queries_jobs.all_statuses)
     return BackgroundJobs(jobs=[describe_job(status) for status in statuses])
 
 

@@ -7,9 +7,9 @@ from server.base.fingerprints import fingerprint
 from server.base.keys import rotate
 from server.base.times import to_text
 from server.config import Config
+from server.ops.queries import heartbeats
 from server.store.database import Connection, Database
 from server.store.meeting import sessions
-from server.store.ops import heartbeats
 from server.store.schema import require_current
 from voting.signing import from_base64url
 

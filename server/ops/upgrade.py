@@ -15,9 +15,9 @@ from server.ops.backup.dumps import (
     roll_back_database,
     schema_version_of,
 )
+from server.ops.queries import heartbeats
 from server.store.database import Database
 from server.store.meeting import sessions
-from server.store.ops import heartbeats
 from server.store.schema import current, head, migration_lock, upgrade
 
 

@@ -4,6 +4,7 @@ import contextlib
 
 from starlette.responses import Response
 
+from server.accounts.access import queries as access_queries
 from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
 from server.base.errors import NotFound
@@ -13,11 +14,9 @@ from server.http.authorise import leads
 from server.http.call import Call
 from server.recordings.models import Handover, PeerRecording, SessionAccess
 from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
-from server.store.accounts import audit_log
-from server.store.federation import outbox, routing
+from server.store.federation import handovers, outbox, routing
 from server.store.federation import peers as store
-from server.store.recordings import handovers
-from server.store.recordings.handovers import KIND as RECORDING
+from server.store.federation.handovers import KIND as RECORDING
 from server.store.tables.federation import PeerRow
 from server.store.tables.recordings import HandoverRow
 
@@ -65,7 +64,9 @@ async def show_access(call: Call) -> SessionAccess:
     recording's transfer.
     """
     services, session_id = call.services, call.path["session_id"]
-    cell_log = build_access_log(await services.database.read(audit_log.list_entries, session_id))
+    cell_log = build_access_log(
+        await services.database.read(access_queries.list_entries, session_id)
+    )
     committee = await services.database.read(
         routing.committee_of_session, session_id, call.actor.today
     )

@@ -19,16 +19,17 @@ from server.recordings import models as m
 from server.recordings.cameras import large_cameras
 from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
+from server.recordings.queries import status as store
+from server.recordings.queries import transcripts
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import recogniser_api
 from server.session.law.checkpoint import Checkpoint
 from server.session.log import events as e
+from server.store.archive import retention
 from server.store.database import Connection
 from server.store.federation import restores
 from server.store.meeting import sessions
-from server.store.recordings import retention, transcripts
-from server.store.recordings import status as store
 from server.store.rows import Values
 
 

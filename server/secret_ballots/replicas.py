@@ -19,7 +19,7 @@ from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import placements_on
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import holdings, routing
+from server.store.federation import routing
 
 PATH = "/api/peer/boxes"
 RULES_PATH = f"{PATH}?ballots=0"
@@ -86,8 +86,8 @@ async def _list_older(link: Link) -> Inventory:
 
 LOST_BALLOTS = Replica(
     "lost_ballots",
-    query(holdings.counted_ballots),
-    query(holdings.counted_ballots),
+    query(ballots.counted_ballots),
+    query(ballots.counted_ballots),
     send=_send_ballots,
     versioned=True,
     older=OlderPeers(_list_older),

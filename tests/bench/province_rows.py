@@ -15,18 +15,19 @@ from sqlalchemy import Table, func, select
 from server.base.search_passage import Passage
 from server.base.tree import ALWAYS
 from server.demo.seed import DOCUMENTS
+from server.documents.search import queries as search_queries
+from server.documents.search.tables import passage
 from server.meeting.followup.session_summary import Roll
 from server.oversight.desk.figures import Kept
 from server.oversight.desk.indexing import INDEX_VERSION
 from server.oversight.desk.models import SessionFigures
+from server.oversight.desk.queries import figures_row
+from server.oversight.desk.tables import session_figures
 from server.store.bodies.tree import change_body, own_body
 from server.store.database import Connection
-from server.store.documents import search_index
-from server.store.oversight.months import figures_row
 from server.store.tables.bodies import body, body_parent, cell_body
-from server.store.tables.documents import passage
 from server.store.tables.federation import peer, told_cell
-from server.store.tables.oversight import followed, inbox, session_figures, summary, verdict_summary
+from server.store.tables.oversight import followed, inbox, summary, verdict_summary
 
 WRITTEN, CELLS, MEMBERS, MONTHS, PASSAGES = 2, 30, 30, 36, 40
 WORDS = " ".join(DOCUMENTS.values()).split()
@@ -68,7 +69,7 @@ def _session(cell: dict[str, str], name: str, number: int, at: datetime, open_: 
         opinion = Passage(
             "opinion", " ".join(chance.choices(WORDS, k=16)), at + timedelta(minutes=n)
         )
-        yield passage, {"session_id": key["session_id"], **search_index.row_of(opinion)}
+        yield passage, {"session_id": key["session_id"], **search_queries.row_of(opinion)}
 
 
 def _commune(n: int, root: str, now: datetime) -> Rows:

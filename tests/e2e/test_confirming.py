@@ -7,8 +7,8 @@ import pytest
 from playwright.async_api import Browser, expect
 
 from server.accounts.messages import timing
+from server.federation.queries import register
 from server.store.database import Connection
-from server.store.oversight import register
 from server.store.tables.people import member
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated

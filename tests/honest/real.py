@@ -13,7 +13,7 @@ from random import Random
 
 from server.demo.headless import HeadlessMember
 from server.demo.members import fresh_token
-from server.store.ops.downtime import SHORTEST
+from server.store.downtime import SHORTEST
 from signaling.client.member import SyntheticMember
 from tests.e2e.screens import PHONE, Screen, chromium
 from tests.faults.kills import BOUND, UPPER_APP, kill_and_watch

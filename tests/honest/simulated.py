@@ -10,11 +10,11 @@ from typing import Literal
 
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.committee.inbox import store_report
+from server.recordings.queries import status as status_store
 from server.session.log import events as e
 from server.session.minutes.numbers import kinds_of
 from server.store.database import Connection
 from server.store.federation import outbox
-from server.store.recordings import status as status_store
 from tests.honest import aftermath, mishaps
 from tests.honest.judgement import Verdict, false_alarms
 from tests.honest.mishaps import Mishap

@@ -18,8 +18,8 @@ from server.federation.committee.inbox import countersign_head
 from server.session.law import system
 from server.session.law.recording import statement_events
 from server.session.log import events as e
+from server.store import downtime
 from server.store.database import Connection
-from server.store.ops import downtime
 from tests.honest.sound import voice
 from tests.support.installations import SESSION, Installation, meeting_of
 from tests.support.meeting import Meeting

@@ -9,9 +9,9 @@ from typing import Any
 import httpx
 import pytest
 
+from server.federation.queries import register
 from server.oversight.enrolment.devices import independent_devices, signed_statement
 from server.store.database import Connection
-from server.store.oversight import register
 from tests.support.phone import Phone
 from tests.support.site import Browser, Site
 from voting.signing import PrivateKey, to_base64url

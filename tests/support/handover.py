@@ -10,11 +10,10 @@ import httpx
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import TIMEOUT, PeerClient
 from server.recordings.cell.handover import RecordingSender
+from server.recordings.queries import status as status_store
 from server.store.database import Connection
-from server.store.federation import outbox
+from server.store.federation import handovers, outbox
 from server.store.federation.routing import bind_session
-from server.store.recordings import handovers
-from server.store.recordings import status as status_store
 from server.store.tables.federation import OutboxRow
 from server.store.tables.recordings import HandoverRow
 from tests.support.installations import SESSION, Installation, Pair

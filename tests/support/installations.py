@@ -17,10 +17,12 @@ from server.app import create_app
 from server.base.keys import Keyring, new_id
 from server.base.times import from_text
 from server.config import Config
+from server.documents.reports.queries import unreported
 from server.federation.cell.app_client import AppClient
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import CellBoard
+from server.federation.tables import key_directory
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
 from server.http.services import Services
@@ -30,7 +32,6 @@ from server.replicas import REPLICAS
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents.reports import unreported
 from server.store.federation import peers as store
 from server.store.inserting import insert_if_absent
 from server.store.meeting import events as event_store
@@ -38,7 +39,7 @@ from server.store.tables.accounts import account
 from server.store.tables.federation import changed_subject
 from server.store.tables.federation import peer as peer_table
 from server.store.tables.meeting import session
-from server.store.tables.oversight import followed, followed_header, key_directory
+from server.store.tables.oversight import followed, followed_header
 from server.store.tables.people import cell
 from server.worker import Worker
 from tests.support.databases import with_schema

@@ -16,11 +16,11 @@ from recording.signing import Signer
 from server.base.times import to_text
 from server.federation.protocol.client import PeerClient
 from server.recordings.keys import session_keys
+from server.recordings.queries import status as status_store
 from server.session.log import events as e
 from server.store.database import Connection
+from server.store.federation import handovers
 from server.store.meeting import sessions
-from server.store.recordings import handovers
-from server.store.recordings import status as status_store
 from server.store.tables import people as people_tables
 from server.store.tables.people import role
 from server.verify.command import verify

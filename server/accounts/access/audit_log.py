@@ -15,13 +15,13 @@ from datetime import datetime
 from typing import Literal
 from weakref import WeakValueDictionary
 
+from server.accounts.access import queries
 from server.accounts.access.audit_models import Reading, ReadingRecord
+from server.accounts.access.tables import AccessLineRow
 from server.base.errors import Unavailable
 from server.base.times import from_text, to_text
 from server.http.call import Call
-from server.store.accounts import audit_log as store
 from server.store.database import Connection
-from server.store.tables.access import AccessLineRow
 from voting.signing import canonical_bytes
 
 AccessAction = Literal[
@@ -80,24 +80,24 @@ async def log_cross_session_access(
 
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
-    last, account_id = store.last_entry(conn, chain), call.principal.account_id or ""
+    last, account_id = queries.last_entry(conn, chain), call.principal.account_id or ""
     seq, prev = (last.seq + 1, last.hash) if last else (1, FIRST_PREV)
     record = {
         "time": to_text(call.now),
         "account": account_id,
-        "name": store.name_of(conn, account_id),
+        "name": queries.name_of(conn, account_id),
         "act": act,
         **more,
     }
     line = AccessLineRow(chain, seq, prev, "", canonical_bytes(record).decode(), call.now)
-    store.put(conn, replace(line, hash=_hash(line)))
+    queries.put(conn, replace(line, hash=_hash(line)))
 
 
 async def _write_with_retry(call: Call, write: Callable[[Connection], bool]) -> bool:
     for _ in range(MAX_ATTEMPTS):
         try:
             return await call.services.database.write(write)
-        except store.AccessEntryConflict:
+        except queries.AccessEntryConflict:
             continue
     raise Unavailable("access_not_recorded")
 

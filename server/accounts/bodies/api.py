@@ -3,15 +3,15 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from server.accounts.bodies import editing, reorganising, rules
+from server.accounts.bodies import editing, queries, reorganising, rules
 from server.accounts.bodies import models as m
+from server.accounts.bodies.queries import placed_cells
 from server.base.errors import BadInput
 from server.base.model import Done
 from server.base.names import title_order
 from server.base.tree import ALWAYS, Cell, Tree
 from server.http.call import Call
-from server.store.accounts.placed_cells import placed_cells
-from server.store.bodies import administration, tree_changes
+from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -25,7 +25,7 @@ def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
     tree = managed.tree
     parents = administration.last_parents(conn) | dict(tree.parents)
     counts = Counter(cell.body_id for cell in placed_cells(conn, actor.today).values())
-    renamings = tree_changes.renamings(conn)
+    renamings = queries.renamings(conn)
     ended = sorted(managed.ended, key=lambda body_id: title_order(tree.bodies[body_id].name))
     listed = [
         m.ManagedBody.from_row(
@@ -57,10 +57,10 @@ def _detail(conn: Connection, actor: Actor, body_id: str) -> m.BodyDetail:
         (key for key, cell in placed.items() if cell.body_id == body_id),
         key=lambda key: title_order(placed[key].name),
     )
-    changes, moves = tree_changes.changes_of_body(conn, body_id), tree_changes.cell_moves(conn)
-    names = tree_changes.authors(conn)
+    changes, moves = queries.changes_of_body(conn, body_id), queries.cell_moves(conn)
+    names = queries.authors(conn)
 
-    def shown(change: tree_changes.TreeChange) -> m.TreeChangeShown:
+    def shown(change: queries.TreeChange) -> m.TreeChangeShown:
         day = change.day if change.document else None
         return m.TreeChangeShown.from_row(
             change, day=day, entered_by=names.get(change.entered_by, "")

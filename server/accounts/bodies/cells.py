@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Mapping
 
-from server.accounts.bodies import rules
+from server.accounts.bodies import queries, rules
+from server.accounts.bodies.queries import PlacedCell
 from server.accounts.bodies.rules import Decision
 from server.accounts.identity.access_grants import notify_accounts
 from server.base.errors import BadInput, Conflict, NotFound
@@ -12,9 +13,6 @@ from server.base.texts import say
 from server.base.tree import ALWAYS, Body, Cell, Tree
 from server.base.user_text import one_line
 from server.store.accounts import accounts, people
-from server.store.accounts import placed_cells as store
-from server.store.accounts.placed_cells import PlacedCell
-from server.store.bodies import tree_changes
 from server.store.bodies.administration import STAFF, Managed, staff_of
 from server.store.bodies.tree import place_cell
 from server.store.caller import Actor
@@ -60,7 +58,7 @@ def cell_values(
     committee = one_line(committee) if body_id == tree.root else tree.bodies[body_id].name
     if not (2 <= len(name) <= 120 and 2 <= len(committee) <= 120) or len(code) > 40:
         raise BadInput("bad_cell")
-    if store.own_cell_named(conn, body_id, name, actor.today) - {cell_id}:
+    if queries.own_cell_named(conn, body_id, name, actor.today) - {cell_id}:
         raise Conflict("cell_exists", name=name)
     return {"name": name, "committee": committee, "code": code}
 
@@ -69,7 +67,7 @@ def cells_to_move(
     conn: Connection, actor: Actor, managed: Managed, cells: Collection[Cell], body_id: str
 ) -> dict[Cell, PlacedCell]:
     """Returns the given cells that are not yet in the body. Raises NotFound if unmanaged."""
-    known = store.placed_cells(conn, actor.today)
+    known = queries.placed_cells(conn, actor.today)
     if any(key not in known or known[key].body_id not in managed for key in cells):
         raise NotFound("tree_cell_not_found")
     return {key: known[key] for key in cells if known[key].body_id != body_id}
@@ -92,11 +90,11 @@ def transfer_cells(
     left: dict[str, list[str]] = {}
     for key, cell in sorted(cells.items(), key=lambda pair: title_order(pair[1].name)):
         source = tree.bodies[cell.body_id]
-        last_move = tree_changes.last_move_of_cell(conn, key)
+        last_move = queries.last_move_of_cell(conn, key)
         rules.require_not_before(decision, max(last_move, source.since), cell.name)
         if last_move == ALWAYS:  # its past must not follow a later change of the pairing
             place_cell(conn, key, source.id, ALWAYS)
-        if not key[0] and store.own_cell_named(conn, target.id, cell.name, actor.today):
+        if not key[0] and queries.own_cell_named(conn, target.id, cell.name, actor.today):
             raise Conflict("tree_cell_name_taken", name=cell.name, body=target.name)
         place_cell(conn, key, target.id, decision.day)
         subject = say("tree.cell_moved", cells=cell.name, source=source.name, target=target.name)
@@ -108,7 +106,7 @@ def transfer_cells(
                 conn, "tree_changed", accounts.leaders_of(conn, key[1]), words, actor.now
             )
         left.setdefault(source.id, []).append(cell.name)
-    store.set_committee(conn, cells, target.name)
+    queries.set_committee(conn, cells, target.name)
     for source_id, names in left.items():
         listed, source = shorten(", ".join(names), 300), tree.bodies[source_id]
         subject = say("tree.cell_moved", cells=listed, source=source.name, target=target.name)

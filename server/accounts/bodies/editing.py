@@ -1,12 +1,11 @@
 """Creates, renames and deletes bodies. Each function validates, writes and audits."""
 
-from server.accounts.bodies import rules
+from server.accounts.bodies import queries, rules
 from server.accounts.bodies.rules import NO_DECISION, Decision
 from server.base.errors import Conflict
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.tree import Body, Level
-from server.store.accounts import placed_cells as cell_store
 from server.store.bodies import administration
 from server.store.bodies import tree as store
 from server.store.caller import Actor
@@ -69,7 +68,7 @@ def rename_body(
     store.change_body(conn, body_id, {"level": level, "name": name, "code": code})
     if name != body.name and body_id != tree.root:
         placed = store.placements_on(conn, actor.today).placed
-        cell_store.set_committee(conn, [key for key in placed if placed[key] == body_id], name)
+        queries.set_committee(conn, [key for key in placed if placed[key] == body_id], name)
     before, after = _described(body.name, body.level, body.code), _described(name, level, code)
     subject = say("tree.renamed", before=before, after=after)
     if decision.document:

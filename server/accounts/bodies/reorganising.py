@@ -11,17 +11,17 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, TypeAdapter
 
-from server.accounts.bodies import cells, editing, rules, staff
+from server.accounts.bodies import cells, editing, queries, rules, staff
+from server.accounts.bodies.queries import PlacedCell
 from server.accounts.bodies.rules import Decision
 from server.accounts.identity import access_grants, second_person
+from server.accounts.identity.queries import approvals
 from server.base.errors import BadInput, Conflict
 from server.base.model import Model
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Cell, Tree
-from server.store.accounts import approvals, people
-from server.store.accounts import placed_cells as cell_store
-from server.store.accounts.placed_cells import PlacedCell
+from server.store.accounts import people
 from server.store.bodies import administration
 from server.store.bodies import tree as store
 from server.store.bodies.administration import Managed
@@ -253,5 +253,5 @@ def _officers(conn: Connection, tree: Tree, body_id: str) -> set[str]:
 
 
 def _cells_in(conn: Connection, actor: Actor, body: Body) -> dict[Cell, PlacedCell]:
-    placed = cell_store.placed_cells(conn, actor.today)
+    placed = queries.placed_cells(conn, actor.today)
     return {key: cell for key, cell in placed.items() if cell.body_id == body.id}

@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from datetime import date
 
+from server.accounts.bodies import queries
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import canonical_spelling
 from server.base.texts import say
 from server.base.tree import ALWAYS, LEVELS, Body, Level, Tree
 from server.base.user_text import one_line
-from server.store.bodies import tree_changes
 from server.store.bodies.administration import Managed, managed_by
 from server.store.bodies.tree import lock_tree
 from server.store.caller import Actor
@@ -94,13 +94,13 @@ def require_not_before(decision: Decision, last: date, name: str) -> None:
 
 def require_latest(conn: Connection, decision: Decision, body: Body) -> None:
     """Raises Conflict if the decision is dated before the body's last recorded change."""
-    require_not_before(decision, tree_changes.last_change_of_body(conn, body.id), body.name)
+    require_not_before(decision, queries.last_change_of_body(conn, body.id), body.name)
 
 
 def record(
     conn: Connection,
     actor: Actor,
-    kind: tree_changes.ChangeKind,
+    kind: queries.ChangeKind,
     decision: Decision,
     body_id: str,
     subject: str,
@@ -108,10 +108,10 @@ def record(
 ) -> None:
     """Writes the change to the history and to the audit log."""
     who, now = actor.account_id, actor.now
-    change = tree_changes.TreeChange(
+    change = queries.TreeChange(
         kind, decision.day, decision.document, body_id, subject, who, now, **more
     )
-    tree_changes.record(conn, change)
+    queries.record(conn, change)
     actor.audit(conn, f"tree.{kind}", with_decision(subject, decision))
 
 

@@ -4,13 +4,14 @@ from typing import Literal
 
 from server.accounts.bodies import rules
 from server.accounts.identity import access_grants, consent, recovery, second_person
+from server.accounts.identity.queries import control
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import normalise_name, normalise_phone, same_name
 from server.base.revisions import require_revision, revision_of
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body
-from server.store.accounts import accounts, control, people
+from server.store.accounts import accounts, people
 from server.store.bodies import administration as store
 from server.store.bodies.administration import Managed
 from server.store.caller import Actor

@@ -4,11 +4,12 @@ from server.accounts.bodies import models as m
 from server.accounts.bodies import staff
 from server.accounts.identity import recovery
 from server.accounts.identity.models import Invitation, ResetBody
+from server.accounts.identity.queries import control
 from server.base.errors import NotFound
 from server.base.model import Done
 from server.base.names import name_order
 from server.http.call import Call
-from server.store.accounts import accounts, control
+from server.store.accounts import accounts
 from server.store.bodies import administration
 from server.store.bodies.tree import placements_on
 from server.store.caller import Actor

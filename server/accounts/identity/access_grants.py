@@ -11,13 +11,14 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
+from server.accounts.identity.queries import control, factors, outside_identities
 from server.base.account_control import Power
 from server.base.errors import Forbidden
 from server.base.keys import new_id
 from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http.step_up import step_up_lifetime
-from server.store.accounts import accounts, control, factors, outside_identities, sign_ins
+from server.store.accounts import accounts, sign_ins
 from server.store.database import Connection
 
 End = Callable[[Connection, str, datetime], object]

@@ -16,6 +16,7 @@ from server.accounts.identity.factor_steps import (
 )
 from server.accounts.identity.installation import describe_installation, witness_of
 from server.accounts.identity.me import build_me, describe_device, with_cookie, without_cookie
+from server.accounts.identity.queries import factors
 from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.keys import new_id, token_hash
 from server.base.model import Done
@@ -23,7 +24,7 @@ from server.base.names import sign_in_number
 from server.base.qr_codes import qr_svg
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.store.accounts import accounts, factors, people, sign_ins
+from server.store.accounts import accounts, people, sign_ins
 
 
 async def installation(call: Call) -> models.Installation:

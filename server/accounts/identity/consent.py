@@ -11,9 +11,11 @@ from datetime import date, datetime
 from typing import Literal
 
 from server.accounts.identity import access_grants, second_person
+from server.accounts.identity.queries import approvals, control, factors
+from server.accounts.messages.queries import invitations
 from server.base.errors import Conflict, Forbidden, NotFound, Refused
 from server.base.texts import say
-from server.store.accounts import accounts, approvals, control, factors, invitations, people
+from server.store.accounts import accounts, people
 from server.store.bodies.administration import administrators_over
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.caller import Actor

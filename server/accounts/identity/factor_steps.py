@@ -7,13 +7,14 @@ from starlette.responses import Response
 from server.accounts.identity import models, sign_in
 from server.accounts.identity import throttling as slow
 from server.accounts.identity.me import build_me, with_cookie
+from server.accounts.identity.queries import factors
 from server.base.errors import BadInput, Forbidden
 from server.base.keys import token_hash
 from server.base.model import Model
 from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.store.accounts import factors, sign_ins
+from server.store.accounts import sign_ins
 
 
 def account_of(call: Call) -> str:

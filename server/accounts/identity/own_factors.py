@@ -2,11 +2,12 @@
 
 from server.accounts.identity import access_grants, models, sign_in
 from server.accounts.identity.factor_steps import account_of, require_may_add_factor
+from server.accounts.identity.queries import factors
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.store.accounts import factors, people
+from server.store.accounts import people
 from server.store.database import Connection
 
 LONGEST_LABEL = 60

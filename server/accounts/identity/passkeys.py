@@ -21,12 +21,13 @@ from server.accounts.identity.factor_steps import (
     throttle_keys,
 )
 from server.accounts.identity.me import describe_device
+from server.accounts.identity.queries import factors
+from server.accounts.identity.queries.factors import AccountPasskey
 from server.base import passkey_checks
 from server.base.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id
 from server.http.call import Call
-from server.store.accounts import accounts, factors, people, sign_ins
-from server.store.accounts.factors import AccountPasskey
+from server.store.accounts import accounts, people, sign_ins
 from server.store.database import Connection
 
 MAX_PASSKEYS = 10  # of one account

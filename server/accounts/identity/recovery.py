@@ -14,6 +14,7 @@ from server.accounts.identity import (
 from server.accounts.identity import throttling as slow
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.installation import one_time_link_url
+from server.accounts.identity.queries import approvals, control
 from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.account_control import Power
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
@@ -25,7 +26,7 @@ from server.base.user_text import one_line
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.services import Services
-from server.store.accounts import accounts, approvals, control, people, permissions, sign_ins
+from server.store.accounts import accounts, people, permissions, sign_ins
 from server.store.accounts.accounts import NamedReset
 from server.store.bodies import administration
 from server.store.caller import Actor

@@ -11,10 +11,11 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.accounts.identity.access_grants import notify_accounts
+from server.accounts.identity.queries import approvals as store
+from server.accounts.identity.queries import control
 from server.base.errors import Conflict
 from server.base.texts import say
-from server.store.accounts import accounts, control, permissions
-from server.store.accounts import approvals as store
+from server.store.accounts import accounts, permissions
 from server.store.bodies.administration import STAFF, staff_of, staff_roles
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor

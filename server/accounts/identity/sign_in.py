@@ -6,9 +6,10 @@ from datetime import datetime, timedelta
 
 from server.accounts.identity import codes
 from server.accounts.identity.models import FactorChoice, FactorStep
+from server.accounts.identity.queries import factors
 from server.base.errors import BadInput
 from server.base.keys import Keyring
-from server.store.accounts import factors, sign_ins
+from server.store.accounts import sign_ins
 from server.store.database import Connection
 from server.store.federation import restore_waits
 from server.store.tables.accounts import FactorRow

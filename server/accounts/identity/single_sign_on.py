@@ -21,6 +21,7 @@ from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.factor_steps import account_of
 from server.accounts.identity.me import describe_device, with_cookie
 from server.accounts.identity.passkeys import page_origin
+from server.accounts.identity.queries import outside_identities
 from server.base.errors import Conflict, Forbidden, NotFound, NotSignedIn, Unavailable
 from server.base.keys import KeysUnusable, new_id, token_hash
 from server.base.model import Done, Model
@@ -28,7 +29,7 @@ from server.base.oidc import flow
 from server.http.authenticate import cookie, cookie_name
 from server.http.authorise import require_step_up
 from server.http.call import Call
-from server.store.accounts import accounts, outside_identities, people, sign_ins
+from server.store.accounts import accounts, people, sign_ins
 from server.store.database import Connection
 
 if TYPE_CHECKING:

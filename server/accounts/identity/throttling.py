@@ -7,9 +7,9 @@ checked, so that parallel guesses cannot slip through.
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from server.accounts.identity.queries import throttle
 from server.base.errors import TooMany
 from server.base.keys import Keyring
-from server.store.accounts import throttle
 from server.store.database import Connection
 
 FORGET_AFTER = timedelta(hours=1)

@@ -4,13 +4,13 @@ from datetime import datetime
 from typing import Literal
 
 from server.accounts.messages.mail import Mail, plain_mail
+from server.accounts.messages.queries import messages as store
 from server.accounts.messages.timing import LINK_LIFETIME, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.times import date_vi
 from server.config import Config
-from server.store.accounts import messages as store
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.tables.messages import MessageRow

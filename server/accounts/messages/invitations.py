@@ -8,13 +8,13 @@ from datetime import datetime, timedelta
 
 from server.accounts.messages import direct
 from server.accounts.messages.mail import Mail, plain_mail
+from server.accounts.messages.queries import invitations as store
+from server.accounts.messages.queries import messages
 from server.accounts.messages.queue import CHANNELS
 from server.accounts.messages.timing import INVITATION_LASTS, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.keys import Keyring
 from server.base.texts import say
-from server.store.accounts import invitations as store
-from server.store.accounts import messages
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.tables.messages import MessageRow

@@ -3,9 +3,9 @@
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
+from server.accounts.messages.queries import notices
 from server.accounts.messages.queue import enqueue_news
 from server.store.database import Connection
-from server.store.notebook import notices as store
 from server.store.tables.messages import CellNoticeRow
 
 REMINDER_INTERVAL = timedelta(hours=24)
@@ -14,16 +14,16 @@ REMINDER_INTERVAL = timedelta(hours=24)
 def publish(
     conn: Connection, row: CellNoticeRow, member_ids: Collection[str], now: datetime
 ) -> None:
-    store.create(conn, row, member_ids)
+    notices.create(conn, row, member_ids)
     enqueue_news(conn, "notice", member_ids, row.sent_at, now)
 
 
 def remind(conn: Connection, row: CellNoticeRow, at: datetime, now: datetime) -> None:
     """Reminds the recipients who have not read a notice. `at` is the time of the request."""
-    unread = [to.member_id for to in store.recipients(conn, [row.id]) if to.read_at is None]
-    store.change(conn, row.id, {"reminded_at": at})
+    unread = [to.member_id for to in notices.recipients(conn, [row.id]) if to.read_at is None]
+    notices.change(conn, row.id, {"reminded_at": at})
     enqueue_news(conn, "notice", unread, at, now)
 
 
 def withdraw(conn: Connection, row: CellNoticeRow, now: datetime) -> None:
-    store.change(conn, row.id, {"withdrawn_at": row.withdrawn_at or now})
+    notices.change(conn, row.id, {"withdrawn_at": row.withdrawn_at or now})

@@ -4,11 +4,11 @@ from datetime import datetime
 
 from server.accounts.messages.mail import Mail, plain_mail
 from server.accounts.messages.push import PAGES
+from server.accounts.messages.queries.messages import NewsMessage
 from server.accounts.messages.timing import NEWS_LIFETIME, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.texts import say
 from server.config import Config
-from server.store.accounts.messages import NewsMessage
 
 
 def is_idle(message: NewsMessage, now: datetime) -> bool:

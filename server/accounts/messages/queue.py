@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Literal
 
+from server.accounts.messages.queries import messages as store
 from server.accounts.messages.timing import NEWS_LIFETIME, reminders
 from server.base.keys import new_id
-from server.store.accounts import messages as store
 from server.store.caller import Actor
 from server.store.database import Connection
 

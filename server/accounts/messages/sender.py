@@ -17,13 +17,13 @@ from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.invitations import InvitationMessage
 from server.accounts.messages.mail import Mail, SmtpConnection
 from server.accounts.messages.push import PAGES, PushConnections
+from server.accounts.messages.queries import messages as store
+from server.accounts.messages.queries.messages import AddressedMessage, NewsMessage
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
 from server.base.names import is_generated_number
 from server.base.texts import say
 from server.config import Config
-from server.store.accounts import messages as store
 from server.store.accounts.app_devices import PUSH
-from server.store.accounts.messages import AddressedMessage, NewsMessage
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import presence

@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 from server.accounts.bodies import cells
+from server.accounts.bodies.queries import forget_cell, placed_cells
 from server.accounts.bodies.rules import locked_tree
 from server.accounts.identity import consent
 from server.accounts.people import members
@@ -23,7 +24,6 @@ from server.http.authorise import is_administrator, leads
 from server.http.call import Call
 from server.store.accounts import people as store
 from server.store.accounts.people import CountedCell, MemberWithFactor
-from server.store.accounts.placed_cells import forget_cell, placed_cells
 from server.store.accounts.rulings import rules_of_cell
 from server.store.bodies.administration import staff_roles
 from server.store.bodies.tree import body_of_cell, placements_on, tree_on

@@ -7,6 +7,7 @@ from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
 from server.accounts.bodies.staff import apply_reset_request, apply_staff_role
 from server.accounts.identity import access_grants, consent
+from server.accounts.identity.queries import approvals as store
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
@@ -17,7 +18,6 @@ from server.base.model import Model
 from server.base.times import vietnam_day
 from server.http.call import Call
 from server.store.accounts import accounts
-from server.store.accounts import approvals as store
 from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import body_of_cell
 from server.store.caller import Actor

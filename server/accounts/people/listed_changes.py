@@ -2,12 +2,13 @@
 
 from typing import Any, Literal
 
+from server.accounts.identity.queries import approvals
 from server.accounts.people import members
 from server.accounts.people.models import MemberBody
 from server.accounts.people.record_fields import RECORD_FIELDS
 from server.base.errors import Conflict
 from server.base.model import Model
-from server.store.accounts import accounts, approvals, people
+from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.people import LeftReason, MemberRow

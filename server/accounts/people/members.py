@@ -8,6 +8,8 @@ from typing import Any, get_args
 
 from server.accounts.identity import access_grants, consent, second_person
 from server.accounts.identity.models import Role
+from server.accounts.identity.queries import approvals, control
+from server.accounts.messages.queries import invitations
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
 from server.accounts.people.record_fields import RECORD_FIELDS, record_values
@@ -24,7 +26,7 @@ from server.base.settings.messages import mail_address
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.store.accounts import accounts, approvals, control, invitations
+from server.store.accounts import accounts
 from server.store.accounts import people as store
 from server.store.accounts.people import CountedCell
 from server.store.bodies import administration

@@ -7,17 +7,18 @@ makes it at once.
 from datetime import date
 
 from server.accounts.identity import access_grants, second_person
-from server.accounts.people import members
+from server.accounts.identity.queries import approvals
+from server.accounts.people import members, queries
+from server.accounts.people.tables import OfficeKind, RosterChangeRow
 from server.base.errors import Conflict
 from server.base.model import Model
 from server.base.texts import say
-from server.store.accounts import accounts, approvals, people
+from server.store.accounts import accounts, people
 from server.store.accounts.people import CountedCell
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.notebook import roster as store
 from server.store.tables.accounts import ApprovalRow
-from server.store.tables.people import MemberRow, OfficeKind, RosterChangeRow
+from server.store.tables.people import MemberRow
 
 
 class OfficeChange(Model):
@@ -68,7 +69,7 @@ def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
         entered_at=actor.now,
         **change.model_dump(exclude={"replaces"}),
     )
-    store.add_change(conn, row)
+    queries.add_change(conn, row)
 
 
 def waiting_changes(conn: Connection, cell_id: str) -> list[tuple[ApprovalRow, OfficeChange]]:

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+from server.accounts.bodies.queries import leaders_and_administrators
 from server.accounts.bodies.rules import existing_body, locked_tree
 from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.cited_documents import validate_document
@@ -13,10 +14,9 @@ from server.base.texts import say
 from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.store.accounts import rulings as kept
-from server.store.bodies.audiences import leaders_and_administrators
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.oversight import verdicts
+from server.store.federation import verdicts
 from server.store.tables.bodies import RulingRow
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules import Rule, RuleSet, RuleValue, rules_at

@@ -8,6 +8,7 @@ from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.texts import in_wording
 from server.base.threads import in_thread_pool
 from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
@@ -17,7 +18,6 @@ from server.http.download_names import file_stem
 from server.session.minutes.minutes import minutes_document
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.documents import issuing as store
 from server.store.federation import peers
 
 TYPES = {

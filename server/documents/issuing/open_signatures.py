@@ -2,11 +2,11 @@
 
 from server.documents.issuing.kinds import IN_SEALED_REPORT, title_of
 from server.documents.issuing.models import OpenSignatures
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import load_session_documents
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 
 
 async def open_signatures(

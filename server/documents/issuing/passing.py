@@ -11,6 +11,7 @@ from server.base.texts import say
 from server.documents.issuing.files import read_issued_blob
 from server.documents.issuing.kinds import OFFICES, needs_cell_leader, signers_of
 from server.documents.issuing.models import MAX_REASON, ImpededSigner, IssueBody
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import PassedSignature, Record, passing_findings
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
@@ -21,7 +22,6 @@ from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 
 
 async def pass_signature(

@@ -3,19 +3,20 @@
 from collections import defaultdict
 from datetime import datetime, timedelta
 
+from server.accounts.messages.queries import messages
 from server.base.times import VIETNAM, stamp_vi
 from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import sha256_of
 from server.documents.issuing.session_documents import (
     SessionDocuments,
     due_at,
     load_session_documents,
 )
-from server.store.accounts import app_devices, messages
+from server.store.accounts import app_devices
 from server.store.accounts.rulings import RuleBook
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 
 INTERVAL_RULE = "signature.remind_hours"
 REMINDER_PERIOD = timedelta(days=14)  # after the session; later an officer's call works better

@@ -15,11 +15,12 @@ from server.documents.issuing.kinds import (
     kind_of,
     title_of,
 )
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
+from server.documents.search import queries as search_queries
 from server.documents.search.document_passages import lines_of
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.database import Connection
-from server.store.documents import issuing, search_index
 
 
 def index_issued(
@@ -40,12 +41,12 @@ def index_issued(
         (passage.name, passage.text): passage
         for passage in document_passages(records, course, title)
     }
-    search_index.put_documents(conn, session_id, unique.values(), title)
+    search_queries.put_documents(conn, session_id, unique.values(), title)
 
 
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
     for name in names:
-        search_index.put_documents(conn, session_id, (), title_of(name))
+        search_queries.put_documents(conn, session_id, (), title_of(name))
 
 
 def document_passages(

@@ -17,18 +17,19 @@ from server.documents.issuing.kinds import (
     recorded_title,
     signers_of,
 )
+from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries.issuing import RosterSigner
 from server.documents.issuing.record import Impediment, Record
+from server.documents.issuing.tables import IssuedDraftRow
+from server.documents.reports import queries as reports_queries
 from server.documents.signatures.messages import Signer
 from server.store.accounts import accounts
 from server.store.archive import disposals
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
-from server.store.documents import reports
-from server.store.documents.issuing import RosterSigner
 from server.store.federation import outbox
 from server.store.meeting import events
-from server.store.tables.documents import IssuedDocumentRow, IssuedDraftRow
+from server.store.tables.documents import IssuedDocumentRow
 
 MAX_CACHED_SESSIONS = 8
 _history_cache: dict[
@@ -164,7 +165,9 @@ def _impediment(signer: RosterSigner) -> Impediment | None:
 def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
     """Returns the unsigned version in the sealed report, or None until it is rendered."""
     state = course.state
-    pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
+    pdf, page = (
+        reports_queries.file_row(conn, state.session, name, form) for form in ("pdf", "html")
+    )
     if pdf is None or page is None or not (state.report_sealed or state.corrections):
         return None
     version, at, (seq, head) = 1, course.ended.ended_at, source_log_head(course)

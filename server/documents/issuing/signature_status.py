@@ -12,11 +12,11 @@ from server.documents.issuing.kinds import (
     issuable_names,
     title_of,
 )
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record, passing_findings
 from server.documents.issuing.session_documents import due_at
 from server.store.database import Connection
-from server.store.documents import issuing as store
-from server.store.oversight import verdicts
+from server.store.federation import verdicts
 from server.store.tables.documents import IssuedDocumentRow
 from server.verify.findings import Finding
 

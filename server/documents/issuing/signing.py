@@ -10,6 +10,7 @@ from server.base.names import without_namesake_letter
 from server.base.texts import catalogue
 from server.documents.issuing.files import read_issued_blob, read_version_file
 from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record, passing_findings, sha256_of, signature_findings
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
@@ -28,7 +29,6 @@ from server.store.accounts.people import member_by_id
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 from server.store.tables.documents import IssuedDocumentRow
 from voting.signing import to_base64url
 

@@ -27,6 +27,7 @@ from server.documents.issuing.kinds import (
     signers_of,
 )
 from server.documents.issuing.models import IssueBody, WritingBody, WritingPlace
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import MAX_VERSIONS, Record, unsigned_file_fields
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import SessionDocuments
@@ -37,7 +38,6 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 
 # Characters and lines. Recipients stand beside the signature, on one page with it.
 DEFAULT_LIMITS, LIMITS_BY_PLACE = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}

@@ -9,13 +9,13 @@ from weakref import WeakValueDictionary
 
 from server.base.errors import NotFound
 from server.base.threads import in_thread_pool
+from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract
 from server.documents.papers.text import PaperText
 from server.store.attachment_blobs import file_blob, partial_text_blob, text_blob
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.meeting import paper_texts
 
 _extracting: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
@@ -45,7 +45,7 @@ async def paper_file(services: CoreServices, document_id: str) -> bytes:
 async def keep_text(services: CoreServices, document_id: str, text: PaperText) -> None:
     """Stores an attachment's text. Raises NotFound if it was withdrawn in the meantime."""
     await _put(services, document_id, text)
-    listed = await services.database.read(paper_texts.is_listed, document_id)
+    listed = await services.database.read(queries.is_listed, document_id)
     if not text.pending or not listed:
         await services.blobs.delete(partial_text_blob(document_id))
     if not listed:

@@ -6,12 +6,12 @@ import structlog
 
 from server.base.confined.runner import NoIsolation
 from server.base.errors import NotFound
+from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
 from server.documents.papers.stored_text import keep_text, paper_file, paper_text
+from server.documents.reports import queries as reports_queries
 from server.store.core import CoreServices
-from server.store.documents import reports
-from server.store.meeting import paper_texts
 
 log = structlog.get_logger()
 
@@ -26,9 +26,9 @@ class PaperTextJob:
 
     async def run(self) -> datetime | None:
         read = self._services.database.read
-        if await read(reports.running):
+        if await read(reports_queries.running):
             return None
-        waiting = await read(paper_texts.without_text, find_tesseract() is not None)
+        waiting = await read(queries.without_text, find_tesseract() is not None)
         self._recognised = {
             paper: self._recognised[paper] for paper in waiting if paper in self._recognised
         }

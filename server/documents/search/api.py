@@ -5,12 +5,12 @@ from collections.abc import Awaitable, Callable, Sized
 from server.accounts.access import audit_log
 from server.base.errors import BadInput
 from server.base.search_terms import excerpt, parse_query
+from server.documents.search import queries
 from server.documents.search.models import SearchBody, SearchHit, SearchHits
+from server.documents.search.queries import FoundPassage
 from server.http.call import Call
 from server.store.accounts import assignments, permissions
 from server.store.database import Connection
-from server.store.documents import search_index
-from server.store.documents.search_index import FoundPassage
 
 PAGE = 20
 
@@ -29,7 +29,7 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
         scope = search_scope(conn, call)
         return [
             SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))
-            for row in search_index.find(conn, phrases, scope, body.kind, body.skip, PAGE + 1)
+            for row in queries.find(conn, phrases, scope, body.kind, body.skip, PAGE + 1)
         ]
 
     hits, checked = await call.services.database.read(read), set[str]()
@@ -42,11 +42,11 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
     return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
 
 
-def search_scope(conn: Connection, call: Call) -> search_index.SearchScope:
+def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
     me, roles = call.principal.account_id or "", call.principal.roles
     officer = any(role == "officer" for role, _ in roles)
-    summoned = search_index.summoned_to(conn, me)
-    return search_index.SearchScope(
+    summoned = queries.summoned_to(conn, me)
+    return queries.SearchScope(
         sight=assignments.access_scope(conn, me, call.actor.today) if officer else None,
         leads={cell for role, cell in roles if role in permissions.LEADERS and cell},
         summoned=set(summoned),
@@ -58,7 +58,7 @@ def search_scope(conn: Connection, call: Call) -> search_index.SearchScope:
     )
 
 
-def _link(row: FoundPassage, scope: search_index.SearchScope) -> str:
+def _link(row: FoundPassage, scope: queries.SearchScope) -> str:
     session_id, moment = row.session_id, f"?luc={round(row.at.timestamp() * 1000)}"
     if row.kind == "document":
         return f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/van-ban"

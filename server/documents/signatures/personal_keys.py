@@ -11,12 +11,12 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from server.accounts.identity.passwords import normalise_password
 from server.base.keys import KeysUnusable
+from server.documents.signatures import queries
 from server.documents.signatures.authority import SLACK, CertificateAuthority
 from server.documents.signatures.isolation import signing_queue
 from server.documents.signatures.messages import SoftwareKey
 from server.store.caller import Actor
 from server.store.core import CoreServices
-from server.store.documents import issuing as store
 
 SALT = 16  # bytes; it makes each wrapping key a new one, which is used once
 NONCE = bytes(12)
@@ -31,7 +31,7 @@ async def unlock_personal_key(
     is about to expire, or if it bears another name.
     """
     account_id, keys = actor.account_id or "", services.keys
-    row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
+    row, context = await services.database.read(queries.key_of, account_id), f"signing/{account_id}"
     if row is not None and _is_usable(row.certificate, name, actor.now):
         with suppress(KeysUnusable, InvalidTag):
             locked = keys.decrypt(row.locked, context)
@@ -43,7 +43,7 @@ async def unlock_personal_key(
     )
     cipher = await signing_queue(_cipher, password, salt)
     locked = keys.encrypt(salt + cipher.encrypt(NONCE, key.private, None), context)
-    await services.database.write(store.put_key, account_id, key.certificate, locked)
+    await services.database.write(queries.put_key, account_id, key.certificate, locked)
     return key
 
 

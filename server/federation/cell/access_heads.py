@@ -3,15 +3,16 @@
 The cell presents a head that differs, so the committee notices if it has lost entries.
 """
 
+from server.accounts.access import queries as access_queries
 from server.federation.protocol.recovery_models import (
     MAX_HEADS,
     AccessHead,
     HeldAccessHeads,
     NewAccessHeads,
 )
+from server.federation.queries import holdings
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, query
-from server.store.accounts import access_heads as store
-from server.store.federation import holdings, subjects
+from server.store.federation import subjects
 from voting.signing import PublicKey
 
 PATH = "/api/peer/access-heads"
@@ -19,7 +20,7 @@ PATH = "/api/peer/access-heads"
 
 async def _exchange(link: Link, sessions: list[str]) -> None:
     database, key = link.services.database, PublicKey.from_text(link.peer.spki)
-    held = await database.read(store.held_heads, sessions)
+    held = await database.read(access_queries.held_heads, sessions)
     heads = {
         session_id: AccessHead.model_validate_json(held[session_id]) if session_id in held else None
         for session_id in sessions
@@ -31,7 +32,7 @@ async def _exchange(link: Link, sessions: list[str]) -> None:
         if session_id in heads and key.verify(head.statement(session_id), head.signature)
     }
     if signed:
-        await database.write(store.hold_heads, signed)
+        await database.write(access_queries.hold_heads, signed)
 
 
 async def _exchange_one(link: Link, session_id: str, _head: str) -> None:

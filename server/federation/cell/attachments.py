@@ -9,6 +9,10 @@ from server.base.times import VIETNAM
 from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import PapersHeld
+from server.federation.queries import attachments as store
+from server.federation.queries import holdings
+from server.federation.queries.attachments import ReportedAttachment
+from server.federation.queries.holdings import Held
 from server.federation.replication import (
     LONGEST_RETRY_DELAY,
     Inventory,
@@ -23,10 +27,7 @@ from server.store.accounts.rulings import RuleBook
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import attachments as store
-from server.store.federation import holdings, subjects
-from server.store.federation.attachments import ReportedAttachment
-from server.store.federation.holdings import Held
+from server.store.federation import subjects
 from voting.decision import DecisionKind
 
 PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"

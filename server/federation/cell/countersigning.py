@@ -10,6 +10,7 @@ from typing import Any
 import structlog
 
 from server.base.times import to_text, vietnam_day
+from server.documents.reports import queries as reports_queries
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.binding import committee_for
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
@@ -30,7 +31,6 @@ from server.session.log.state import State
 from server.store import key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import reports as report_store
 from server.store.federation import outbox, restores, routing
 from server.store.meeting import events as event_store
 from server.store.tables.federation import PeerRow
@@ -108,8 +108,8 @@ def _to_countersign(
     conn: Connection, committee_id: str | None, now: datetime
 ) -> tuple[dict[str, PeerRow], list[str]]:
     """Returns the sessions to countersign with their committees, and the ended ones among them."""
-    running = report_store.running(conn, committee_id)
-    ended = report_store.unwitnessed(conn, now - ENDED_LATELY, committee_id)
+    running = reports_queries.running(conn, committee_id)
+    ended = reports_queries.unwitnessed(conn, now - ENDED_LATELY, committee_id)
     ids = {*running, *ended} - restores.not_to_witness(conn, [*running, *ended])
     committees = routing.committees_of_sessions(conn, ids, vietnam_day(now))
     sessions = {

@@ -1,9 +1,10 @@
 """HTTP handlers with which a cell's leaders read and answer dispatches."""
 
+from server.accounts.access import queries as access_queries
 from server.base.errors import BadInput, NotFound
 from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
-from server.store.accounts import audit_log, people
+from server.store.accounts import people
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes
 from server.store.federation import dispatches as store
@@ -30,7 +31,7 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
         if not rows or cell is None:
             raise NotFound
         require_reply_quota(conn, about, "answer")
-        by = audit_log.name_of(conn, call.principal.account_id or "")
+        by = access_queries.name_of(conn, call.principal.account_id or "")
         fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
         reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
         store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)

@@ -6,27 +6,23 @@ from datetime import date, datetime, timedelta
 from functools import partial
 from typing import get_args
 
+from server.accounts.messages import member_notices
+from server.accounts.messages.queries import notices
 from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM, vietnam_day
-from server.federation.cell.member_notices import apply_to_members
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address
 from server.federation.peers.dispatch_digest import dispatch_digest
 from server.federation.protocol.client import PeerClient
+from server.federation.queries import holdings
+from server.federation.queries.holdings import PRESENT
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
 from server.store import comparisons
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import (
-    dispatch_envelopes,
-    holdings,
-    peer_keys,
-    peers,
-    routing,
-    subjects,
-)
+from server.store.federation import dispatch_envelopes, peer_keys, peers, routing, subjects
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES, InvalidDispatch
 from server.store.federation.dispatch_models import (
@@ -37,8 +33,8 @@ from server.store.federation.dispatch_models import (
     OnDossier,
     OnNotice,
 )
-from server.store.federation.holdings import PRESENT
 from server.store.meeting import convening
+from server.store.tables.messages import CellNoticeRow
 from server.store.tables.people import AuthorisationRow
 
 PATH = "/api/peer/dispatches"
@@ -196,6 +192,23 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
     if message.is_for_members():
         apply_to_members(conn, message, now)
     return True
+
+
+def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> None:
+    """Publishes, withdraws or repeats a notice to members, as a new dispatch instructs."""
+    if dispatch.kind == "notice":
+        content = dispatch.issuer, dispatch.by, dispatch.title, dispatch.text, dispatch.at
+        row = CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
+        members = [member.id for member in people.current_members(conn, dispatch.cell_id)]
+        member_notices.publish(conn, row, members, now)
+        return
+    notice = notices.get(conn, dispatch.about)
+    if notice is None or notice.peer_id != dispatch.sender or notice.withdrawn_at:
+        return
+    if dispatch.kind == "notice_withdrawal":
+        member_notices.withdraw(conn, notice, now)
+    else:
+        member_notices.remind(conn, notice, dispatch.at, now)
 
 
 DISPATCHES = dispatch_replica("dispatch", _accept_and_notify, peers.committees)

@@ -3,12 +3,15 @@
 from server.base.model import Done
 from server.base.texts import say
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record
 from server.federation.cell.formats import require_document_formats
 from server.federation.cell.lost_reports import HOLDINGS_PATH
 from server.federation.outbox import PeerError
 from server.federation.protocol.client import PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Holdings
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
 from server.federation.replication import (
     Inventory,
     Link,
@@ -19,9 +22,6 @@ from server.federation.replication import (
     query,
 )
 from server.store.database import Connection
-from server.store.documents import issuing as store
-from server.store.federation import holdings
-from server.store.federation.holdings import Held
 
 PATH = "/api/peer/issued"
 

@@ -20,8 +20,9 @@ from server.federation.protocol.models import (
     ReportStatus,
     ScheduleBody,
 )
+from server.federation.queries import holdings
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
-from server.store.federation import holdings, subjects
+from server.store.federation import subjects
 from server.store.tables.federation import SentReport
 
 HOLDINGS_PATH = "/api/peer/holdings"

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from server.accounts.bodies.queries import leaders_and_administrators
 from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.rules_view import format_value
 from server.base.texts import say
@@ -10,7 +11,6 @@ from server.federation.outbox import Peer
 from server.federation.protocol.tree import BindingRuling
 from server.store.accounts import rulings
 from server.store.bodies import received
-from server.store.bodies.audiences import leaders_and_administrators
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection

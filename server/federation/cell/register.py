@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any, Generic, TypeVar
 
+from server.accounts.people import queries as people_queries
 from server.accounts.people.offices import cited
 from server.base.model import Done
 from server.base.times import vietnam_day
@@ -25,13 +26,13 @@ from server.federation.protocol.register import (
     RostersHeld,
     RosterStanding,
 )
+from server.federation.queries import roster_stamps
 from server.store import key_values
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import restore_waits, roster_stamps
+from server.store.federation import restore_waits
 from server.store.federation.routing import is_cell_of
-from server.store.notebook import roster
 from server.store.tables.people import MemberRow
 
 ROSTERS_PATH, OFFICES_PATH = "/api/peer/register", "/api/peer/offices"
@@ -163,7 +164,7 @@ class _Offices(_RecordSender[CellOffices]):
         # A document belongs to the role that was granted with it, and not to a later one.
         documents: dict[tuple[object, ...], str] = {
             (change.member_id, change.kind, change.entered_at): cited(change)
-            for change in roster.changes(conn, cell_id)
+            for change in people_queries.changes(conn, cell_id)
             if change.date
         }
         holders = [

@@ -13,6 +13,8 @@ from typing import Any
 import structlog
 
 from server.base.times import VIETNAM, to_text
+from server.documents.issuing.queries import register
+from server.documents.reports import queries as reports_queries
 from server.documents.reports.bundle import (
     FORMS,
     KINDS,
@@ -30,15 +32,13 @@ from server.session.log.state import State
 from server.session.minutes.facts import FoldedLog, extend_folded_log, fold_ended_log
 from server.session.minutes.numbers import kinds_of, register_years
 from server.store.accounts.rulings import rules_of_cell
+from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import register
-from server.store.documents import reports as report_store
 from server.store.federation import outbox, restores
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
-from server.store.recordings import retention
 from server.store.tables.federation import SentReport
 
 FINAL_DOCUMENTS = ("minutes", "report")  # documents that a correction leaves as they were sealed
@@ -92,7 +92,7 @@ class ReportPreparer:
     async def advance_all(self) -> None:
         """Advances every unreported session. One that fails does not hold up the others."""
         failure: Exception | None = None
-        for session_id in await self.services.database.read(report_store.unreported):
+        for session_id in await self.services.database.read(reports_queries.unreported):
             try:
                 await self.advance(session_id)
             except BlobMissing as error:
@@ -107,10 +107,10 @@ class ReportPreparer:
     async def advance(self, session_id: str) -> None:
         """Runs the pending steps for a report: render, sign, queue and log the receipt."""
         database = self.services.database
-        version = await database.read(report_store.version, session_id)
+        version = await database.read(reports_queries.version, session_id)
         blob = package_blob(session_id, version)
         if (session_id, version) not in self._sealed:
-            files = await database.read(report_store.file_row, session_id, "minutes", "json")
+            files = await database.read(reports_queries.file_row, session_id, "minutes", "json")
             if files is None or files.blob != _file_blob(session_id, version, "minutes.json"):
                 if await database.read(restores.session_numbers_wait, session_id):
                     return
@@ -157,7 +157,7 @@ class ReportPreparer:
         rows = await store_report_files(services, session_id, version, package)
         packed = pack_report(package, key.public.spki, services.keys.rotations)
         await services.blobs.put(package_blob(session_id, version), packed)
-        await services.database.write(report_store.put_files, session_id, rows)
+        await services.database.write(reports_queries.put_files, session_id, rows)
         log.info("report_rendered", session=session_id)
 
     async def _package(self, blob: str) -> ReportPackage:

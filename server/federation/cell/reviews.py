@@ -12,6 +12,7 @@ import structlog
 
 from server.base.texts import say
 from server.base.times import to_text
+from server.documents.reports import queries as reports_queries
 from server.federation.cell.app_client import AppUnavailable
 from server.federation.cell.lost_reports import (
     HOLDINGS_PATH,
@@ -23,14 +24,14 @@ from server.federation.protocol import statements
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import Holdings, ReportStatus
 from server.federation.protocol.reviews import MAX_SESSIONS, ReviewsAsked, ReviewsListed
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import reports as report_store
-from server.store.federation import holdings, peers, subjects
-from server.store.federation.holdings import Held
+from server.store.federation import peers, subjects
 from server.store.meeting.convening import session_by_id
 from server.store.tables.federation import SentReport
 from voting.signing import PublicKey
@@ -159,7 +160,7 @@ def _store_and_notify(
     status: ReportStatus,
 ) -> None:
     """Stores the answer; a return is shown to secretary and deputy on their next screen."""
-    report_store.put_review(conn, row.id, status.model_dump_json())
+    reports_queries.put_review(conn, row.id, status.model_dump_json())
     if status.state != "returned":
         return
     session = session_by_id(conn, row.session_id)

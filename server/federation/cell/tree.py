@@ -25,9 +25,8 @@ from server.store.bodies import tree as bodies
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peers
+from server.store.federation import peers, verdicts
 from server.store.federation.routing import committee_of_cell
-from server.store.oversight import verdicts
 from voting.signing import PublicKey
 
 POLL_INTERVAL = timedelta(minutes=1)

@@ -5,12 +5,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 
+from server.accounts.bodies.queries import placed_cells
 from server.base.shortening import shorten
 from server.base.tree import Cell, Tree
 from server.federation.outbox import Peer
 from server.federation.protocol.register import MAX_CELLS
 from server.federation.protocol.tree import MAX_BODIES, Claim, ClaimedBody
-from server.store.accounts.placed_cells import placed_cells
 from server.store.bodies import received
 from server.store.database import Connection
 from server.store.federation.routing import routing_on

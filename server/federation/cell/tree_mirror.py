@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
 
+from server.accounts.bodies import queries as bodies_queries
 from server.accounts.bodies import rules
 from server.accounts.bodies.rules import Decision
 from server.accounts.identity.access_grants import notify_accounts
@@ -14,8 +15,7 @@ from server.federation.cell.tree_claim import OwnClaim
 from server.federation.outbox import Peer
 from server.federation.protocol.tree import BodyAbove, TreeAbove
 from server.store.accounts import accounts
-from server.store.accounts import placed_cells as cell_store
-from server.store.bodies import administration, received, tree_changes
+from server.store.bodies import administration, received
 from server.store.bodies import tree as store
 from server.store.bodies.history import TreeHistory
 from server.store.caller import Actor
@@ -73,7 +73,7 @@ class TreeMirror:
     def _rename(self, body: Body, remote: BodyAbove) -> None:
         if body.name != remote.name and self._is_new(body.id, "name", remote.name):
             store.change_body(self.conn, body.id, {"name": remote.name})
-            cell_store.set_committee(self.conn, self._cells_in(body.id), remote.name)
+            bodies_queries.set_committee(self.conn, self._cells_in(body.id), remote.name)
             subject = say("tree_sync.renamed", former=body.name, name=remote.name)
             self._record("renamed", self.actor.today, body.id, subject, former_name=body.name)
         if self._is_free(remote.code) and self._is_new(body.id, "code", remote.code):
@@ -103,7 +103,7 @@ class TreeMirror:
         successor = self._counterpart(remote.successor)
         if self.tree.within(successor, body.id):
             return
-        last = tree_changes.last_change_of_body(self.conn, body.id)
+        last = bodies_queries.last_change_of_body(self.conn, body.id)
         day = self._day(remote.until or self.actor.today, last)
         for child in self.tree.children(body.id):
             if body.peer_id and not self.tree.bodies[child].peer_id and self.to.witness:
@@ -137,10 +137,10 @@ class TreeMirror:
         conn, target = self.conn, self.remote[remote_id].name
         body_id, placed = (
             self._counterpart(remote_id),
-            cell_store.placed_cells(conn, self.actor.today),
+            bodies_queries.placed_cells(conn, self.actor.today),
         )
         for cell, since in cells.items():
-            day = self._day(since, tree_changes.last_move_of_cell(conn, cell))
+            day = self._day(since, bodies_queries.last_move_of_cell(conn, cell))
             source = self.tree.bodies[placed[cell].body_id]
             store.place_cell(conn, cell, body_id, day)
             subject = say(
@@ -155,7 +155,7 @@ class TreeMirror:
                 words = {"committee": self.to.name, "subject": subject}
                 leaders = accounts.leaders_of(conn, cell[1])
                 notify_accounts(conn, "tree_received", leaders, words, self.actor.now)
-        cell_store.set_committee(conn, cells, target)
+        bodies_queries.set_committee(conn, cells, target)
 
     def _counterpart(self, remote_id: str) -> str:
         """Returns the id of the local body that mirrors a remote one, creating it if needed."""
@@ -216,7 +216,7 @@ class TreeMirror:
         received.replace_placements(self.conn, self.to.id, answered)
 
     def _cells_in(self, body_id: str) -> list[Cell]:
-        placed = cell_store.placed_cells(self.conn, self.actor.today)
+        placed = bodies_queries.placed_cells(self.conn, self.actor.today)
         return [cell for cell, row in placed.items() if row.body_id == body_id]
 
     def _is_free(self, code: str) -> bool:
@@ -233,7 +233,7 @@ class TreeMirror:
         return rules.NO_DECISION if day == rules.NO_DECISION.day else Decision(day, document)
 
     def _record(
-        self, kind: tree_changes.ChangeKind, day: date, body_id: str, subject: str, **more: str
+        self, kind: bodies_queries.ChangeKind, day: date, body_id: str, subject: str, **more: str
     ) -> None:
         rules.record(self.conn, self.actor, kind, self._decision(day), body_id, subject, **more)
         self.changes.append(subject)

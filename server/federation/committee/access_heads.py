@@ -2,23 +2,23 @@
 
 from datetime import datetime
 
+from server.accounts.access import queries as access_queries
 from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import ReadingRecord
 from server.base.keys import Keyring
 from server.base.times import from_text, to_text
 from server.federation.committee.own_faults import record_fault
 from server.federation.protocol.recovery_models import AccessHead, HeldAccessHeads, NewAccessHeads
+from server.federation.queries import own_records as store
 from server.http.call import Call
-from server.store.accounts import access_heads, audit_log
 from server.store.database import Connection
 from server.store.federation import restores
-from server.store.oversight import own_records as store
 
 
 def load_access_log(conn: Connection, session_id: str) -> ReadingRecord:
     """Loads a session's access log, marked intact if its chain holds and is not truncated."""
-    record = build_access_log(audit_log.list_entries(conn, session_id))
-    complete = access_heads.reaches_access_head(conn, session_id)
+    record = build_access_log(access_queries.list_entries(conn, session_id))
+    complete = access_queries.reaches_access_head(conn, session_id)
     intact = record.intact and complete and "access" not in store.faults(conn, session_id)
     return record.model_copy(update={"intact": intact})
 
@@ -34,7 +34,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
         heads, lost = dict[str, AccessHead](), dict[str, store.Part]()
         for row in store.reports_of(conn, call.principal.peer_id or "", held.keys()):
             session_id, remote = row.session_id, held[row.session_id]
-            last = audit_log.last_entry(conn, session_id)
+            last = access_queries.last_entry(conn, session_id)
             if last and remote and remote.head == last.hash:
                 continue
             if remote and (part := _loss(conn, keys, session_id, remote)):
@@ -55,7 +55,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
 
 def _loss(conn: Connection, keys: Keyring, session_id: str, head: AccessHead) -> store.Part | None:
     """Returns the fault if an access log entry that we once signed is missing, else None."""
-    if access_heads.has_access_entry(conn, session_id, head.seq, head.head):
+    if access_queries.has_access_entry(conn, session_id, head.seq, head.head):
         return None
     if not any(key.verify(head.statement(session_id), head.signature) for key in keys.public_keys):
         return None

@@ -12,9 +12,9 @@ from starlette.requests import Request
 from server.base.errors import Conflict, NotFound
 from server.base.model import Done
 from server.federation.protocol.models import PiecesHeld
+from server.federation.queries import chunks as store
 from server.http.call import Call
 from server.store.core import CoreServices
-from server.store.federation import chunks as store
 
 # MAX_CHUNKS make 50 MB, an attachment's limit. Per sender, the newest twice as many are kept.
 CHUNK_RETENTION = timedelta(days=7)

@@ -5,15 +5,17 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import TypeVar
 
+from server.accounts.access import queries as access_queries
 from server.base.keys import Keyring
 from server.base.times import from_text, to_millisecond, to_text
 from server.federation.committee.own_faults import record_fault
-from server.store.accounts import audit_log
+from server.federation.queries import holdings
+from server.federation.queries import own_records as store
+from server.federation.tables import SignedDecision
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import holdings, peers
-from server.store.oversight import own_records as store
-from server.store.tables.oversight import InboxRow, ReviewState, SignedDecision
+from server.store.federation import peers
+from server.store.tables.oversight import InboxRow, ReviewState
 from voting.errors import VotingError
 
 Report = TypeVar("Report", bound=InboxRow)
@@ -50,7 +52,7 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         "note": row.review_note,
         "reviewed_at": to_text(row.reviewed_at),
         "account": row.reviewed_by,
-        "name": audit_log.name_of(conn, row.reviewed_by or ""),
+        "name": access_queries.name_of(conn, row.reviewed_by or ""),
     }
     signed = json.dumps(statement), keys.seal.key_id, keys.seal.sign(statement)
     store.put_decision(conn, SignedDecision(row.session_id, row.sha256, *signed))

@@ -21,7 +21,7 @@ from server.http.files import file_response
 from server.store.blobs import BlobMissing
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peer_keys, peers
+from server.store.federation import dispatch_envelopes, peer_keys, peers, verdicts
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES
 from server.store.federation.dispatch_models import (
@@ -30,7 +30,6 @@ from server.store.federation.dispatch_models import (
     DispatchesThere,
     Envelope,
 )
-from server.store.oversight import verdicts
 
 CELLS_REPLIES = ("receipt", "answer", "explanation")
 LATER_KINDS = {

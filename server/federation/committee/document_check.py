@@ -10,6 +10,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.documents.issuing import offline_check
 from server.documents.issuing.log_check import compare_with_log, parse_log_entries
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record, sha256_of
 from server.documents.issuing.signature_status import SERVER_KEY, update_signature_summary
 from server.documents.reports.bundle import LOG, ReportPackage
@@ -20,7 +21,6 @@ from server.session.log.chain import Entry
 from server.store.accounts.rulings import rules_of_session
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.documents import issuing as store
 from server.store.federation import peers
 from server.store.tables.documents import IssuedDocumentRow
 from server.verify.findings import Finding

@@ -3,6 +3,7 @@
 import json
 from typing import Any
 
+from server.accounts.access import queries as access_queries
 from server.accounts.access.audit_log import log_access_once
 from server.base.errors import NotFound
 from server.base.texts import say
@@ -16,7 +17,6 @@ from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.models import Dossier, DossierDocument, FormerReport, ReportReceipt
 from server.http.call import Call
 from server.http.services import Services
-from server.store.accounts import audit_log
 from server.store.federation import peers as store
 from server.store.federation.peers import ReceivedReport
 from server.store.tables.oversight import InboxFormerRow
@@ -44,7 +44,7 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
         shown.append(await in_thread_pool(_former_report, row, former, old, new))
         new = old
     read = services.database.read
-    by = await read(audit_log.name_of, row.reviewed_by) if row.reviewed_by else ""
+    by = await read(access_queries.name_of, row.reviewed_by) if row.reviewed_by else ""
     signed = await read(signed_decision, services.keys, row)
     by = signed.name if signed else by
     record = await read(load_access_log, row.session_id)

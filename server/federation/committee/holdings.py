@@ -8,15 +8,16 @@ from typing import Any
 
 from server.base.errors import BadInput, NotFound
 from server.base.model import Done
+from server.documents.issuing.queries import issuing
 from server.federation.committee.decisions import sign_decision
 from server.federation.protocol import statements
 from server.federation.protocol.models import Holdings, OwnWords
+from server.federation.queries import holdings as store
+from server.federation.queries import receipts
 from server.http.call import Call
 from server.store.archive import disposals
 from server.store.database import Connection
-from server.store.documents import issuing
-from server.store.federation import holdings as store
-from server.store.federation import peers, receipts
+from server.store.federation import peers
 
 
 async def show_holdings(call: Call) -> Holdings:

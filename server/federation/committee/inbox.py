@@ -33,11 +33,12 @@ from server.federation.protocol.models import (
     RunningBody,
     ScheduleBody,
 )
+from server.federation.queries import key_directory as directory
+from server.federation.queries import receipts
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import key_directory as directory
-from server.store.federation import peer_keys, receipts
+from server.store.federation import peer_keys
 from server.store.federation import peers as store
 from voting.signing import PublicKey
 

@@ -2,11 +2,10 @@
 
 from datetime import datetime
 
+from server.federation.queries import own_records as store
 from server.store.accounts import accounts
 from server.store.database import Connection
-from server.store.federation import peers
-from server.store.oversight import own_records as store
-from server.store.oversight import verdicts
+from server.store.federation import peers, verdicts
 from server.store.tables.oversight import InboxRow
 
 

@@ -10,13 +10,13 @@ from server.federation.committee import register_history as history
 from server.federation.committee.register_history import RegisterEntry, Step
 from server.federation.protocol.register import MAX_CELLS, RosterBody, RosterHeld, RostersHeld
 from server.federation.protocol.revocations import Departures
+from server.federation.queries import register as store
+from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.store.bodies.tree import body_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.oversight import register as store
-from server.store.oversight import verdicts
-from server.store.tables.oversight import RegisteredCell, RegisteredMember
+from server.store.federation import verdicts
 
 MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and then come together
 

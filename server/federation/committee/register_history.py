@@ -12,7 +12,7 @@ from pydantic import AwareDatetime, ValidationError
 from server.base.model import Model
 from server.base.names import is_respelling
 from server.federation.protocol.register import RosterMember
-from server.store.tables.oversight import RegisterEntryRow
+from server.federation.tables import RegisterEntryRow
 from voting.errors import VotingError
 from voting.signing import PrivateKey, PublicKey
 

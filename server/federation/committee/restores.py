@@ -10,6 +10,7 @@ from starlette.responses import Response
 
 from server.base.errors import BadInput, NotFound
 from server.base.times import from_text
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.federation.protocol.recovery_models import (
     HeldSession,
@@ -17,15 +18,14 @@ from server.federation.protocol.recovery_models import (
     Restores,
     SignedRestore,
 )
+from server.federation.queries import attachments
 from server.http.call import Call
 from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.documents import issuing
-from server.store.federation import attachments, peer_keys, peers
+from server.store.federation import peer_keys, peers, verdicts
 from server.store.federation import restores as store
 from server.store.federation.restores import Restore
-from server.store.oversight import verdicts
 from server.store.tables.federation import DeclaredRestore
 from server.store.tables.oversight import InboxRow
 from voting.signing import PublicKey

@@ -22,8 +22,7 @@ from server.store.bodies.administration import STAFF, staff_of
 from server.store.bodies.history import TreeHistory, cell_periods, cells_with_sessions, period_on
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.federation import peers
-from server.store.oversight import verdicts
+from server.store.federation import peers, verdicts
 
 
 async def compare_tree(call: Call[m.TreeQuestion]) -> m.TreeAnswer:

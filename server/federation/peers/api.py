@@ -32,11 +32,10 @@ from server.federation.protocol.models import (
 )
 from server.http.call import Call
 from server.store.database import Connection
-from server.store.federation import outbox, peer_keys
+from server.store.federation import handovers, outbox, peer_keys
 from server.store.federation import peers as store
+from server.store.federation.handovers import KIND as RECORDING
 from server.store.federation.outbox import TitledMessage
-from server.store.recordings import handovers
-from server.store.recordings.handovers import KIND as RECORDING
 from server.store.tables.federation import PeerRow, ProposedKeyRow
 from voting.signing import from_base64url
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from itertools import count
 
+from server.accounts.messages.queries import messages
 from server.accounts.messages.queue import enqueue_summons
 from server.base.errors import Conflict, NotFound
 from server.base.texts import say
@@ -15,17 +16,16 @@ from server.meeting.convening.preparation import (
     roster_line,
     with_noted_standings,
 )
+from server.meeting.convening.queries import summonses
 from server.session.law.amendments import amend_summons
 from server.session.law.case import Events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State, standing
 from server.session.minutes.amendments import amendment_changes
-from server.store.accounts import messages
 from server.store.caller import Actor
 from server.store.database import Connection, Database
 from server.store.meeting import convening as store
-from server.store.meeting import summonses
 from voting.electorate import barred_from_attending
 
 

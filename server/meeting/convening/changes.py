@@ -31,6 +31,7 @@ from server.meeting.convening.preparation import (
     rule_violations,
     with_noted_standings,
 )
+from server.meeting.convening.queries import summonses
 from server.meeting.convening.revision import require_session_revision
 from server.meeting.convening.views import session_detail
 from server.session.law import convened as law
@@ -40,7 +41,7 @@ from server.session.log.stages import Stage
 from server.session.log.state import ScheduleChange, State
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import sessions, summonses
+from server.store.meeting import sessions
 from voting.electorate import barred_from_attending
 
 

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.meeting.convening.models import SessionListed
 from server.store.database import Connection
-from server.store.documents import issuing
 
 SESSIONS_BACK = 6
 

@@ -10,6 +10,7 @@ from typing import Any
 from server.accounts.messages.queue import enqueue_notifications
 from server.base.times import clock_vi, date_vi, from_text
 from server.federation.protocol.models import ScheduleBody
+from server.meeting.convening.queries.summonses import REPLY_NOTICES
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
 from server.store.accounts import accounts
@@ -17,7 +18,6 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import outbox, routing
 from server.store.meeting import convening as store
-from server.store.meeting.summonses import REPLY_NOTICES
 
 # Each says when or whether a session is held; it supersedes the earlier notices.
 SCHEDULE_NOTICE_CODES = (

@@ -32,6 +32,7 @@ from server.meeting.convening.kinds import (
     group_rule_violations,
     participating_members,
 )
+from server.meeting.convening.queries import drafts
 from server.meeting.followup.open_tasks import answers_for, tasks_for
 from server.session.law.convened import needs_late_reason
 from server.session.law.kinds import content_bars, kind_bars
@@ -45,7 +46,6 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening as store
-from server.store.meeting import drafts
 from server.store.meeting.convening import ReadDocument
 from server.store.tables.meeting import AgendaItemRow, CellSession, DocumentRow
 from server.store.tables.people import AuthorisationRow, MemberRow, RoleRow

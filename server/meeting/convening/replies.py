@@ -5,10 +5,10 @@ from datetime import datetime
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.user_text import one_line
 from server.meeting.convening.models import ReplyBody
+from server.meeting.convening.queries import summonses
 from server.session.log.stages import GATHERING, Stage
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import summonses
 
 BEFORE_ROLL = (*GATHERING, Stage.OPEN, Stage.ROLL_CALL)  # whose end marks absence by the replies
 

@@ -1,8 +1,8 @@
 """HTTP handler that sends a session's e-mails and SMS of unknown outcome again."""
 
+from server.accounts.messages.queries import messages
 from server.base.model import Done, Model
 from server.http.call import Call
-from server.store.accounts import messages
 
 
 class ResendBody(Model):

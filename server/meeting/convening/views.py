@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from datetime import datetime
 
+from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import is_too_late
 from server.base.errors import NotFound
 from server.base.texts import say
@@ -24,7 +25,6 @@ from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
 from server.session.view.agenda_models import AgendaItem, Document
-from server.store.accounts import messages
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening as store

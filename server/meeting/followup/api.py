@@ -9,6 +9,7 @@ from server.base.names import title_order
 from server.base.texts import say
 from server.http.call import Call
 from server.meeting.followup import models as m
+from server.meeting.followup import queries
 from server.meeting.followup.calendar import (
     MONTHS_BACK,
     CalendarSession,
@@ -16,12 +17,11 @@ from server.meeting.followup.calendar import (
     next_congress,
 )
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
+from server.meeting.followup.queries import CalendarEntry
 from server.meeting.followup.session_summary import Roll
 from server.store.accounts import assignments, people
 from server.store.accounts.rulings import RuleBook, rules_of_cell
 from server.store.database import Connection
-from server.store.meeting import followup as store
-from server.store.meeting.followup import CalendarEntry
 
 
 async def show_calendar(call: Call) -> m.CellCalendar:
@@ -29,7 +29,7 @@ async def show_calendar(call: Call) -> m.CellCalendar:
 
     def read(conn: Connection) -> m.CellCalendar:
         sittings = [
-            _calendar_session(row) for row in store.own_sessions(conn, cell_id, _since(call))
+            _calendar_session(row) for row in queries.own_sessions(conn, cell_id, _since(call))
         ]
         rules = rules_of_cell(conn, cell_id, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
@@ -52,7 +52,7 @@ async def list_calendars(call: Call) -> m.Calendars:
         today = call.actor.today
         scope = assignments.access_scope(conn, call.principal.account_id or "", today)
         book, by_cell = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
-        for row in store.followed_sessions(conn, scope, _since(call)):
+        for row in queries.followed_sessions(conn, scope, _since(call)):
             by_cell[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [
             m.CellDuties(

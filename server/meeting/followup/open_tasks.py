@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from server.base.times import VIETNAM
+from server.meeting.followup import queries
 from server.meeting.followup.models import PetitionListed
+from server.meeting.followup.queries import EndedSessionEntry
 from server.session.log import events as e
 from server.store.database import Connection
 from server.store.federation.dispatches import answers_to_petitions
-from server.store.meeting import followup as store
-from server.store.meeting.followup import EndedSessionEntry
 from server.store.tables.meeting import CellSession
 from voting.kinds import REGULAR
 
@@ -39,8 +39,8 @@ def open_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
 
 def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
     """Returns all the cell's tasks, including done and dropped ones, earliest deadline first."""
-    rows = store.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
-    people = store.summoned_members(conn, cell_id) if rows else {}
+    rows = queries.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
+    people = queries.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, GivenTask] = {}
     reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's latest review of a task
     for row in rows:
@@ -97,7 +97,7 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
     """Lists the cell's petitions, oldest first, each with the kind of its session."""
     answers = answers_to_petitions(conn, cell_id)
     petitions: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
-    for row in store.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
+    for row in queries.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
         session, event = row.session_id, event_of(row)
         if isinstance(event, e.PetitionWithdrawn):
             petitions.pop((session, event.petition), None)
@@ -122,7 +122,7 @@ def answers_for(conn: Connection, session: CellSession) -> tuple[e.AnswerLine, .
         for made_in, petition in list_petitions(conn, cell_id)
         if petition.answer and (made_in == "committee") == (kind == "committee")
     ]
-    rows = store.log_entries(conn, cell_id, ("convened",)) if answers else ()
+    rows = queries.log_entries(conn, cell_id, ("convened",)) if answers else ()
     convenings = (event_of(row) for row in rows if row.stage == "closed")
     read = {line for first in convenings if isinstance(first, e.Convened) for line in first.answers}
     return tuple(line for line in answers if line not in read)

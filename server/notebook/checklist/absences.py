@@ -1,19 +1,21 @@
 """HTTP handlers for the replies to a summons: absence requests and reminders."""
 
+from server.accounts.access import queries as access_queries
 from server.accounts.messages.queue import enqueue_reminder
 from server.base.errors import Conflict, NotFound
 from server.base.model import Done
 from server.base.times import hour_vi
 from server.http.call import Call
+from server.meeting.convening.queries import summonses
 from server.meeting.convening.replies import BEFORE_ROLL, record_reply
 from server.notebook.checklist import models as m
 from server.notebook.checklist import replies
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
-from server.store.accounts import accounts, audit_log, people
+from server.store.accounts import accounts, people
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import sessions, summonses
+from server.store.meeting import sessions
 from server.store.tables.meeting import CellSession
 from voting.electorate import may_vote
 
@@ -68,7 +70,7 @@ async def enter_reply(call: Call[m.PhonedReplyBody]) -> m.Absences:
 
     def enter(conn: Connection) -> None:
         session = _lock_session(conn, call)
-        leader = audit_log.name_of(conn, call.principal.account_id or "")
+        leader = access_queries.name_of(conn, call.principal.account_id or "")
         record_reply(conn, session.id, body.member_id, body, call.now, leader)
         code = "entered_coming" if body.coming else "entered_absent"
         _notify(conn, call, session, [body.member_id], code)
@@ -123,7 +125,7 @@ def _notify(
     params = {
         "session": session.id,
         "when": hour_vi(session.starts_at),
-        "by": audit_log.name_of(conn, call.principal.account_id or ""),
+        "by": access_queries.name_of(conn, call.principal.account_id or ""),
         "link": f"/phien/{session.id}",
     }
     notice = {"code": code, "params": params, "created_at": call.now}

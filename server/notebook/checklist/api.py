@@ -13,6 +13,7 @@ from server.notebook.checklist.progress import (
     load_signatures,
     returned_reports,
 )
+from server.notebook.checklist.queries import cell_sessions
 from server.notebook.checklist.replies import reply_counts
 from server.notebook.checklist.sources import needs_attention
 from server.notebook.checklist.tasks import Signatures, Upcoming, month_tasks, next_step
@@ -20,7 +21,6 @@ from server.notebook.dues.ledger import month_of, paid_count
 from server.session.log.stages import GATHERING
 from server.store.accounts.rulings import rules_of_cell
 from server.store.meeting import convening
-from server.store.notebook.month import cell_sessions
 from server.store.tables.meeting import SessionRow
 
 SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked

@@ -10,18 +10,18 @@ from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
 from server.meeting.convening.preparation import vietnamese_day
+from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.views import session_detail
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import PrepareMonthBody
+from server.notebook.checklist.queries import cell_sessions, lock_cell
 from server.session.log.resolution import ResolutionText
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import drafts
-from server.store.notebook.month import cell_sessions, lock_cell
 from server.store.tables.meeting import AgendaItemRow, SessionRow
 
 

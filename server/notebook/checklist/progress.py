@@ -5,9 +5,11 @@ from dataclasses import replace
 from typing import Literal
 
 from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.reminders import pending_titles
 from server.documents.issuing.session_documents import due_at, load_session_documents
+from server.documents.reports import queries as reports_queries
 from server.http.call import Call
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import (
@@ -16,19 +18,18 @@ from server.meeting.convening.preparation import (
     load_preparation,
     with_open_work,
 )
+from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.notebook.checklist import replies
 from server.notebook.checklist.preparing import last_texts
 from server.notebook.checklist.schedule import was_held
 from server.notebook.checklist.tasks import Progress, Signatures
+from server.notebook.score.queries import score_prepared
 from server.session.log.resolution import ResolutionText
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.database import Connection
-from server.store.documents import issuing, reports
 from server.store.meeting import convening as store
-from server.store.meeting import drafts
-from server.store.notebook.scores import score_prepared
 from server.store.tables.meeting import SessionRow
 
 
@@ -86,7 +87,7 @@ def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]
     """Returns the committee's note on each returned, uncorrected report, by session id."""
     answers = ((id_, answer) for id_, (_, answer) in store.receipts(conn, session_ids).items())
     reviews = {session_id: json.loads(answer) for session_id, answer in answers if answer}
-    corrected = set(reports.unreported(conn)) if reviews else set()
+    corrected = set(reports_queries.unreported(conn)) if reviews else set()
     return {
         session_id: review["note"]
         for session_id, review in reviews.items()

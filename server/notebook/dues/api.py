@@ -6,14 +6,15 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.http.call import Call
+from server.notebook.dues import queries
 from server.notebook.dues.ledger import month_of, owing_members, paid_count
 from server.notebook.dues.models import DuesBody, DuesLine, DuesReading, DuesYear
+from server.notebook.dues.tables import DuesMarkRow
 from server.store.accounts import people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting import convening
-from server.store.notebook import dues as store
-from server.store.tables.people import DuesMarkRow, MemberRow
+from server.store.tables.people import MemberRow
 from voting.kinds import REGULAR
 
 FIRST_YEAR = 2000
@@ -57,7 +58,7 @@ def _last_month(member: MemberRow, year: int) -> int:
 
 def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
     members, months = people.members(conn, cell_id), [f"{year}-{n:02d}" for n in range(1, 13)]
-    rows = store.marks_of_cell(conn, cell_id, f"{year - 1}-01", months[-1])
+    rows = queries.marks_of_cell(conn, cell_id, f"{year - 1}-01", months[-1])
     marks = {(row.member_id, row.month): row.mark for row in rows}
     before = {row.member_id: row.mark for row in rows if row.month < months[0]}
     marked = {row.member_id for row in rows if row.month >= months[0]}
@@ -92,12 +93,12 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
             label = say(f"dues.state.{stored}")
             raise Conflict("dues_changed", name=line.name, month=change.month, state=label)
         if change.state == "unpaid":
-            store.clear_mark(conn, line.id, month)
+            queries.clear_mark(conn, line.id, month)
         elif change.month > line.last_month:
             raise BadInput("dues_left", name=line.name, month=change.month)
         else:
             by = actor.account_id or ""
-            store.put_mark(conn, DuesMarkRow(line.id, month, change.state, by, actor.now))
+            queries.put_mark(conn, DuesMarkRow(line.id, month, change.state, by, actor.now))
     return _year(conn, actor, cell_id, year)
 
 

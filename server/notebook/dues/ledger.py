@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 
 from server.base.times import VIETNAM
+from server.notebook.dues import queries
+from server.notebook.dues.tables import DuesMarkRow
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import dues as store
-from server.store.tables.people import DuesMarkRow, MemberRow
+from server.store.tables.people import MemberRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,5 +58,5 @@ def count(members: Sequence[MemberRow], marks: Iterable[DuesMarkRow], month: str
 
 
 def paid_count(conn: Connection, cell_id: str, month: str) -> DuesCount:
-    marks = store.marks_of_cell(conn, cell_id, month, month)
+    marks = queries.marks_of_cell(conn, cell_id, month, month)
     return count(people.members(conn, cell_id), marks, month)

@@ -3,15 +3,17 @@
 from collections import defaultdict
 from datetime import timedelta
 
+from server.accounts.access import queries as access_queries
 from server.accounts.messages import member_notices
+from server.accounts.messages.queries import notices
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import name_order
-from server.federation.protocol.notices import NoticeReader
 from server.http.call import Call
 from server.notebook.notices import models as m
-from server.store.accounts import audit_log, people
+from server.notebook.notices import queries
+from server.notebook.notices.models import NoticeReader
+from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import notices as store
 from server.store.tables.messages import CellNoticeRow
 
 MAX_LISTED = 100
@@ -27,11 +29,11 @@ def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
     """Lists a cell's notices with read receipts, and the committee's, for leaders to pass on."""
     rows = [
         row
-        for row in store.of_cell(conn, cell_id, MAX_LISTED)
+        for row in queries.of_cell(conn, cell_id, MAX_LISTED)
         if not (row.peer_id and row.withdrawn_at)
     ]
     readers = defaultdict[str, list[NoticeReader]](list)
-    everybody = store.recipients(conn, [row.id for row in rows])
+    everybody = notices.recipients(conn, [row.id for row in rows])
     order = {name: name_order(name) for name in {reader.name for reader in everybody}}
     for reader in sorted(everybody, key=lambda reader: order[reader.name]):
         readers[reader.notice_id].append(NoticeReader.from_row(reader))
@@ -51,14 +53,14 @@ async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
     def write(conn: Connection) -> m.SentNotices:
         people.lock_cell(conn, cell_id)
         chosen = _recipients(conn, call)
-        own = [row for row in store.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id]
+        own = [row for row in queries.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id]
         if any(_is_repeated(conn, call, row, chosen) for row in own):
             return _sent(conn, cell_id)
         if sum(call.now - row.sent_at < timedelta(days=1) for row in own) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
-        author = audit_log.name_of(conn, call.principal.account_id or "")
+        author = access_queries.name_of(conn, call.principal.account_id or "")
         fields = cell.name, author, body.title, body.text, call.now
         row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
         member_notices.publish(conn, row, chosen, call.now)
@@ -84,7 +86,7 @@ def _is_repeated(
     return (
         call.now - row.sent_at < RETRY_PERIOD
         and (row.title, row.text, row.withdrawn_at) == (call.body.title, call.body.text, None)
-        and {reader.member_id for reader in store.recipients(conn, [row.id])} == chosen
+        and {reader.member_id for reader in notices.recipients(conn, [row.id])} == chosen
     )
 
 
@@ -114,7 +116,7 @@ async def withdraw(call: Call) -> m.SentNotices:
 
 def _locked(conn: Connection, call: Call) -> CellNoticeRow:
     people.lock_cell(conn, call.path["cell_id"])
-    row = store.get(conn, call.path["notice_id"])
+    row = notices.get(conn, call.path["notice_id"])
     if row is None or row.cell_id != call.path["cell_id"]:
         raise NotFound
     return row

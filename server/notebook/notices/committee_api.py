@@ -12,17 +12,17 @@ from server.base.model import Done
 from server.base.names import name_order, title_order
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES
-from server.federation.protocol.notices import NoticeReader, NoticeReport, keep_readings
 from server.http.call import Call
 from server.notebook.notices import models as m
+from server.notebook.notices import queries
+from server.notebook.notices.models import NoticeReader, NoticeReport, keep_readings
+from server.notebook.notices.tables import NoticeReportRow
 from server.oversight.dispatches.sender import Sender
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import parse_dispatch
 from server.store.federation.dispatch_models import Dispatch
-from server.store.notebook import notices as store
-from server.store.tables.messages import NoticeReportRow
 
 MAX_LISTED = 100
 MAX_PER_DAY = 20  # to the cells of one officer
@@ -35,7 +35,7 @@ async def list_sent(call: Call) -> m.CommitteeNotices:
 def _sent(conn: Connection, call: Call) -> m.CommitteeNotices:
     """Lists notices sent to the officer's cells, or by the officer's Party body to lower cells."""
     sender, notices = Sender(conn, call), []
-    for copy in store.latest_dispatched(conn, sender.scope, MAX_LISTED):
+    for copy in queries.latest_dispatched(conn, sender.scope, MAX_LISTED):
         dispatch = _dispatch(conn, copy)
         origin = {"id": copy.about, "author": dispatch.by, "sent_at": dispatch.at}
         state = {"withdrawn": copy.withdrawn, "from_above": _is_from_above(sender, copy)}
@@ -43,11 +43,11 @@ def _sent(conn: Connection, call: Call) -> m.CommitteeNotices:
     return m.CommitteeNotices(notices=notices)
 
 
-def _is_from_above(sender: Sender, copy: store.NoticeDispatch) -> bool:
+def _is_from_above(sender: Sender, copy: queries.NoticeDispatch) -> bool:
     return sender.is_above(copy.body_id, sender.body_for((copy.peer_id, copy.cell_id)))
 
 
-def _dispatch(conn: Connection, copy: store.NoticeDispatch) -> Dispatch:
+def _dispatch(conn: Connection, copy: queries.NoticeDispatch) -> Dispatch:
     return parse_dispatch(dispatches.find(conn, id=copy.id)[0])
 
 
@@ -62,7 +62,7 @@ async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
     def write(conn: Connection) -> m.CommitteeNotices:
         sender = Sender(conn, call)
         to = sender.address(body.cells, body.bodies)
-        earlier = store.dispatched(conn, about=notice_id)
+        earlier = queries.dispatched(conn, about=notice_id)
         if any(copy.withdrawn for copy in earlier):
             raise Conflict("notice_withdrawn_today")
         ages = [call.now - old.sent_at for old in _sent(conn, call).notices if not old.from_above]
@@ -75,10 +75,10 @@ async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
     return await call.services.database.write(write)
 
 
-def _copies(conn: Connection, call: Call) -> tuple[Sender, list[store.NoticeDispatch]]:
+def _copies(conn: Connection, call: Call) -> tuple[Sender, list[queries.NoticeDispatch]]:
     """Returns the requested notice's per-cell copies that the officer may see. Raises NotFound."""
     sender = Sender(conn, call)
-    if copies := store.dispatched(conn, sender.scope, about=call.path["notice_id"]):
+    if copies := queries.dispatched(conn, sender.scope, about=call.path["notice_id"]):
         return sender, copies
     raise NotFound
 
@@ -86,8 +86,8 @@ def _copies(conn: Connection, call: Call) -> tuple[Sender, list[store.NoticeDisp
 async def list_readers(call: Call) -> m.NoticeAtCells:
     def read(conn: Connection) -> m.NoticeAtCells:
         sender, copies = _copies(conn, call)
-        reports = store.reports(conn, call.path["notice_id"])
-        own, below = {}, defaultdict[str, list[store.NoticeDispatch]](list)
+        reports = queries.reports(conn, call.path["notice_id"])
+        own, below = {}, defaultdict[str, list[queries.NoticeDispatch]](list)
         for copy in copies:
             if sender.scope.assigned_to(cell := (copy.peer_id, copy.cell_id)):
                 own[cell] = copy
@@ -108,7 +108,7 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
 
 
 def _at_body(
-    name: str, copies: list[store.NoticeDispatch], reports: dict[str, NoticeReportRow]
+    name: str, copies: list[queries.NoticeDispatch], reports: dict[str, NoticeReportRow]
 ) -> m.NoticeAtBody:
     readers = [who for copy in copies if copy.id in reports for who in reports[copy.id].recipients]
     return m.NoticeAtBody(
@@ -121,7 +121,7 @@ def _at_body(
 
 
 def _at_cell(
-    conn: Connection, copy: store.NoticeDispatch, name: str, report: NoticeReportRow | None
+    conn: Connection, copy: queries.NoticeDispatch, name: str, report: NoticeReportRow | None
 ) -> m.NoticeAtCell:
     readers = [NoticeReader.model_validate(row) for row in report.recipients] if report else []
     return m.NoticeAtCell(
@@ -159,7 +159,7 @@ async def withdraw(call: Call) -> m.CommitteeNotices:
 
 
 def _follow_up(
-    conn: Connection, sender: Sender, copies: list[store.NoticeDispatch], kind: str
+    conn: Connection, sender: Sender, copies: list[queries.NoticeDispatch], kind: str
 ) -> int:
     """Sends a reminder or withdrawal to cells where the notice is active; counts new messages."""
     active = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
@@ -173,11 +173,11 @@ async def receive_report(call: Call[NoticeReport]) -> Done:
     body, peer_id = call.body, call.principal.peer_id or ""
 
     def write(conn: Connection) -> None:
-        if store.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):
-            stored = store.reports_on(conn, [body.dispatch_id])
+        if queries.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):
+            stored = queries.reports_on(conn, [body.dispatch_id])
             before = [NoticeReader(**reader) for row in stored for reader in row.recipients]
             readers = [r.model_dump(mode="json") for r in keep_readings(before, body.recipients)]
-            store.put_report(conn, NoticeReportRow(body.dispatch_id, readers, call.now))
+            queries.put_report(conn, NoticeReportRow(body.dispatch_id, readers, call.now))
 
     await call.services.database.write(write)
     return Done()

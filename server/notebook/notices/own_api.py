@@ -1,13 +1,14 @@
 """HTTP handlers for the caller's inbox, which holds system notices and notices from people."""
 
+from server.accounts.messages.queries import notices
 from server.base.errors import NotFound
 from server.base.model import Done
 from server.base.texts import say
 from server.http.call import Call
 from server.notebook.notices import models as m
+from server.notebook.notices import queries
 from server.store.accounts import accounts, permissions
 from server.store.database import Connection
-from server.store.notebook import notices as store
 
 MAX_LISTED = 200
 
@@ -46,7 +47,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
             sender=row.issuer,
             read=row.read_at is not None,
         )
-        for row in store.received(conn, account_id, MAX_LISTED, unread)
+        for row in queries.received(conn, account_id, MAX_LISTED, unread)
     ]
     return sorted(of_system + of_senders, key=lambda notice: notice.at)
 
@@ -64,17 +65,17 @@ async def open_notice(call: Call) -> m.NoticeText:
     """Returns a notice's text to a recipient and marks it as read."""
 
     def write(conn: Connection) -> m.NoticeText:
-        row = store.get(conn, call.path["notice_id"])
+        row = notices.get(conn, call.path["notice_id"])
         if row is None:
             raise NotFound
         member_id = permissions.member_in(conn, call.principal.account_id or "", row.cell_id)
         if member_id is None or all(
-            reader.member_id != member_id for reader in store.recipients(conn, [row.id])
+            reader.member_id != member_id for reader in notices.recipients(conn, [row.id])
         ):
             raise NotFound
         if row.withdrawn_at:
             raise NotFound("notice_withdrawn")
-        store.mark_read(conn, row.id, member_id, call.now)
+        queries.mark_read(conn, row.id, member_id, call.now)
         return m.NoticeText.from_row(row)
 
     return await call.services.database.write(write)

@@ -5,14 +5,14 @@ from datetime import date
 from server.base.texts import say
 from server.base.times import VIETNAM, date_vi
 from server.notebook.attention import Attention
+from server.notebook.opinions import queries
 from server.store.database import Connection
-from server.store.notebook import opinions as store
 
 URGENT_AFTER_DAYS = 7
 
 
 def unanswered_opinions(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    if not (waiting := store.at_cell(conn, cell_id, answered_at=None)):
+    if not (waiting := queries.at_cell(conn, cell_id, answered_at=None)):
         return []
     since = waiting[-1].sent_at
     urgent = (today - since.astimezone(VIETNAM).date()).days >= URGENT_AFTER_DAYS

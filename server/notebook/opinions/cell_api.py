@@ -3,13 +3,12 @@
 from server.accounts.messages.queue import enqueue_news
 from server.base.errors import NotFound
 from server.http.call import Call
-from server.notebook.opinions import exchange
+from server.notebook.opinions import exchange, queries
 from server.notebook.opinions import models as m
+from server.notebook.opinions.tables import CellOpinionRow
 from server.store.accounts import accounts, people
 from server.store.database import Connection
 from server.store.federation import routing
-from server.store.notebook import opinions as store
-from server.store.tables.people import CellOpinionRow
 
 LINK = {"link": "/y-kien"}
 
@@ -19,7 +18,7 @@ async def list_own(call: Call) -> m.OwnOpinions:
 
 
 def _own(conn: Connection, call: Call) -> m.OwnOpinions:
-    rows = store.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
+    rows = queries.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
     committee = routing.committee_of_cell(conn, call.path["cell_id"], call.actor.today)
     return m.OwnOpinions(
         opinions=[m.Opinion.from_row(row) for row in rows],
@@ -33,7 +32,7 @@ async def send(call: Call[m.OpinionBody]) -> m.OwnOpinions:
     def write(conn: Connection) -> m.OwnOpinions:
         people.lock_cell(conn, cell_id)
         row = CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
-        exchange.submit(conn, row, store.at_cell(conn, cell_id, member_id=member_id))
+        exchange.submit(conn, row, queries.at_cell(conn, cell_id, member_id=member_id))
         return _own(conn, call)
 
     return await call.services.database.write(write)
@@ -44,14 +43,14 @@ async def list_received(call: Call) -> m.Opinions:
 
 
 def _received(conn: Connection, cell_id: str) -> m.Opinions:
-    return m.Opinions(opinions=[m.Opinion.from_row(row) for row in store.at_cell(conn, cell_id)])
+    return m.Opinions(opinions=[m.Opinion.from_row(row) for row in queries.at_cell(conn, cell_id)])
 
 
 async def answer(call: Call[m.OpinionAnswerBody]) -> m.Opinions:
     cell_id = call.path["cell_id"]
 
     def write(conn: Connection) -> m.Opinions:
-        opinions = store.at_cell(conn, cell_id, id=call.path["opinion_id"])
+        opinions = queries.at_cell(conn, cell_id, id=call.path["opinion_id"])
         if not opinions:
             raise NotFound
         if exchange.record_answer(conn, call, opinions[0]):

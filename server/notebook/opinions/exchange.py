@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
+from server.accounts.access import queries as access_queries
 from server.accounts.messages.timing import LINK_LIFETIME
 from server.base.errors import BadInput, Conflict
 from server.http.call import Call
+from server.notebook.opinions import queries
 from server.notebook.opinions.models import OpinionAnswerBody
-from server.store.accounts import audit_log
+from server.notebook.opinions.tables import CellOpinionRow
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.notebook import opinions as store
-from server.store.tables.people import CellOpinionRow
 
 MAX_UNANSWERED = 5
 RETENTION = timedelta(days=365)  # after the answer
@@ -26,7 +26,7 @@ def submit(conn: Connection, row: CellOpinionRow, earlier: Sequence[CellOpinionR
         return False
     if len(waiting) >= MAX_UNANSWERED:
         raise Conflict("opinions_too_many", most=MAX_UNANSWERED)
-    store.create(conn, row)
+    queries.create(conn, row)
     return True
 
 
@@ -36,12 +36,12 @@ def record_answer(conn: Connection, call: Call[OpinionAnswerBody], row: CellOpin
         raise BadInput("opinion_empty")
     if row.answer == call.body.text:
         return False
-    by = audit_log.name_of(conn, call.principal.account_id or "")
-    if not store.put_answer(conn, row, call.body.text, by, call.now):
+    by = access_queries.name_of(conn, call.principal.account_id or "")
+    if not queries.put_answer(conn, row, call.body.text, by, call.now):
         raise Conflict("opinion_answered")
     return True
 
 
 async def erase_old_opinions(services: CoreServices) -> None:
     now = services.clock()
-    await services.database.write(store.erase, now - RETENTION, now - LINK_LIFETIME)
+    await services.database.write(queries.erase, now - RETENTION, now - LINK_LIFETIME)

@@ -12,15 +12,14 @@ from server.base.model import Done
 from server.base.names import normalise_phone, pasted_mail_address
 from server.base.settings.messages import mail_address
 from server.base.user_text import paragraphs
+from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, links
+from server.notebook.opinions import exchange, links, queries
 from server.notebook.opinions import models as m
+from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.confirmations.member_api import require_challenge
 from server.oversight.enrolment.devices import independent_devices, verify_proof
 from server.store.database import Connection
-from server.store.notebook import opinions as store
-from server.store.oversight import register
-from server.store.tables.people import CommitteeOpinionRow
 
 MAX_LINKS_PER_DAY = 3
 
@@ -57,7 +56,7 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     )
     return [
         row
-        for row in store.at_committee(conn, member_id=member.id)
+        for row in queries.at_committee(conn, member_id=member.id)
         if (device_id and row.device_id == device_id)
         or (trusted and row.sent_at >= member.identity_since)
     ]
@@ -85,7 +84,7 @@ async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
     )
 
     def write(conn: Connection) -> m.CommitteeOpinions:
-        store.lock_registered_member(conn, row.member_id)
+        queries.lock_registered_member(conn, row.member_id)
         exchange.submit(conn, row, _visible(conn, writer))
         return _own(conn, writer)
 
@@ -102,9 +101,12 @@ async def ask_for_link(call: Call[m.OpinionLinkBody]) -> Done:
         raise Conflict("opinion_no_channel")
 
     def write(conn: Connection) -> None:
-        for member_id in store.members_with_contact(conn, email, phone):
-            store.lock_registered_member(conn, member_id)
-            if store.links_since(conn, member_id, call.now - timedelta(days=1)) < MAX_LINKS_PER_DAY:
+        for member_id in queries.members_with_contact(conn, email, phone):
+            queries.lock_registered_member(conn, member_id)
+            if (
+                queries.links_since(conn, member_id, call.now - timedelta(days=1))
+                < MAX_LINKS_PER_DAY
+            ):
                 links.send_link(conn, call.services, member_id, "write", call.now)
 
     await call.services.database.write(write)

@@ -2,15 +2,14 @@
 
 from server.accounts.access.audit_log import log_cross_session_access
 from server.base.errors import NotFound
+from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, links
+from server.notebook.opinions import exchange, links, queries
 from server.notebook.opinions import models as m
+from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.enrolment.devices import independent_devices
 from server.store.accounts import assignments
 from server.store.database import Connection
-from server.store.notebook import opinions as store
-from server.store.oversight import register
-from server.store.tables.people import CommitteeOpinionRow
 
 
 async def list_tasks(call: Call) -> m.OpinionTasks:
@@ -18,7 +17,7 @@ async def list_tasks(call: Call) -> m.OpinionTasks:
 
     def read(conn: Connection) -> m.OpinionTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-        rows = store.of_cells(conn, scope)
+        rows = queries.of_cells(conn, scope)
         cells = {(row.peer_id, row.cell_id) for row in rows}
         names = {cell: entry.name for cell in cells if (entry := register.cell(conn, *cell))}
         return m.OpinionTasks(
@@ -32,7 +31,7 @@ async def list_tasks(call: Call) -> m.OpinionTasks:
 
 
 def _find(conn: Connection, call: Call) -> CommitteeOpinionRow:
-    for row in store.at_committee(conn, id=call.path["opinion_id"]):
+    for row in queries.at_committee(conn, id=call.path["opinion_id"]):
         member = register.member(conn, row.member_id)
         if member and (member.peer_id, member.cell_id) == _cell(call):
             return row

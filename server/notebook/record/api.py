@@ -11,10 +11,10 @@ from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.http.call import Call
 from server.notebook.record import models as m
+from server.notebook.record import queries
 from server.notebook.record.reading import may_change, read_record, require_member
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import member_records as store
 from server.store.tables.people import MemberRow
 
 MAX_WAITING = 3  # unanswered requests of one member
@@ -22,7 +22,7 @@ OWN_PAGE = "/ho-so-cua-toi"
 
 
 async def show_own_records(call: Call) -> m.OwnRecords:
-    ids = await call.services.database.read(store.memberships, call.principal.account_id or "")
+    ids = await call.services.database.read(queries.memberships, call.principal.account_id or "")
     return m.OwnRecords(records=await _logged_and_read(call, ids))
 
 
@@ -36,7 +36,7 @@ async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[m.Memb
     database = call.services.database
     for member_id in member_ids:
         await database.write(
-            store.log_reading, member_id, call.principal.account_id or "", call.now
+            queries.log_reading, member_id, call.principal.account_id or "", call.now
         )
     return [await database.read(read_record, member_id, call.actor) for member_id in member_ids]
 
@@ -45,16 +45,16 @@ async def request_correction(call: Call[m.RecordRequestBody]) -> Done:
     member_id, text = call.body.member_id, _required(call.body.text)
 
     def write(conn: Connection) -> None:
-        if member_id not in store.memberships(conn, call.principal.account_id or ""):
+        if member_id not in queries.memberships(conn, call.principal.account_id or ""):
             raise NotFound
         people.lock_cell(conn, require_member(conn, member_id).cell_id)
-        waiting = [row.text for row in store.requests(conn, member_id) if not row.answered_at]
+        waiting = [row.text for row in queries.requests(conn, member_id) if not row.answered_at]
         if text in waiting:  # sent again after a lost response
             return
         if len(waiting) >= MAX_WAITING:
             raise Conflict("record_requests_many", most=MAX_WAITING)
         values = {"id": call.services.new_id(), "member_id": member_id, "text": text}
-        store.add_request(conn, {**values, "asked_at": call.now})
+        queries.add_request(conn, {**values, "asked_at": call.now})
 
     await call.services.database.write(write)
     return Done()
@@ -66,7 +66,7 @@ async def answer_request(call: Call[m.RecordAnswerBody]) -> Done:
 
     def write(conn: Connection) -> None:
         member = _changeable(conn, call)
-        if not store.answer_request(conn, member.id, call.path["request_id"], values):
+        if not queries.answer_request(conn, member.id, call.path["request_id"], values):
             raise Conflict("record_request_answered")
         _notify(conn, call, member, "record_answered")
 
@@ -81,11 +81,11 @@ async def add_entry(call: Call[m.RecordEntryBody]) -> Done:
 
     def write(conn: Connection) -> None:
         member = _changeable(conn, call)
-        for row in store.entries(conn, member.id):
+        for row in queries.entries(conn, member.id):
             if all(getattr(row, name) == value for name, value in values.items()):
                 return  # sent again after a lost response
         by = {"entered_by": call.principal.account_id, "entered_at": call.now}
-        store.add_entry(
+        queries.add_entry(
             conn, {"id": call.services.new_id(), "member_id": member.id, **values, **by}
         )
         _notify(conn, call, member, "record_changed")
@@ -99,7 +99,7 @@ async def withdraw_entry(call: Call) -> Done:
 
     def write(conn: Connection) -> None:
         member = _changeable(conn, call)
-        if not store.withdraw_entry(conn, member.id, call.path["entry_id"], by):
+        if not queries.withdraw_entry(conn, member.id, call.path["entry_id"], by):
             raise NotFound
         _notify(conn, call, member, "record_changed")
 

@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of
 from server.meeting.followup.session_summary import Roll
 from server.notebook.record.models import RecordAttendance, RecordDecision
 from server.session.log import events as e
 from server.store.database import Connection
-from server.store.meeting import followup
 from server.store.tables.people import MemberRow
 from voting.matter import SANCTIONS, Matter, Purpose
 from voting.paper import CLASSES, Verdict
@@ -20,7 +20,7 @@ _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 def attendance(conn: Connection, member: MemberRow) -> list[RecordAttendance]:
     """Lists the member's attendance at the closed sessions they had to attend, newest first."""
     marks = []
-    for row in followup.own_sessions(conn, member.cell_id, _EVER):
+    for row in followup_queries.own_sessions(conn, member.cell_id, _EVER):
         stored = (row.figures or {}).get("roll")
         if row.stage != "closed" or not stored:
             continue
@@ -35,10 +35,12 @@ def attendance(conn: Connection, member: MemberRow) -> list[RecordAttendance]:
 
 def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecision]:
     """Lists sanctions and ratings of this member from ended sessions, naming nobody else."""
-    people = followup.summoned_members(conn, member.cell_id)
+    people = followup_queries.summoned_members(conn, member.cell_id)
     matters: dict[tuple[str, str], Matter] = {}
     decisions = []
-    for row in followup.log_entries(conn, member.cell_id, ("motion-proposed", "count-announced")):
+    for row in followup_queries.log_entries(
+        conn, member.cell_id, ("motion-proposed", "count-announced")
+    ):
         event = event_of(row)
         if isinstance(event, e.MotionProposed) and event.matter:
             matters[row.session_id, event.motion] = event.matter

@@ -7,8 +7,8 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
+from server.notebook.record.queries import EntryKind
 from server.notebook.tasks.models import TaskShown
-from server.store.notebook.member_records import EntryKind
 from server.store.tables.people import LeftReason, Temporary
 
 

@@ -6,14 +6,13 @@ from server.accounts.people.party_dates import probation_ends
 from server.base.errors import NotFound
 from server.base.texts import say
 from server.notebook.attention import Attention
-from server.notebook.record import history
+from server.notebook.dues.queries import paid_months
+from server.notebook.record import history, queries
 from server.notebook.record import models as m
 from server.notebook.tasks.listing import cell_tasks
 from server.store.accounts import people, permissions
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.notebook import member_records as store
-from server.store.notebook.dues import paid_months
 from server.store.tables.people import MemberRow
 
 
@@ -36,10 +35,10 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> m.MemberReco
         dues=[m.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],
         decisions=sorted(decisions, key=lambda decision: decision.date, reverse=True),
-        requests=[m.RecordRequest.from_row(row) for row in store.requests(conn, member_id)],
+        requests=[m.RecordRequest.from_row(row) for row in queries.requests(conn, member_id)],
         readers=[
             m.RecordReader.from_row(row, own=row.account_id == member.account_id)
-            for row in (store.readers(conn, member_id) if own else ())
+            for row in (queries.readers(conn, member_id) if own else ())
         ],
         may_change=may_change(conn, member, reader.account_id),
     )
@@ -65,7 +64,7 @@ def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> b
 
 def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Attention]:
     """Returns alerts for pending correction requests, without the text, whose reads are logged."""
-    waiting = store.waiting_members(conn, cell_id)
+    waiting = queries.waiting_members(conn, cell_id)
     return [
         Attention(say("record.asks", name=name), say("record.asks_detail"), f"/dang-vien/{member}")
         for member, name in waiting.items()
@@ -91,5 +90,5 @@ def _entered(conn: Connection, member_id: str) -> list[m.RecordDecision]:
             source=say("record.document", number=row.number, issuer=row.issuer, by=row.entered_by),
             entry_id=row.id,
         )
-        for row in store.entries(conn, member_id)
+        for row in queries.entries(conn, member_id)
     ]

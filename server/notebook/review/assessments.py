@@ -6,12 +6,13 @@ from server.accounts.people.roster import in_roster_order
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.notebook.attention import Attention
+from server.notebook.review import queries
+from server.notebook.review.tables import SelfAssessmentRow, YearlyReviewRow
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.notebook import review as store
-from server.store.tables.people import MemberRow, SelfAssessmentRow, YearlyReviewRow
+from server.store.tables.people import MemberRow
 from voting.decision import Content, online_bars
 
 ASKED_AFTER_DEADLINE = timedelta(days=60)  # then no home page asks for a missing one any more
@@ -35,7 +36,7 @@ def assessed_members(conn: Connection, cell_id: str) -> list[MemberRow]:
 
 
 def is_closed(conn: Connection, cell_id: str, year: int) -> bool:
-    session = store.review_session(conn, cell_id, year)
+    session = queries.review_session(conn, cell_id, year)
     return session is not None and session.opened_at is not None
 
 
@@ -49,10 +50,10 @@ def is_handed_in(row: SelfAssessmentRow | None) -> bool:
 
 
 def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    review = store.latest_review(conn, cell_id)
+    review = queries.latest_review(conn, cell_id)
     if review is None or not is_collecting(conn, review, today):
         return []
-    rows = store.assessments(conn, cell_id, review.year)
+    rows = queries.assessments(conn, cell_id, review.year)
     missing = sum(not is_handed_in(rows.get(row.id)) for row in assessed_members(conn, cell_id))
     title = say("review.missing", count=missing)
     detail = say("review.due_on", day=f"{review.due_on:%d/%m/%Y}")
@@ -62,4 +63,4 @@ def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Att
 
 async def erase_old_assessments(services: CoreServices) -> None:
     today = services.clock().astimezone(VIETNAM).date()
-    await services.database.write(store.erase_texts, today - RETENTION)
+    await services.database.write(queries.erase_texts, today - RETENTION)

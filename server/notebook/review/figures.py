@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from datetime import date
 
 from server.base.times import VIETNAM
+from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of, list_petitions
+from server.meeting.followup.queries import EndedSessionEntry
+from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.ledger import DuesCount, count
 from server.session.log import events as e
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.meeting import followup
-from server.store.meeting.followup import EndedSessionEntry
-from server.store.notebook import dues
 from server.store.tables.people import MemberRow
 
 _SESSION_ENTRIES = (
@@ -55,14 +55,14 @@ class YearFigures:
 
 def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> YearFigures:
     members = people.members(conn, cell_id)
-    marks = dues.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
+    marks = dues_queries.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
     listed = (petition for _, petition in list_petitions(conn, cell_id))
     petitions = [row for row in listed if date.fromisoformat(row.made_on).year == year]
     return YearFigures(
         year=year,
         today=today,
-        sessions=_sessions(followup.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
-        tasks=_tasks(followup.log_entries(conn, cell_id, _TASK_ENTRIES), year),
+        sessions=_sessions(followup_queries.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
+        tasks=_tasks(followup_queries.log_entries(conn, cell_id, _TASK_ENTRIES), year),
         petitions=len(petitions),
         answered=sum(bool(petition.answer) for petition in petitions),
         members=members,

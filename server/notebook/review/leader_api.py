@@ -12,15 +12,14 @@ from server.base.times import VIETNAM
 from server.documents.issuing.files import TYPES
 from server.documents.render.pdf import render_pdf
 from server.http.call import Call
-from server.notebook.review import assessments, summary
+from server.notebook.record.queries import log_reading
+from server.notebook.review import assessments, queries, summary
 from server.notebook.review import models as m
 from server.notebook.review.figures import YearFigures, load_figures
+from server.notebook.review.tables import YearlyReviewRow
 from server.session.minutes.document import Document
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import review as store
-from server.store.notebook.member_records import log_reading
-from server.store.tables.people import YearlyReviewRow
 
 YEARS_BACK = 10
 LATEST_DEADLINE = timedelta(days=366)
@@ -49,8 +48,11 @@ async def show_review(call: Call) -> m.YearReview:
 
 def _review(conn: Connection, call: Call) -> m.YearReview:
     cell_id, year = _cell_and_year(call)
-    review, session = store.review(conn, cell_id, year), store.review_session(conn, cell_id, year)
-    rows, due_on = store.assessments(conn, cell_id, year), review.due_on if review else None
+    review, session = (
+        queries.review(conn, cell_id, year),
+        queries.review_session(conn, cell_id, year),
+    )
+    rows, due_on = queries.assessments(conn, cell_id, year), review.due_on if review else None
     listed = [
         m.Assessed(
             member_id=member.id,
@@ -80,14 +82,14 @@ async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
 
     def put(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        known, latest = store.review(conn, cell_id, year), store.latest_review(conn, cell_id)
+        known, latest = queries.review(conn, cell_id, year), queries.latest_review(conn, cell_id)
         require_revision(call.body.revision, revision_of(known.due_on if known else None))
         if latest and latest.year > year:
             raise Conflict("review_later_year", year=latest.year)
         if assessments.is_closed(conn, cell_id, year):
             raise Conflict("assessment_closed")
         opened_at = known.opened_at if known else call.now
-        store.put_review(conn, YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
+        queries.put_review(conn, YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
 
     await call.services.database.write(put)
     return await show_review(call)
@@ -100,10 +102,10 @@ async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
     def note(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
         assessed = {member.id for member in assessments.assessed_members(conn, cell_id)}
-        if body.member_id not in assessed or store.review(conn, cell_id, year) is None:
+        if body.member_id not in assessed or queries.review(conn, cell_id, year) is None:
             raise NotFound
-        row = store.assessment(conn, body.member_id, year)
-        store.put_assessment(conn, replace(row, on_paper=body.received))
+        row = queries.assessment(conn, body.member_id, year)
+        queries.put_assessment(conn, replace(row, on_paper=body.received))
 
     await call.services.database.write(note)
     return await show_review(call)
@@ -119,7 +121,7 @@ async def read_assessment(call: Call) -> m.HandedAssessment:
             raise NotFound
         if assessments.is_barred(conn, cell_id, call.actor.today):
             raise Conflict("assessment_barred")
-        row = store.assessment(conn, member.id, year)
+        row = queries.assessment(conn, member.id, year)
         if row.handed_at is None:
             raise NotFound
         if not row.handed:
@@ -138,7 +140,7 @@ async def show_summary(call: Call) -> m.YearSummary:
 def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
     cell_id, year = _cell_and_year(call)
     figures = load_figures(conn, cell_id, year, call.actor.today)
-    changed = store.changed_sections(conn, cell_id, year)
+    changed = queries.changed_sections(conn, cell_id, year)
     sections = [
         m.SummarySection(
             key=key,
@@ -162,7 +164,7 @@ async def save_summary(call: Call[m.YearSummaryBody]) -> m.YearSummary:
         require_revision(call.body.revision, current.revision)
         typed = ((old, call.body.sections.get(old.key, old.text)) for old in current.sections)
         changed: dict[str, str] = {old.key: text for old, text in typed if text != old.drafted}
-        store.put_sections(conn, cell_id, year, changed)
+        queries.put_sections(conn, cell_id, year, changed)
 
     await call.services.database.write(save)
     return await show_summary(call)

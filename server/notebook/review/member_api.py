@@ -5,11 +5,10 @@ from dataclasses import replace
 from server.base.errors import BadInput, Conflict
 from server.base.revisions import require_revision, revision_of
 from server.http.call import Call
-from server.notebook.review import assessments
+from server.notebook.review import assessments, queries
 from server.notebook.review.models import AssessmentBody, AssessmentText, MyReview, OwnAssessment
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import review as store
 
 
 async def show_own(call: Call) -> MyReview:
@@ -17,11 +16,11 @@ async def show_own(call: Call) -> MyReview:
 
 
 def _own(conn: Connection, call: Call) -> OwnAssessment | None:
-    review = store.latest_review(conn, call.path["cell_id"])
+    review = queries.latest_review(conn, call.path["cell_id"])
     member = people.member_by_id(conn, call.principal.member_id or "")
     if review is None or member is None or review.due_on < call.actor.today - assessments.RETENTION:
         return None
-    today, row = call.actor.today, store.assessment(conn, member.id, review.year)
+    today, row = call.actor.today, queries.assessment(conn, member.id, review.year)
     barred = assessments.is_barred(conn, member.cell_id, today)
     expected = assessments.is_assessed(member)
     owed = expected and not assessments.is_handed_in(row)
@@ -55,13 +54,13 @@ async def save_own(call: Call[AssessmentBody]) -> MyReview:
             raise Conflict("assessment_closed")
         require_revision(body.revision, own.revision)
         text = body.text
-        row = store.assessment(conn, call.principal.member_id or "", own.year)
+        row = queries.assessment(conn, call.principal.member_id or "", own.year)
         row = replace(row, draft=text.model_dump())
         if body.hand_in:
             if not (text.strengths and text.shortcomings and text.level):
                 raise BadInput("assessment_incomplete")
             row = replace(row, handed=row.draft, handed_at=call.now)
-        store.put_assessment(conn, row)
+        queries.put_assessment(conn, row)
 
     await call.services.database.write(save)
     return await show_own(call)

@@ -3,21 +3,22 @@
 from datetime import date, datetime
 from typing import Any
 
+from server.accounts.identity.queries import approvals
 from server.accounts.identity.second_person import deciders
 from server.accounts.people import members, offices
+from server.accounts.people import queries as people_queries
 from server.accounts.people.approvals import has_lapsed
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.models import MemberBody
+from server.accounts.people.tables import RosterChangeRow
 from server.base.errors import BadInput, Conflict
 from server.base.model import Done
 from server.http.call import Call
 from server.notebook.roster import models as m
 from server.notebook.roster.proposals import open_proposals
-from server.store.accounts import accounts, approvals, people
+from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.notebook import roster as store
-from server.store.tables.people import RosterChangeRow
 
 
 async def list_changes(call: Call) -> m.RosterChanges:
@@ -40,7 +41,7 @@ async def list_changes(call: Call) -> m.RosterChanges:
                     document=offices.cited(row) if row.date else "",
                     entered_by=accounts.name_of(conn, row.entered_by),
                 )
-                for row in reversed(store.changes(conn, cell_id))
+                for row in reversed(people_queries.changes(conn, cell_id))
             ],
         )
 
@@ -152,4 +153,4 @@ def _record(
         entered_at=call.now,
         **answer,
     )
-    store.add_change(conn, row)
+    people_queries.add_change(conn, row)

@@ -1,6 +1,8 @@
 """Handlers for a cell's party groups. A member belongs to at most one."""
 
+from server.accounts.people import queries as people_queries
 from server.accounts.people.members import locked_cell
+from server.accounts.people.tables import PartyGroupRow
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import title_order
 from server.base.revisions import require_revision, revision_of
@@ -8,8 +10,6 @@ from server.http.call import Call
 from server.notebook.roster import models as m
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.notebook import roster as store
-from server.store.tables.people import PartyGroupRow
 
 
 async def list_groups(call: Call) -> m.PartyGroups:
@@ -32,7 +32,7 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
             group_id or call.services.new_id(), cell_id, body.name, body.head_id, member_ids
         )
         _validate_group(conn, row, list(others.values()))
-        store.put_group(conn, row)
+        people_queries.put_group(conn, row)
         return _groups(conn, cell_id)
 
     return await call.services.database.write(write)
@@ -40,7 +40,7 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
 
 async def delete_group(call: Call) -> m.PartyGroups:
     cell_id = call.path["cell_id"]
-    await call.services.database.write(store.delete_group, cell_id, call.path["group_id"])
+    await call.services.database.write(people_queries.delete_group, cell_id, call.path["group_id"])
     return await list_groups(call)
 
 
@@ -62,7 +62,9 @@ def _validate_group(conn: Connection, row: PartyGroupRow, others: list[m.PartyGr
 def _groups(conn: Connection, cell_id: str) -> m.PartyGroups:
     free = {member.id: member for member in people.current_members(conn, cell_id)}
     groups = []
-    for row in sorted(store.groups(conn, cell_id), key=lambda group: title_order(group.name)):
+    for row in sorted(
+        people_queries.groups(conn, cell_id), key=lambda group: title_order(group.name)
+    ):
         here = {id_: free.pop(id_) for id_ in (row.head_id, *row.member_ids) if id_ in free}
         head = here.get(row.head_id)
         head_id = head.id if head and head.kind == "official" else ""

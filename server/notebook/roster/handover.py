@@ -1,5 +1,6 @@
 """Handlers with which a cell's leader hands the office of secretary over."""
 
+from server.accounts.identity.queries import approvals
 from server.accounts.people import members, offices
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.roster import in_roster_order
@@ -11,7 +12,7 @@ from server.meeting.followup.open_tasks import open_tasks
 from server.notebook.roster import models as m
 from server.notebook.roster.changes import waiting_offices
 from server.notebook.roster.proposals import open_proposals
-from server.store.accounts import approvals, people
+from server.store.accounts import people
 from server.store.database import Connection
 from server.store.meeting import convening
 from server.store.tables.people import MemberRow

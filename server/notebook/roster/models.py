@@ -5,12 +5,12 @@ from datetime import datetime
 
 from pydantic import Field
 
+from server.accounts.people.tables import ChangeKind
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.base.user_text import OneLine
 from server.documents.issuing.models import OpenSignatures
 from server.session.log.events import TaskLine
-from server.store.tables.people import ChangeKind
 
 
 class WaitingOffice(Model):

@@ -7,18 +7,19 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 
+from server.accounts.people import queries as people_queries
 from server.accounts.people.members import LEADERS
+from server.accounts.people.tables import ChangeKind
 from server.base.names import canonical_spelling
 from server.base.times import VIETNAM
+from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of
+from server.meeting.followup.queries import EndedSessionEntry
 from server.notebook.roster.models import RosterProposal
 from server.session.log import events as e
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.meeting import followup
-from server.store.meeting.followup import EndedSessionEntry
-from server.store.notebook import roster as store
-from server.store.tables.people import ChangeKind, MemberRow
+from server.store.tables.people import MemberRow
 from voting.decision import DecisionKind
 from voting.matter import Purpose
 from voting.paper import Verdict
@@ -39,7 +40,7 @@ _BY_PURPOSE: dict[Purpose, ChangeKind] = {
 
 def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
     """Lists unanswered roster proposals, oldest first, except those the roster already shows."""
-    answered = store.changes(conn, cell_id)
+    answered = people_queries.changes(conn, cell_id)
     votes = [
         vote
         for vote in _passed_votes(conn, cell_id)
@@ -48,7 +49,7 @@ def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterPr
     ]
     if not votes:
         return []
-    summoned = followup.summoned_members(conn, cell_id)
+    summoned = followup_queries.summoned_members(conn, cell_id)
     roster = {member.id: member for member in people.current_members(conn, cell_id)}
     accounts = {member.account_id: member for member in roster.values()}
     holders = {
@@ -95,7 +96,7 @@ def _passed_votes(
     """Yields passed votes that change the roster, with the affected member's pseudonym, if any."""
     motions: dict[tuple[str, str], e.MotionProposed] = {}
     types = ("motion-proposed", "vote-announced", "count-announced")
-    for row in followup.log_entries(conn, cell_id, types):
+    for row in followup_queries.log_entries(conn, cell_id, types):
         event = event_of(row)
         if isinstance(event, e.MotionProposed):
             motions[row.session_id, event.motion] = event

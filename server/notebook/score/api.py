@@ -11,13 +11,14 @@ from server.base.model import Model
 from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM
 from server.http.call import Call
+from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of
+from server.notebook.score import queries
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
-from server.store.meeting import convening, followup
-from server.store.notebook import scores as store
+from server.store.meeting import convening
 from server.store.tables.meeting import CellSession
 from voting.kinds import MONTHLY, REGULAR
 from voting.score import Measure, score_lines
@@ -65,9 +66,9 @@ def _prepare(conn: Connection, session_id: str, body: PreparedScoreBody) -> Prep
         points = body.points.get(line.key, -1 if line.how == "judged" else 0)
         if not 0 <= points <= line.most:
             raise BadInput("prepared_score_points", label=line.label, most=line.most)
-    if body.points != store.prepared_points(conn, session_id):
+    if body.points != queries.prepared_points(conn, session_id):
         require_revision(body.revision, sheet.revision)
-        store.put_points(conn, session_id, body.points)
+        queries.put_points(conn, session_id, body.points)
     return _sheet(conn, session_id)
 
 
@@ -75,7 +76,7 @@ def _sheet(conn: Connection, session_id: str) -> PreparedScore:
     session = convening.session_by_id(conn, session_id)
     if session is None:
         raise NotFound
-    prepared = store.prepared_points(conn, session_id)
+    prepared = queries.prepared_points(conn, session_id)
     points = _last_agreed(conn, session) if prepared is None else prepared
     return PreparedScore(
         title=session.title,
@@ -105,7 +106,9 @@ def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
     """Returns the manually judged points of the last score agreed in a regular session."""
     claimed: dict[str, int] = {}
     agreed: dict[str, int] = {}
-    for row in followup.log_entries(conn, session.cell_id, ("score-claimed", "score-agreed")):
+    for row in followup_queries.log_entries(
+        conn, session.cell_id, ("score-claimed", "score-agreed")
+    ):
         if row.kind not in REGULAR:
             continue
         if isinstance(event := event_of(row), e.ScoreClaimed):

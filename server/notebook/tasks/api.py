@@ -6,11 +6,11 @@ from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup.open_tasks import list_petitions, open_tasks, tasks_for
 from server.notebook.tasks import models as m
+from server.notebook.tasks import queries
 from server.notebook.tasks.listing import cell_tasks, own_open_tasks
 from server.store.accounts import people, permissions
 from server.store.database import Connection
 from server.store.meeting import convening
-from server.store.notebook import task_reports
 
 
 async def list_my_tasks(call: Call) -> m.MyTasks:
@@ -31,8 +31,8 @@ async def report_progress(call: Call[m.TaskReportBody]) -> Done:
         lines = (task.line for task in open_tasks(conn, call.path["cell_id"]))
         if not any((line.id, line.member_id) == (body.task, member_id) for line in lines):
             raise NotFound("task_not_yours")
-        report = task_reports.StoredReport(member_id, body.task, body.state, body.text, call.now)
-        task_reports.add(conn, report)
+        report = queries.StoredReport(member_id, body.task, body.state, body.text, call.now)
+        queries.add(conn, report)
 
     await call.services.database.write(write)
     return Done()

@@ -3,19 +3,19 @@
 from datetime import date, datetime
 
 from server.base.texts import say
+from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import given_tasks
 from server.notebook.attention import Attention
+from server.notebook.tasks import queries
 from server.notebook.tasks.models import TaskReport, TaskShown
 from server.store.database import Connection
-from server.store.meeting import followup
-from server.store.notebook import task_reports
 
 
 def cell_tasks(
     conn: Connection, cell_id: str, today: date, until: datetime | None = None
 ) -> list[TaskShown]:
     """Lists a cell's open and closed tasks by date, ignoring progress reported after `until`."""
-    reports, shown = task_reports.latest(conn, cell_id, until), []
+    reports, shown = queries.latest(conn, cell_id, until), []
     for task in given_tasks(conn, cell_id):
         report = reports.get(task.line.id)
         unfinished = task.outcome == "open" and not (report and report.state == "done")
@@ -36,7 +36,7 @@ def own_open_tasks(conn: Connection, account_id: str, today: date) -> list[TaskS
     """Lists the account's open tasks in every cell of which it is currently a member."""
     return [
         task
-        for member_id, cell_id in followup.memberships(conn, account_id).items()
+        for member_id, cell_id in followup_queries.memberships(conn, account_id).items()
         for task in cell_tasks(conn, cell_id, today)
         if task.member_id == member_id and task.outcome == "open"
     ]

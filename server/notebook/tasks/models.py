@@ -9,7 +9,7 @@ from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.documents.issuing.models import OpenSignatures
 from server.meeting.followup.models import PetitionListed
-from server.store.notebook.task_reports import Progress
+from server.notebook.tasks.queries import Progress
 
 
 class TaskReportBody(Model):

@@ -26,6 +26,7 @@ from server.base.scratch import scratch_folder
 from server.base.texts import say
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
+from server.federation.queries import receipts
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
 from server.ops.backup.hashing import HashingReader, file_sha256
 from server.ops.backup.passphrase import decrypt_keys, encrypt_keys
@@ -44,7 +45,7 @@ from server.ops.backup.restored_copy import mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.backup.unpacking import OF_THE_DISK, RestoreWriter, is_empty
 from server.store.database import Database
-from server.store.federation import receipts, restores
+from server.store.federation import restores
 from server.store.schema import head
 
 TRUST = "trust"

@@ -11,11 +11,11 @@ from pathlib import Path
 from server.base.command_errors import explain_error
 from server.base.texts import say
 from server.config import Config
+from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupFailed, write_file
+from server.secret_ballots.tables import box_secret
 from server.store.database import Database
-from server.store.ops.integrity import check_integrity
 from server.store.schema import upgrade
-from server.store.tables.meeting import box_secret
 
 SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")

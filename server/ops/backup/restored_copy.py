@@ -12,19 +12,19 @@ from server.base.machine import start_command
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.config import Config
+from server.documents.issuing.queries import register
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
+from server.ops.backup import queries
 from server.ops.recovery import notices
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values
 from server.store.accounts import people
 from server.store.accounts.rulings import RuleBook
 from server.store.database import Connection, Database
-from server.store.documents import register
 from server.store.federation import peers, restore_waits, restores
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
-from server.store.ops import credentials
 from server.store.schema import require_current
 
 
@@ -91,7 +91,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
-    credentials.end_outstanding(conn, now)
+    queries.end_outstanding(conn, now)
     holders = [p.id for p in peers.peers(conn) if has_announced(conn, p.id, ACCESS_REVOCATIONS)]
     restore_waits.begin(conn, holders, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.

@@ -4,7 +4,7 @@ from server.base.model import Done
 from server.federation.protocol.health import HealthReport
 from server.http.call import Call
 from server.ops.fleet.overview import FleetHealth, fleet_health
-from server.store.federation import health as store
+from server.ops.queries import health as store
 
 
 async def receive_health(call: Call[HealthReport]) -> Done:

@@ -10,9 +10,9 @@ from server.base.texts import UnknownText, say
 from server.federation.peers.formats import announced_formats
 from server.federation.protocol.health import HealthReport
 from server.ops.condition import PEER_SILENT
+from server.ops.queries import health as store
+from server.ops.queries.health import PeerContact
 from server.store.database import Connection
-from server.store.federation import health as store
-from server.store.federation.health import PeerContact
 
 State = Literal["silent", "urgent", "warning", "unreported", "good"]  # the worst first
 REPORT_LASTS = timedelta(minutes=10)  # several intervals, and the outbox's longest backoff

@@ -13,6 +13,7 @@ import aiohttp
 import structlog
 
 from server.accounts.messages.health import failing_channels
+from server.archive import queries as archive_queries
 from server.base.errors import Unavailable
 from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
@@ -23,15 +24,14 @@ from server.ops.backup.schedule import backup_status
 from server.ops.condition import PEER_SILENT, BackupStatus, HealthStatus
 from server.ops.monitoring import unsent_alerts
 from server.ops.monitoring.alert_receivers import receivers
+from server.ops.queries import health, heartbeats
 from server.ops.tls.certificates import CertificateReport, inspect_certificate, served_certificates
 from server.recordings.storage import disk_space
 from server.recordings.transcription import health as transcription_health
 from server.store import key_values, leases
-from server.store.archive import sessions as sessions_store
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
-from server.store.federation import health, outbox, routing
-from server.store.ops import heartbeats
+from server.store.federation import outbox, routing
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
 from signaling.shared import overload
@@ -154,7 +154,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
-        damaged=sessions_store.count_damaged(conn),
+        damaged=archive_queries.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         unsendable=outbox.count_faults(conn),
         failing_channels=failing_channels(conn, now),

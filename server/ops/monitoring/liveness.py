@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import structlog
 
 from server.config import Config
+from server.ops.queries import heartbeats
 from server.store.database import Database
-from server.store.ops import heartbeats
 
 EVERY = 8.0  # seconds; less than half of what a heartbeat lasts
 

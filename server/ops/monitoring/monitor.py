@@ -27,11 +27,10 @@ from server.ops.monitoring.alerting import (
     state_after_failed_send,
 )
 from server.ops.monitoring.health_checks import check_health
-from server.store import key_values, leases
+from server.ops.queries import health, heartbeats
+from server.store import downtime, key_values, leases
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import health
-from server.store.ops import downtime, heartbeats
 from signaling.shared.tasks import spawn
 
 EVERY = 10.0  # seconds

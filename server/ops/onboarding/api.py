@@ -6,6 +6,7 @@ from starlette.formparsers import MultiPartException
 from starlette.requests import Request
 from starlette.responses import Response
 
+from server.accounts.messages.queries import invitations
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -15,12 +16,11 @@ from server.http.call import Call
 from server.http.download_names import file_stem
 from server.ops.onboarding import cards, inviting, sheets, stored_lists
 from server.ops.onboarding import models as m
+from server.ops.onboarding.queries import list_imports as store
 from server.oversight.desk.sheets import SHEET_FORMATS
-from server.store.accounts import invitations
 from server.store.blobs import translate_os_errors
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
-from server.store.ops import list_imports as store
 
 
 async def show_list(call: Call) -> m.LatestList:

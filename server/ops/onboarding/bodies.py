@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 
 from server.accounts.bodies import editing, staff
+from server.accounts.identity.queries import approvals
 from server.accounts.people.lists.organisation import Organisation, Person, Source
 from server.accounts.people.lists.places import Place, Unit, body_key
 from server.base.errors import Refused
@@ -12,11 +13,11 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Level
 from server.ops.onboarding.outcome import Outcome
-from server.store.accounts import approvals, people
+from server.ops.onboarding.queries import rosters
+from server.store.accounts import people
 from server.store.bodies.administration import StaffRoleHeld, managed_by, staff_in
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.ops import rosters
 
 MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each gets the same checks as a manual entry
 MAX_ALIKE = 10  # notes about names that differ only in diacritics

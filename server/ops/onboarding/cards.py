@@ -7,6 +7,8 @@ from pathlib import Path
 import segno
 
 from server.accounts.messages.invitations import link_of
+from server.accounts.messages.queries import invitations as store
+from server.accounts.messages.queries.invitations import Invitee
 from server.base.errors import NotFound
 from server.base.shortening import shorten
 from server.base.texts import say
@@ -16,8 +18,6 @@ from server.base.tree import Tree
 from server.documents.render.glyphs import printable
 from server.documents.render.pdf import typeset
 from server.ops.onboarding.sheets import by_cell, spaced_number
-from server.store.accounts import invitations as store
-from server.store.accounts.invitations import Invitee
 from server.store.bodies.administration import managed_by
 from server.store.caller import Actor
 from server.store.core import CoreServices

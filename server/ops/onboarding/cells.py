@@ -13,8 +13,8 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Placements
 from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.queries.rosters import Rosters, RosterWrites
 from server.store.caller import Actor
-from server.store.ops.rosters import Rosters, RosterWrites
 from server.store.tables.people import CellRow
 
 MAX_NAME = 120

@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 
+from server.accounts.messages.queries import invitations
 from server.accounts.people.lists.organisation import MAX_FILE
 from server.accounts.people.lists.places import body_key, normalise_code
 from server.base.errors import BadInput
@@ -19,7 +20,7 @@ from server.ops.onboarding import cards, inviting, sheets
 from server.ops.onboarding.importing import ListFile, check_list, counted, import_list
 from server.ops.onboarding.models import InvitationProgress, InvitationsBody
 from server.ops.onboarding.outcome import Outcome
-from server.store.accounts import accounts, invitations, people
+from server.store.accounts import accounts, people
 from server.store.bodies.administration import Managed, managed_by
 from server.store.caller import Actor
 from server.store.composition import build_core

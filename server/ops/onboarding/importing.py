@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 
 from server.accounts.identity import access_grants, second_person
+from server.accounts.identity.queries import approvals
 from server.accounts.people.approvals import has_lapsed
 from server.accounts.people.lists.organisation import Organisation, Source, read_organisation
 from server.accounts.people.models import MemberKind
@@ -19,12 +20,12 @@ from server.ops.onboarding.members import MemberPlan
 from server.ops.onboarding.models import ListCounts
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Asked, Proposals
-from server.store.accounts import accounts, approvals
+from server.ops.onboarding.queries import rosters
+from server.ops.onboarding.queries.rosters import RosterWrites
+from server.store.accounts import accounts
 from server.store.bodies.tree import lock_tree, placements_on, tree_on
 from server.store.caller import Actor
 from server.store.database import Connection, Database
-from server.store.ops import rosters
-from server.store.ops.rosters import RosterWrites
 
 MAX_DURING_SESSION = 2000  # changed members; more would hold SQLite's only writer for seconds
 

@@ -5,8 +5,11 @@ from datetime import timedelta
 from itertools import product
 
 from server.accounts.identity import access_grants, second_person
+from server.accounts.identity.queries import approvals, control
 from server.accounts.messages import direct
 from server.accounts.messages.invitations import token_of
+from server.accounts.messages.queries import invitations as store
+from server.accounts.messages.queries.invitations import Invitee, Stage, Tally, Way
 from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.errors import Conflict
 from server.base.keys import Keyring, token_hash
@@ -15,9 +18,7 @@ from server.base.shortening import shorten
 from server.base.texts import say
 from server.config import Config
 from server.ops.onboarding import models as m
-from server.store.accounts import accounts, approvals, control
-from server.store.accounts import invitations as store
-from server.store.accounts.invitations import Invitee, Stage, Tally, Way
+from server.store.accounts import accounts
 from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import tree_on
 from server.store.caller import Actor

@@ -16,8 +16,8 @@ import structlog
 from server.accounts.people.lists.organisation import Source
 from server.base.child_processes import background_child
 from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.queries import list_imports as store
 from server.store.core import CoreServices
-from server.store.ops import list_imports as store
 
 KEPT_FOR = timedelta(days=7)
 TIMEOUT = 30 * 60  # seconds

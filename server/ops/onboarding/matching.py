@@ -13,7 +13,7 @@ from server.base.names import (
     normalise_phone,
 )
 from server.ops.onboarding.outcome import Outcome
-from server.store.ops.rosters import KnownAccount, Rosters
+from server.ops.onboarding.queries.rosters import KnownAccount, Rosters
 from server.store.tables.people import CellRow, MemberRow, RoleRow
 
 

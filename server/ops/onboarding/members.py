@@ -10,6 +10,7 @@ from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 
+from server.accounts.identity.queries.control import as_entries
 from server.accounts.people.listed_changes import ListedChange, Office
 from server.accounts.people.lists.organisation import Source
 from server.accounts.people.members import may_lead
@@ -20,9 +21,8 @@ from server.base.texts import say
 from server.ops.onboarding.matching import Directory, Line, differences, match_people
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
-from server.store.accounts.control import as_entries
+from server.ops.onboarding.queries.rosters import KnownAccount, RosterWrites
 from server.store.caller import Actor
-from server.store.ops.rosters import KnownAccount, RosterWrites
 from server.store.tables.people import LeftReason, MemberRow
 
 MAX_MISSING = 1 / 3  # of a cell, and of all listed cells; if more are missing, the list is partial

@@ -4,10 +4,10 @@ from datetime import datetime
 
 from pydantic import AwareDatetime
 
+from server.accounts.messages.queries.invitations import Stage, Way
 from server.accounts.people.lists.organisation import Severity
 from server.base.model import Model
-from server.store.accounts.invitations import Stage, Way
-from server.store.ops.list_imports import State
+from server.ops.onboarding.queries.list_imports import State
 
 
 class ListCounts(Model):

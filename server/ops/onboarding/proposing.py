@@ -9,8 +9,8 @@ from server.accounts.people.listed_changes import ListedChange
 from server.accounts.people.lists.organisation import Source
 from server.base.texts import say
 from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.queries.rosters import RosterWrites
 from server.store.caller import Actor
-from server.store.ops.rosters import RosterWrites
 from server.store.tables.accounts import ApprovalRow
 from server.store.tables.people import CellRow
 

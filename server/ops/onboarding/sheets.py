@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 
+from server.accounts.messages.queries.invitations import Invitee
 from server.accounts.people.lists.organisation import Finding
 from server.base.names import name_order, title_order
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.tree import Tree
 from server.oversight.desk.sheets import Rows, as_csv, as_xlsx
-from server.store.accounts.invitations import Invitee
 
 TEMPLATE_WIDTHS = (26, 30, 26, 20, 22, 15, 24, 16, 12, 14, 14)
 

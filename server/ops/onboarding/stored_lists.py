@@ -18,10 +18,10 @@ from server.ops.onboarding import sheets
 from server.ops.onboarding.importing import ListFile, check_list, import_list
 from server.ops.onboarding.models import ListSummary
 from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.queries import list_imports as store
+from server.ops.onboarding.queries.list_imports import StoredList
 from server.store.caller import Actor
 from server.store.database import Connection, Database
-from server.store.ops import list_imports as store
-from server.store.ops.list_imports import StoredList
 
 KINDS: dict[str, MemberKind] = {"official": "official", "probationary": "probationary"}
 log = structlog.get_logger()

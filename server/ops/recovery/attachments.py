@@ -8,6 +8,7 @@ from server.base.threads import in_thread_pool
 from server.base.times import from_text
 from server.documents.issuing.kinds import fold_history
 from server.federation.outbox import RetryLater
+from server.federation.queries import holdings
 from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, query
 from server.meeting.convening.attachments import store_files
 from server.meeting.convening.page_images import render_attachment
@@ -16,7 +17,6 @@ from server.ops.recovery.outbox import PATH
 from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder
 from server.store.database import Connection
-from server.store.federation import holdings
 from server.store.meeting import convening, events
 from server.store.tables.meeting import DocumentRow
 

@@ -8,11 +8,11 @@ from server.accounts.identity.access_grants import notify_accounts
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import hour_vi
+from server.documents.issuing.queries import register
+from server.ops.recovery.queries import Outcome
 from server.store.accounts import accounts, assignments
 from server.store.database import Connection
-from server.store.documents import register
 from server.store.federation import restores
-from server.store.ops.reapplying import Outcome
 
 CODE = "restored"
 

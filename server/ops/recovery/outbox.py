@@ -13,6 +13,7 @@ from server.base.keys import Keyring
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import to_text, vietnam_day
+from server.documents.issuing.queries import issuing
 from server.federation.cell.lost_reports import HOLDINGS_PATH
 from server.federation.outbox import Kind, Message, Peer, PeerError, RetryLater, address
 from server.federation.outbox import explain_error as explain_peer_error
@@ -25,18 +26,18 @@ from server.federation.protocol.recovery_models import (
     Restores,
     SignedRestore,
 )
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
 from server.federation.replication import Link, Replica, Scope
 from server.ops.recovery import notices
 from server.ops.recovery.sessions import NotOurs, recover_documents, recover_report
 from server.recordings.retention.destruction import mark_destroyed
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing
-from server.store.federation import holdings, peers, routing, subjects
+from server.store.federation import peers, routing, subjects
 from server.store.federation import restores as store
-from server.store.federation.holdings import Held
 from server.store.federation.restores import Restore, RestoreAnswer
-from server.store.recordings import retention
 from server.verify.recording.destruction import certificate_fault
 
 PATH = "/api/peer/restores"

@@ -20,22 +20,25 @@ from server.base.threads import in_thread_pool
 from server.federation.cell.app_client import AppUnavailable
 from server.federation.outbox import RetryLater
 from server.federation.protocol.client import PeerRefused
+from server.federation.queries import holdings
+from server.federation.queries.holdings import EVERYTHING, Held
 from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, Scope, query
+from server.ops.recovery import queries
 from server.recordings.cell.key_escrow import deposit
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import lines_of
 from server.recordings.committee.lost_recordings import HeldRecording
+from server.recordings.queries import status
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.statements import enrolled_key
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.storage.segments import read_raw_by_path, read_supplement_list
 from server.session.log.events import RecordingFinished
+from server.store.archive import retention
 from server.store.blobs import LocalBlobs
 from server.store.database import Connection
-from server.store.federation import holdings, restores
-from server.store.federation.holdings import EVERYTHING, Held
-from server.store.meeting import convening, recovery, sessions
-from server.store.recordings import retention, status
+from server.store.federation import restores
+from server.store.meeting import convening, sessions
 from server.verify.recording import supplement
 from server.verify.recording.manifest import read_manifest
 from voting.signing import PublicKey
@@ -143,7 +146,7 @@ def _finish(
     conn: Connection, link: Link, session_id: str, verified: _Verified, missing: list[str]
 ) -> None:
     now, session = link.services.clock(), convening.session_by_id(conn, session_id)
-    recovery.forget_checkpoints(conn, session_id)  # the restored recorder may have added others
+    queries.forget_checkpoints(conn, session_id)  # the restored recorder may have added others
     for statement in verified.checkpoints:
         body = json.loads(statement.body)
         row = {name: body[name] for name in ("session_id", "seq", "head")}

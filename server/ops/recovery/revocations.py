@@ -19,12 +19,12 @@ from server.federation.protocol.revocations import (
 from server.federation.replication import Link, Replica, query
 from server.http.call import Call
 from server.ops.recovery import notices
+from server.ops.recovery.queries import REAPPLY
 from server.store import revocations as store
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.federation import peers, restore_waits
 from server.store.federation.subjects import Subjects
-from server.store.ops.reapplying import REAPPLY
 from server.store.tables.federation import RevocationRow
 
 PATH = "/api/peer/revocations"

@@ -23,9 +23,11 @@ from server.documents.issuing.kinds import (
 )
 from server.documents.issuing.log_check import parse_log_entries
 from server.documents.issuing.offline_check import verify_signatures
+from server.documents.issuing.queries import issuing, register
 from server.documents.issuing.record import Record, Sealed
 from server.documents.issuing.search_passages import index_issued
 from server.documents.render.html import render_html
+from server.documents.reports import queries as reports_queries
 from server.documents.reports.bundle import (
     LOG,
     PackageUnusable,
@@ -38,6 +40,7 @@ from server.documents.signatures.isolation import signing_queue
 from server.federation.cell.reports import package_blob, store_report_files
 from server.federation.protocol.models import ReportReceipt, ReportStatus
 from server.federation.protocol.recovery_models import HeldSession
+from server.ops.recovery import queries
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.minutes.numbers import register_years
@@ -46,10 +49,8 @@ from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing, register
-from server.store.documents import reports as report_store
 from server.store.federation import outbox, restores
-from server.store.meeting import convening, events, recovery
+from server.store.meeting import convening, events
 from voting.errors import VotingError
 
 Fetch = Callable[[str], Awaitable[bytes]]  # a file of the session, by its SHA-256
@@ -101,11 +102,11 @@ async def recover_report(
             await services.database.write(convening.delete_document, document.id)
 
     def write(conn: Connection) -> None:
-        recovery.put_session(conn, state, services.clock())
+        queries.put_session(conn, state, services.clock())
         convening.change_session(conn, session_id, {"committee_id": committee_id})
         if common < len(entries):
-            recovery.replace_log(conn, state, entries, common)
-        report_store.put_files(conn, session_id, files)
+            queries.replace_log(conn, state, entries, common)
+        reports_queries.put_files(conn, session_id, files)
         _put_earlier_deliveries(conn, services, committee_id, entries)
         for event in _events(entries):
             if isinstance(event, e.DocumentsNumbered):
@@ -145,7 +146,7 @@ def _put_earlier_deliveries(
     session_id, logged = entries[0].session, _events(entries)
     receipts = {event.sha256: event for event in logged if isinstance(event, e.ReportReceived)}
     reviews = {event.sha256: event for event in logged if isinstance(event, e.ReportReviewed)}
-    recovery.forget_reports(conn, session_id)
+    queries.forget_reports(conn, session_id)
     for version, (sha256, logged_receipt) in enumerate(receipts.items(), 1):
         message_id, review = services.new_id(), reviews.get(sha256)
         ids = {"session_id": session_id, "sha256": sha256}
@@ -157,7 +158,7 @@ def _put_earlier_deliveries(
         outbox.finish(conn, message_id)
         if review:
             status = ReportStatus.model_validate(e.to_data(review) | ids)
-            report_store.put_review(conn, message_id, status.model_dump_json())
+            reports_queries.put_review(conn, message_id, status.model_dump_json())
 
 
 async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fetch) -> int:
@@ -251,7 +252,7 @@ def _put_document(
         draft = issuing.drafts(conn, record.session).get(record.name)
         revision = draft.revision if draft else 0
         issuing.put_draft(conn, record.session, record.name, revision, record.texts)
-        recovery.number_draft(conn, record.session, record.name, record.number)
+        queries.number_draft(conn, record.session, record.name, record.number)
     index_issued(conn, issuing.OURS, record.session, course, record.name)
 
 

@@ -4,13 +4,12 @@ from collections.abc import Mapping
 
 from server.base.user_text import paragraphs
 from server.http.call import Call
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.models import Testimony
 from server.oversight.confirmations.statement import MemberStatement
+from server.oversight.confirmations.tables import ConfirmationRow, Way
 from server.store.database import Connection
-from server.store.federation import peers
-from server.store.oversight import confirmations as store
-from server.store.oversight import verdicts
-from server.store.tables.oversight import ConfirmationRow, Way
+from server.store.federation import peers, verdicts
 
 MAX_OPEN_DISPUTES = 10  # of one member by one way
 
@@ -32,7 +31,7 @@ def record_answer(
     body, stated = call.body, shown.model_dump(mode="json")
     disputes = body.answer == "disputed"
     about, words = (body.about or "other", paragraphs(body.words)) if disputes else ("", "")
-    earlier = [old for old in store.answers_to(conn, confirmation.id) if old.way == way]
+    earlier = [old for old in queries.answers_to(conn, confirmation.id) if old.way == way]
     if disputes:
         waiting = [(old.about, old.words) for old in earlier if old.is_open_dispute]
         if (about, words) in waiting or len(waiting) >= MAX_OPEN_DISPUTES:
@@ -46,7 +45,7 @@ def record_answer(
     reply = {"answer": body.answer, "about": about, "words": words, "shown": stated, "outcome": ""}
     origin = {"way": way, "proof": proof, "entered_by": entered_by, "at": call.now}
     ids = {"id": call.services.new_id(), "confirmation_id": confirmation.id}
-    store.add_answer(conn, {**ids, **reply, **origin})
+    queries.add_answer(conn, {**ids, **reply, **origin})
     refresh_verdict(conn, confirmation.session_id)
 
 

@@ -15,12 +15,17 @@ from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import ReportPackage
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
+from server.federation.queries import register
+from server.federation.queries.register import RegisteredMember
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.links import contact_of, send_link
+from server.oversight.confirmations.queries import ReportToConfirm
 from server.oversight.confirmations.statement import (
     MemberStatement,
     statement_of,
     statement_of_outsider,
 )
+from server.oversight.confirmations.tables import ConfirmationRow
 from server.oversight.confirmations.testimony import draw_sample
 from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
@@ -28,11 +33,7 @@ from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_log
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.oversight import confirmations as store
-from server.store.oversight import register, verdicts
-from server.store.oversight.confirmations import ReportToConfirm
-from server.store.oversight.register import RegisteredMember
-from server.store.tables.oversight import ConfirmationRow
+from server.store.federation import verdicts
 from voting.kinds import PARTIAL
 
 ANSWER_PERIOD = timedelta(days=60)  # for an enrolled device; a link expires sooner
@@ -49,7 +50,7 @@ Statements = Mapping[str, tuple[str, MemberStatement]]  # by the cell's id: the 
 async def ask_members(services: CoreServices) -> None:
     """Asks members to confirm each new report, and again after a correction or a late register."""
     database = services.database
-    for report in await database.read(store.reports_to_confirm, services.clock() - LINK_LIFETIME):
+    for report in await database.read(queries.reports_to_confirm, services.clock() - LINK_LIFETIME):
         try:
             package = await load_received_package(services, report.blob)
         except Unavailable:
@@ -94,10 +95,10 @@ def _ask(
     members: Sequence[RegisteredMember],
 ) -> None:
     now, session_id = services.clock(), report.session_id
-    before = store.round_of(conn, session_id, lock=True)
-    known = {row.person_id: row for row in store.of_session(conn, session_id)}
+    before = queries.round_of(conn, session_id, lock=True)
+    known = {row.person_id: row for row in queries.of_session(conn, session_id)}
     member_ids = {member.person_id: member.id for member in members}
-    queued = store.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
+    queued = queries.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
     for person_id, (person, statement) in statements.items():
         old = known.get(person_id)
         if old is None and not person and known and before and before.with_register:
@@ -115,7 +116,7 @@ def _ask(
             sampled=bool(old and old.sampled),
             expires_at=now + ANSWER_PERIOD,
         )
-        store.put(conn, new)
+        queries.put(conn, new)
         addresses = [*contact_of(conn, new).addresses(direct.channels(services.config)).values()]
         if _within_limits(queued, addresses):
             queued.update(addresses)
@@ -123,7 +124,7 @@ def _ask(
     _draw(conn, services, report)
     asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
-    store.put_round(conn, session_id, done)
+    queries.put_round(conn, session_id, done)
     verdicts.mark_stale(conn, report.peer_id, session_id)
 
 
@@ -145,10 +146,10 @@ def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> 
         devices = devices_of(conn, confirmation.member_id) if confirmation.member_id else []
         return any(device.id in independent for device in devices)
 
-    unreached = [row for row in store.of_session(conn, session_id) if not is_reached(row)]
+    unreached = [row for row in queries.of_session(conn, session_id) if not is_reached(row)]
     drawn = draw_sample(
         unreached, lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode())
     )
     for row in unreached:
         if row.id in drawn and not row.sampled:
-            store.put(conn, replace(row, sampled=True))
+            queries.put(conn, replace(row, sampled=True))

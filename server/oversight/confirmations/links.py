@@ -8,12 +8,12 @@ from server.accounts.messages.timing import LINK_LIFETIME
 from server.base.keys import token_hash
 from server.base.names import is_generated_number, is_respelling
 from server.base.times import from_text
+from server.federation.queries import register
+from server.oversight.confirmations import queries
+from server.oversight.confirmations.tables import ConfirmationLinkRow, ConfirmationRow, LinkWay
 from server.oversight.enrolment.devices import verified_contact
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.oversight import confirmations as store
-from server.store.oversight import register
-from server.store.tables.oversight import ConfirmationLinkRow, ConfirmationRow, LinkWay
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,13 +50,13 @@ def send_link(
 ) -> None:
     """Queues a new link on each channel that reaches the member, in place of unsent ones."""
     contact, expires_at = contact_of(conn, request), now + LINK_LIFETIME
-    store.drop_waiting_messages(conn, request.id)
+    queries.drop_waiting_messages(conn, request.id)
     if expires_at > request.expires_at:
-        store.put(conn, replace(request, expires_at=expires_at))
+        queries.put(conn, replace(request, expires_at=expires_at))
     for channel, to in contact.addresses(direct.channels(services.config)).items():
         link_id = services.new_id()
         hashed = token_hash(direct.token_of(services.keys, link_id))
-        store.put_link(
+        queries.put_link(
             conn, ConfirmationLinkRow(link_id, request.id, hashed, contact.way, expires_at)
         )
         direct.enqueue(conn, link_id, channel, to, from_text(request.statement["opened_at"]), now)

@@ -6,18 +6,18 @@ from datetime import datetime
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.keys import token_hash
 from server.base.model import Done
+from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.confirmations import models as m
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.answering import record_answer
 from server.oversight.confirmations.links import is_of_earlier_holder
 from server.oversight.confirmations.statement import MemberStatement
+from server.oversight.confirmations.tables import ConfirmationRow, LinkWay
 from server.oversight.confirmations.testimony import is_current
 from server.oversight.enrolment.devices import passkeys_of, verify_proof
+from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.store.database import Connection
-from server.store.enrolment.devices import IssuedDevice
-from server.store.oversight import confirmations as store
-from server.store.oversight import register
-from server.store.tables.oversight import ConfirmationRow, LinkWay
 
 CHALLENGE_PERIOD = 900  # seconds; a challenge is good in its own period and in the next
 
@@ -40,8 +40,8 @@ async def show_challenge(call: Call) -> m.DeviceChallenge:
 def _linked(
     conn: Connection, token: str, now: datetime, lock: bool = False
 ) -> tuple[ConfirmationRow, LinkWay]:
-    link = store.link_by_token(conn, token_hash(token))
-    confirmation = store.get(conn, link.confirmation_id, lock) if link else None
+    link = queries.link_by_token(conn, token_hash(token))
+    confirmation = queries.get(conn, link.confirmation_id, lock) if link else None
     if link is None or confirmation is None:
         raise NotFound("confirmation_link_unknown")
     if now >= link.expires_at:
@@ -84,7 +84,7 @@ async def list_own(call: Call[m.OwnStatementsBody]) -> m.OwnStatements:
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
 
     def read(conn: Connection) -> m.OwnStatements:
-        unexpired = store.of_member(conn, body.member_id, call.now)
+        unexpired = queries.of_member(conn, body.member_id, call.now)
         rows = [row for row in unexpired if _speaks_for(conn, device, row)]
         return m.OwnStatements(
             statements=[m.OwnStatement.from_row(row, answer=_own_answer(conn, row)) for row in rows]
@@ -104,7 +104,7 @@ def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow
 
 
 def _own_answer(conn: Connection, request: ConfirmationRow) -> m.Reply | None:
-    own = [reply for reply in store.answers_to(conn, request.id) if reply.way == "device"]
+    own = [reply for reply in queries.answers_to(conn, request.id) if reply.way == "device"]
     if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):
         return "disputed"
     confirmed = own and own[-1].answer == "confirmed" and is_current(own[-1], request)
@@ -113,14 +113,14 @@ def _own_answer(conn: Connection, request: ConfirmationRow) -> m.Reply | None:
 
 async def answer_on_device(call: Call[m.DeviceAnswerBody]) -> Done:
     body, database = call.body, call.services.database
-    stored = await database.read(store.get, body.id)
+    stored = await database.read(queries.get, body.id)
     if stored is None or stored.member_id is None:
         raise Forbidden("device_unknown")
     signed = body.model_dump(exclude={"proof"})
     device = await verify_proof(call, stored.member_id, "answer", signed, body.proof)
 
     def write(conn: Connection) -> None:
-        confirmation = store.get(conn, body.id, lock=True)
+        confirmation = queries.get(conn, body.id, lock=True)
         if confirmation is None or call.now >= confirmation.expires_at:
             raise Conflict("confirmation_over")
         if not _speaks_for(conn, device, confirmation):

@@ -8,9 +8,9 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.oversight.confirmations.statement import MemberStatement
+from server.oversight.confirmations.tables import Disputed, DisputeOutcome, Way
 from server.oversight.enrolment.models import DeviceProof
 from server.store.federation.dispatch_models import MAX_DISPATCH_TEXT
-from server.store.tables.oversight import Disputed, DisputeOutcome, Way
 
 MAX_WORDS = 1000  # characters
 Ident = Annotated[str, Field(max_length=40)]

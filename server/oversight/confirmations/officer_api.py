@@ -8,6 +8,7 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Literal
 
+from server.accounts.access import queries as access_queries
 from server.accounts.messages import direct
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.texts import say
@@ -15,19 +16,19 @@ from server.base.times import hour_vi
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
 from server.oversight.confirmations import models as m
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.answering import record_answer, refresh_verdict
 from server.oversight.confirmations.links import send_link
 from server.oversight.confirmations.statement import MemberStatement
+from server.oversight.confirmations.tables import ConfirmationAnswerRow
 from server.oversight.confirmations.testimony import counted_way, is_current
 from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_hearing, obstacles
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
-from server.store.accounts import assignments, audit_log
+from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.store.oversight import confirmations as store
-from server.store.tables.oversight import ConfirmationAnswerRow
 
 REMINDER_PAUSE = timedelta(hours=24)
 MAX_REMINDERS = 3
@@ -46,7 +47,7 @@ async def _change(call: Call, act: Callable[[Connection, ReceivedReport], None])
     def write(conn: Connection) -> None:
         if not _follows_cell(conn, call):
             raise Forbidden("witnesses_of_others")
-        store.round_of(conn, report.session_id, lock=True)
+        queries.round_of(conn, report.session_id, lock=True)
         act(conn, report)
         refresh_verdict(conn, report.session_id)
 
@@ -161,20 +162,20 @@ async def remind(call: Call) -> m.Witnesses:
         for member in silent:
             send_link(conn, call.services, member.row, call.now)
         count = {"reminded_at": call.now, "reminders": hearing.round.reminders + 1}
-        store.put_round(conn, report.session_id, count)
+        queries.put_round(conn, report.session_id, count)
 
     return await _change(call, act)
 
 
 def _officer(conn: Connection, call: Call) -> str:
-    return audit_log.name_of(conn, call.principal.account_id or "")
+    return access_queries.name_of(conn, call.principal.account_id or "")
 
 
 async def enter_answer(call: Call[m.CallAnswerBody]) -> m.Witnesses:
     """Records the confirmation or dispute that a member gave the officer by telephone."""
 
     def act(conn: Connection, report: ReceivedReport) -> None:
-        request = store.get(conn, call.body.id, lock=True)
+        request = queries.get(conn, call.body.id, lock=True)
         if request is None or request.session_id != report.session_id:
             raise NotFound
         shown = MemberStatement.model_validate(request.statement).for_link()
@@ -184,7 +185,7 @@ async def enter_answer(call: Call[m.CallAnswerBody]) -> m.Witnesses:
 
 
 def _dispute(conn: Connection, session_id: str, dispute_id: str) -> ConfirmationAnswerRow:
-    for answer in store.answers_of_session(conn, session_id):
+    for answer in queries.answers_of_session(conn, session_id):
         if (answer.id, answer.answer) == (dispute_id, "disputed"):
             return answer
     raise NotFound
@@ -201,7 +202,7 @@ async def settle_dispute(call: Call[m.SettleDisputeBody]) -> m.Witnesses:
         if dispute.outcome:
             raise Conflict("dispute_settled", name=dispute.settled_by)
         by = {"settled_by": _officer(conn, call), "settled_at": call.now}
-        store.change_answer(
+        queries.change_answer(
             conn, body.id, {"outcome": body.outcome, "outcome_note": body.note} | by
         )
         call.actor.audit(conn, "dispute.settle", _subject(dispute))
@@ -221,7 +222,7 @@ async def release_dispute(call: Call[m.ReleaseDisputeBody]) -> m.Witnesses:
         about = {"session_id": report.session_id, "title": session.title, "report": report.sha256}
         cell = report.peer_id, session.cell_id
         queue_dispatch(conn, call, cell, kind="finding", text=call.body.text, **about)
-        store.change_answer(conn, dispute.id, {"released_at": dispute.released_at or call.now})
+        queries.change_answer(conn, dispute.id, {"released_at": dispute.released_at or call.now})
         call.actor.audit(conn, "dispute.release", _subject(dispute))
 
     return await _change(call, act)
@@ -234,6 +235,6 @@ def _subject(dispute: ConfirmationAnswerRow) -> str:
 
 def require_disputes_seen(conn: Connection, session_id: str, seen: int) -> None:
     """Raises Conflict if the session has more open disputes than the officer has acknowledged."""
-    count = sum(row.is_open_dispute for row in store.answers_of_session(conn, session_id))
+    count = sum(row.is_open_dispute for row in queries.answers_of_session(conn, session_id))
     if count > seen:
         raise Conflict("dispute_open", count=count)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Sequence
 from math import ceil
 
 from server.oversight.confirmations.statement import MemberStatement
-from server.store.tables.oversight import ConfirmationAnswerRow, ConfirmationRow, Way
+from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, Way
 from server.verify.answers import Statement
 
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")

@@ -7,21 +7,21 @@ from dataclasses import dataclass
 from server.accounts.messages import direct
 from server.base.texts import say
 from server.config import Config
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.links import Contact, contact_of
-from server.oversight.confirmations.testimony import testimony
-from server.oversight.enrolment.devices import devices_of, independent_devices
-from server.store.accounts import assignments
-from server.store.core import CoreServices
-from server.store.database import Connection
-from server.store.enrolment import devices
-from server.store.federation.peers import ReceivedReport
-from server.store.oversight import confirmations as store
-from server.store.oversight.confirmations import SentLink
-from server.store.tables.oversight import (
+from server.oversight.confirmations.queries import SentLink
+from server.oversight.confirmations.tables import (
     ConfirmationAnswerRow,
     ConfirmationRoundRow,
     ConfirmationRow,
 )
+from server.oversight.confirmations.testimony import testimony
+from server.oversight.enrolment.devices import devices_of, independent_devices
+from server.oversight.enrolment.queries import devices
+from server.store.accounts import assignments
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Ground, Outside, Statement, Tone
 
 
@@ -56,9 +56,9 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
     independent = independent_devices(conn, *cell) if cell else set()
     answers: Mapping[str, list[ConfirmationAnswerRow]] = defaultdict(list)
     links: Mapping[str, list[SentLink]] = defaultdict(list)
-    for answer in store.answers_of_session(conn, session_id):
+    for answer in queries.answers_of_session(conn, session_id):
         answers[answer.confirmation_id].append(answer)
-    for link in store.links_of_session(conn, session_id):
+    for link in queries.links_of_session(conn, session_id):
         links[link.confirmation_id].append(link)
     members = [
         AskedMember(
@@ -68,14 +68,14 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
             testimony(row, answers[row.id], independent),
             contact_of(conn, row),
         )
-        for row in store.of_session(conn, session_id)
+        for row in queries.of_session(conn, session_id)
     ]
     registered = [member.row.member_id for member in members if member.row.member_id]
     issued = devices.of_members(conn, registered)
     enrolled = {device.member_id for device in issued if not device.revoked_at}
     renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
     by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
-    round_ = store.round_of(conn, session_id)
+    round_ = queries.round_of(conn, session_id)
     return Hearing(round_, members, independent, renamed, bool(issued), by_card)
 
 

@@ -22,7 +22,7 @@ from server.documents.search.models import SearchBody, SearchHits
 from server.federation.committee import dossiers
 from server.http.call import Call
 from server.http.download_names import file_stem
-from server.oversight.desk import sheets
+from server.oversight.desk import queries, sheets
 from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import Kept
 from server.oversight.desk.index_check import check_index
@@ -31,7 +31,7 @@ from server.store.accounts import assignments
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
-from server.store.oversight import summaries, verdicts
+from server.store.federation import verdicts
 from server.store.tables.oversight import SummaryRow
 
 MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
@@ -95,7 +95,7 @@ def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today, cell)
-    rows = summaries.cell_summaries(conn, scope, cell)
+    rows = queries.cell_summaries(conn, scope, cell)
     return History(name=name, sessions=_summarise(conn, call, scope, rows))
 
 
@@ -107,7 +107,7 @@ def _period_history(conn: Connection, call: Call) -> History:
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
     bodies = _chosen_bodies(conn, call, scope)
-    rows = summaries.summaries_between(
+    rows = queries.summaries_between(
         conn, scope, begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1, bodies
     )
     if len(rows) > MAX_SESSIONS:

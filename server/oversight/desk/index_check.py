@@ -12,23 +12,24 @@ from typing import Any
 from server.base.errors import Unavailable
 from server.base.threads import in_thread_pool
 from server.base.times import to_text
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.search_passages import document_passages
 from server.documents.reports.bundle import PackageUnusable, unpack_report, verify_report_package
+from server.documents.search import queries as search_queries
 from server.federation.committee.own_faults import record_fault
+from server.federation.queries import own_records as store
 from server.oversight.desk.indexing import (
     INDEX_VERSION,
     IndexEntry,
     index_report,
     store_index_entry,
 )
+from server.oversight.desk.queries import UnsummarisedSession
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing, search_index
 from server.store.federation import peer_keys, peers
-from server.store.oversight import own_records as store
-from server.store.oversight.summaries import UnsummarisedSession
 from server.store.tables.oversight import InboxRow
 from voting.signing import PublicKey
 
@@ -110,7 +111,10 @@ def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
     records = [Record.from_signed_json(sealed) for sealed in sources[1:]]
     # A document that came while the report was unreadable was indexed without the log.
     issued = (*document_passages(records, entry.course), *document_passages(records, None))
-    logged, issued_rows = map(search_index.row_of, entry.passages), map(search_index.row_of, issued)
+    logged, issued_rows = (
+        map(search_queries.row_of, entry.passages),
+        map(search_queries.row_of, issued),
+    )
     return _Expected(entry.figures, _digests(logged), _digests(issued_rows))
 
 

@@ -16,6 +16,7 @@ from server.base.search_passage import Passage
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
 from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import load_session_documents
 from server.documents.issuing.signature_status import (
@@ -23,20 +24,20 @@ from server.documents.issuing.signature_status import (
     required_documents,
     update_signature_summary,
 )
+from server.documents.reports import queries as reports_queries
 from server.documents.reports.bundle import LOG, PackageUnusable, ReportPackage, unpack_report
+from server.documents.search import queries as search_queries
 from server.documents.search.log_passages import passages_of
+from server.oversight.desk import queries
 from server.oversight.desk.figures import compute_figures
+from server.oversight.desk.queries import UnsummarisedSession
 from server.session.log.chain import Entry
 from server.session.minutes.facts import fold_ended_log
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing, search_index
-from server.store.documents import reports as report_store
 from server.store.federation import peers
 from server.store.meeting import events
-from server.store.oversight import summaries
-from server.store.oversight.summaries import UnsummarisedSession
 
 INDEX_VERSION = 4  # increase when the computation changes, to reindex every session
 BATCH_SIZE = 20  # sessions per run, so that other jobs are not starved
@@ -66,7 +67,9 @@ class Indexer:
         Pauses while a chair waits for a report's receipt, so as not to compete for the CPU.
         """
         now = self.services.clock()
-        awaited = await self.services.database.read(report_store.unreported, now - RECEIPT_PRIORITY)
+        awaited = await self.services.database.read(
+            reports_queries.unreported, now - RECEIPT_PRIORITY
+        )
         return now if awaited or await self.index() else None
 
     async def index(self) -> bool:
@@ -75,7 +78,7 @@ class Indexer:
         if not self._summonses_indexed:
             self._summonses_indexed = True  # first: one odd log must not stop the job for good
             await self._index_summonses()
-        own = await database.read(summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
+        own = await database.read(queries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
         for row in own:
             entries = await database.read(events.entries_after, row.session_id, 0)
             entry = await in_thread_pool(_build_index_entry, row.session_id, entries)
@@ -84,7 +87,7 @@ class Indexer:
             self._after, self._since = 0, self.services.clock()
         last = await database.read(peers.next_number) - 1
         rows = await database.read(
-            summaries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
+            queries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
         )
         for row in rows:
             self._after = row.version
@@ -111,9 +114,9 @@ class Indexer:
 
 def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEntry) -> None:
     session_id = row.session_id
-    summaries.put(conn, row, INDEX_VERSION, entry.figures)
-    summaries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
-    search_index.put(conn, session_id, entry.passages)
+    queries.put(conn, row, INDEX_VERSION, entry.figures)
+    queries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
+    search_queries.put(conn, session_id, entry.passages)
     index_issued(conn, row.peer_id, session_id, entry.course)
     if row.peer_id and entry.owed:
         issuing.put_owed(conn, session_id, entry.owed.versions, entry.owed.due)

@@ -10,7 +10,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.base.user_text import one_line
 from server.oversight.desk.models import SessionFigures, SessionSummary
-from server.store.oversight.verdicts import StoredMarks
+from server.store.federation.verdicts import StoredMarks
 
 Value = str | int | date | None
 Rows = Sequence[Sequence[Value]]

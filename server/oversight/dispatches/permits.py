@@ -10,8 +10,8 @@ from server.base.tree import Cell
 from server.oversight.dispatches.sender import Addressed, Sender
 from server.store.accounts import assignments
 from server.store.database import Connection
+from server.store.federation import verdicts
 from server.store.federation.permits import Permit, permits_by_cell, same_number
-from server.store.oversight import verdicts
 
 REASON_MIN = 3  # characters
 

@@ -3,12 +3,13 @@
 from collections.abc import Mapping
 from typing import Any
 
+from server.accounts.access import queries as access_queries
 from server.accounts.identity.passkeys import page_origin
+from server.accounts.identity.queries import factors
+from server.accounts.identity.queries.factors import AccountPasskey
 from server.base import passkey_checks
 from server.base.errors import Forbidden
 from server.http.call import Call
-from server.store.accounts import audit_log, factors
-from server.store.accounts.factors import AccountPasskey
 from server.store.database import Connection
 from server.store.federation.dispatch_models import PersonalSignature, SigningQuestion
 from server.store.federation.personal_signatures import challenge_of
@@ -22,7 +23,7 @@ def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
 
 
 def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
-    by = audit_log.name_of(conn, call.principal.account_id or "")
+    by = access_queries.name_of(conn, call.principal.account_id or "")
     return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
 
 

@@ -13,10 +13,10 @@ from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.times import vietnam_day
 from server.base.tree import Tree
+from server.oversight.dispatches import queries
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.database import Connection
 from server.store.federation import dispatches, peers
-from server.store.federation import referrals as store
 from server.store.federation.dispatch_envelopes import digest, parse_dispatch, sign_dispatch
 from server.store.federation.dispatch_models import (
     MAX_DISPATCH_TEXT,
@@ -57,7 +57,7 @@ def open_petitions(
     session = peers.followed_row(conn, report.peer_id, report.session_id)
     if session is None or not texts.keys() - answered:
         return []
-    tree, passed = tree_on(conn, today), store.of_session(conn, report.session_id)
+    tree, passed = tree_on(conn, today), queries.of_session(conn, report.session_id)
     body_id = tree.heir(body_of_cell(conn, (report.peer_id, session.cell_id), today))
     above = name_above(conn, tree, body_id)
     return [
@@ -79,7 +79,7 @@ def pass_up(
         raise Conflict("referral_top")
     steps = [*row.steps, step.model_dump(mode="json")]
     next_body = "" if step.body_id == tree.root else tree.chain(step.body_id)[1]
-    store.change(conn, row.id, {"steps": steps, "body_id": next_body, "passed_at": step.at})
+    queries.change(conn, row.id, {"steps": steps, "body_id": next_body, "passed_at": step.at})
     if not next_body:
         to = peers.higher_committees(conn)[0].id
         fields = {"kind": "petition", "about": row.id, "title": row.cell_name, "text": row.text}
@@ -94,14 +94,14 @@ def receive_petition(conn: Connection, sent: Dispatch, now: datetime) -> None:
     fits = 0 < len(sent.text) <= MAX_DISPATCH_TEXT and len(sent.title) <= 600
     if not fits or not 0 < len(sent.steps) <= MAX_STEPS or not sent.about:
         raise BadInput("bad_fields", fields="body")
-    if store.count_open(conn, sender.id) >= MAX_OPEN:
+    if queries.count_open(conn, sender.id) >= MAX_OPEN:
         raise Conflict("referrals_full", most=MAX_OPEN)
     tree = tree_on(conn, vietnam_day(now))
     above = [*tree.chain(tree.heir(sender.body_id)), tree.root][1]
     # The sender's ids mean nothing here, and must not name our bodies.
     steps = [step.model_dump(mode="json") | {"body_id": ""} for step in sent.steps]
     id_ = referral_id(sender.id, sent.id)
-    store.create(
+    queries.create(
         conn, ReferralRow(id_, sender.id, "", "", sent.id, sent.title, sent.text, steps, above, now)
     )
 
@@ -109,7 +109,7 @@ def receive_petition(conn: Connection, sent: Dispatch, now: datetime) -> None:
 def receive_answer(conn: Connection, keys: Keyring, reply: Dispatch, now: datetime) -> None:
     """Stores a higher committee's answer to a petition we referred, and forwards it downwards."""
     for sent in dispatches.find(conn, id=reply.about, peer_id=reply.sender, kind="petition"):
-        row = store.lock(conn, parse_dispatch(sent).about)
+        row = queries.lock(conn, parse_dispatch(sent).about)
         if row and row.answered_at is None:
             text = reply.text[:MAX_DISPATCH_TEXT]
             answered = replace(row, answer=text, answered_by=reply.by, answered_in=reply.issuer)
@@ -119,7 +119,7 @@ def receive_answer(conn: Connection, keys: Keyring, reply: Dispatch, now: dateti
 def send_answer(conn: Connection, keys: Keyring, row: ReferralRow, now: datetime) -> None:
     """Stores the answer in `row`, and sends it to where the petition came from."""
     reply = {"answer": row.answer, "answered_by": row.answered_by, "answered_in": row.answered_in}
-    store.change(conn, row.id, reply | {"answered_at": now})
+    queries.change(conn, row.id, reply | {"answered_at": now})
     fields = {"kind": "petition_answer", "receiver": row.peer_id, "about": row.about}
     fields |= {"cell_id": row.cell_id, "session_id": row.session_id, "title": row.text}
     fields |= {"issuer": row.answered_in, "by": row.answered_by, "text": row.answer}

@@ -10,15 +10,15 @@ from typing import Any
 from server.accounts.identity.passkeys import page_origin
 from server.base import passkey_checks
 from server.base.errors import Forbidden
+from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment.doubts import doubts
 from server.oversight.enrolment.models import DeviceProof
+from server.oversight.enrolment.queries import devices as store
+from server.oversight.enrolment.queries.devices import IssuedDevice
+from server.oversight.enrolment.tables import VerifiedContactRow
 from server.store.database import Connection
-from server.store.enrolment import devices as store
-from server.store.enrolment.devices import IssuedDevice
-from server.store.federation import restore_waits
-from server.store.oversight import register, verdicts
-from server.store.tables.oversight import VerifiedContactRow
+from server.store.federation import restore_waits, verdicts
 from voting.signing import PublicKey, statement_hash
 
 

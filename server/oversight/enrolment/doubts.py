@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Literal
 
-from server.store.enrolment.devices import IssuedDevice
+from server.oversight.enrolment.queries.devices import IssuedDevice
 
 DeviceDoubt = Literal["shared", "together", "renamed"]
 MANY = 3  # members; a couple with one phone is shown, and needs no check

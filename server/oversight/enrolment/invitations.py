@@ -9,12 +9,12 @@ from server.base.errors import Conflict
 from server.base.keys import Keyring
 from server.base.qr_codes import qr_svg
 from server.base.texts import say
+from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment.models import EnrolmentCard
+from server.oversight.enrolment.queries import invitations as store
+from server.oversight.enrolment.tables import EnrolmentInvitationRow, EnrolmentWay
 from server.store.database import Connection
-from server.store.enrolment import invitations as store
-from server.store.oversight import register
-from server.store.tables.oversight import EnrolmentInvitationRow, EnrolmentWay
 
 PAGE = "/dang-ky"
 LASTS: dict[EnrolmentWay, timedelta] = {

@@ -3,15 +3,15 @@
 from functools import cache
 
 from server.accounts.messages.direct import channels
+from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment import models as m
 from server.oversight.enrolment.devices import is_of_earlier_name
 from server.oversight.enrolment.doubts import doubts, sharers
+from server.oversight.enrolment.queries import devices, invitations
+from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.store.accounts import accounts, assignments
 from server.store.database import Connection
-from server.store.enrolment import devices, invitations
-from server.store.enrolment.devices import IssuedDevice
-from server.store.oversight import register
 
 
 def cell_enrolments(conn: Connection, call: Call) -> m.CellEnrolments:

@@ -10,16 +10,16 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.federation.queries import register
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.oversight.enrolment import models as m
 from server.oversight.enrolment.devices import rechecking_verdicts, signed_statement
 from server.oversight.enrolment.invitations import cell_name, code_hash, subject_of
+from server.oversight.enrolment.queries import devices, invitations
+from server.oversight.enrolment.tables import EnrolmentInvitationRow, MemberDeviceRow
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.enrolment import devices, invitations
-from server.store.oversight import register
-from server.store.tables.oversight import EnrolmentInvitationRow, MemberDeviceRow
 from voting.errors import VotingError
 from voting.signing import PublicKey, to_base64url
 

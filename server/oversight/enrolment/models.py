@@ -7,7 +7,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.oversight.enrolment.doubts import DeviceDoubt
-from server.store.tables.oversight import EnrolmentWay
+from server.oversight.enrolment.tables import EnrolmentWay
 
 
 class DeviceProof(Model):

@@ -11,17 +11,17 @@ from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.config import Config
+from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment import invitations as codes
 from server.oversight.enrolment import models as m
 from server.oversight.enrolment.devices import devices_of, rechecking_verdicts, verified_contact
 from server.oversight.enrolment.doubts import MANY
 from server.oversight.enrolment.listing import cell_enrolments
+from server.oversight.enrolment.queries import devices, invitations
+from server.oversight.enrolment.tables import VerifiedContactRow
 from server.store.database import Connection
-from server.store.enrolment import devices, invitations
-from server.store.oversight import register
 from server.store.rows import Values
-from server.store.tables.oversight import VerifiedContactRow
 
 
 async def list_enrolments(call: Call) -> m.CellEnrolments:

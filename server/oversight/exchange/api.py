@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from starlette.responses import Response
 
+from server.accounts.access import queries as access_queries
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.texts import say
@@ -12,14 +13,15 @@ from server.base.tree import Tree
 from server.federation.committee import dossiers
 from server.federation.committee.dispatches import serve_dispatch
 from server.http.call import Call
+from server.oversight.dispatches import queries as dispatches_queries
 from server.oversight.dispatches import referrals
 from server.oversight.dispatches.sender import Sender
 from server.oversight.exchange import models as m
-from server.store.accounts import audit_log, scopes
+from server.oversight.exchange import queries
+from server.store.accounts import scopes
 from server.store.bodies.tree import own_body, tree_on
 from server.store.database import Connection
-from server.store.federation import committee_dispatches, dispatches, peers
-from server.store.federation import referrals as store
+from server.store.federation import dispatches, peers
 from server.store.federation.dispatch_envelopes import (
     build_threads,
     digest,
@@ -42,7 +44,7 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
     tree = tree_on(conn, call.actor.today)
     own, _ = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
     shown = []
-    for row in store.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
+    for row in dispatches_queries.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
         # The cell's own body follows it in the dossier, which not all its officers may read.
         if row.body_id in own or any(step["body_id"] in own for step in row.steps[1:]):
             own_id = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
@@ -51,7 +53,7 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
             shown.append(m.Referral.from_row(row, body_id=own_id, waits_at=holder, above=above))
     paired = Sender(conn, call).committees()
     lower = {peer_id: name for (peer_id, _), name in paired.items()}
-    waiting = committee_dispatches.count_undelivered(conn, lower.keys()) if lower else {}
+    waiting = queries.count_undelivered(conn, lower.keys()) if lower else {}
     return m.Exchange(
         root=tree.root,
         referrals=shown,
@@ -61,11 +63,11 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
 
 
 def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
-    threads = build_threads(committee_dispatches.received(conn, call.now - DISPATCHES_SHOWN))
+    threads = build_threads(queries.received(conn, call.now - DISPATCHES_SHOWN))
     if not threads:
         return []
     addressees = set(Sender(conn, call).everybody())
-    sent = committee_dispatches.forwarded_to(conn, [thread.dispatch.id for thread in threads])
+    sent = queries.forwarded_to(conn, [thread.dispatch.id for thread in threads])
     return [
         m.ReceivedDispatch(
             dispatch=thread.dispatch,
@@ -101,7 +103,7 @@ async def refer_petition(call: Call[m.ReferralBody]) -> Done:
         )
         origin = *cell, session_id, petition_id
         row = ReferralRow(name, *origin, session.cell_name, text, [], body_id, call.now)
-        if not store.create(conn, row):
+        if not dispatches_queries.create(conn, row):
             raise Conflict("referral_gone")
         tree = tree_on(conn, today)
         referrals.pass_up(conn, call.services.keys, tree, row, _step(conn, call, tree, body_id))
@@ -141,7 +143,7 @@ async def answer_referral(call: Call[m.ReferralAnswerBody]) -> Done:
 
 def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: str) -> ReferralRow:
     """Locks and returns a referral pending at this Party body. Raises NotFound or Conflict."""
-    row, body_id = store.lock(conn, referral_id), tree.heir(body_id)
+    row, body_id = dispatches_queries.lock(conn, referral_id), tree.heir(body_id)
     if row is None:
         raise NotFound
     holds = tree.heir(row.body_id) == body_id
@@ -153,7 +155,7 @@ def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: s
 
 
 def _author(conn: Connection, call: Call) -> str:
-    return audit_log.name_of(conn, call.principal.account_id or "")
+    return access_queries.name_of(conn, call.principal.account_id or "")
 
 
 def _step(conn: Connection, call: Call[m.ReferralBody], tree: Tree, body_id: str) -> ReferralStep:
@@ -162,7 +164,7 @@ def _step(conn: Connection, call: Call[m.ReferralBody], tree: Tree, body_id: str
 
 
 def _from_above(conn: Connection, call: Call) -> Envelope:
-    envelopes = committee_dispatches.received(conn, None, id=call.path["dispatch_id"])
+    envelopes = queries.received(conn, None, id=call.path["dispatch_id"])
     if not envelopes or call.path["body_id"] != own_body(conn):
         raise NotFound
     return envelopes[0]
@@ -188,7 +190,7 @@ async def forward_received(call: Call) -> Done:
         fields["rests_on"] = {source.id: digest([envelope.body])}
         sender = Sender(conn, call)
         to = sender.everybody()
-        cells = committee_dispatches.claim_forwarding(conn, source.id, set(to))
+        cells = queries.claim_forwarding(conn, source.id, set(to))
         sender.send({cell: to[cell] for cell in cells}, **fields)
 
     await call.services.database.write(write)

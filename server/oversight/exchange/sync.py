@@ -6,10 +6,10 @@ from server.federation.cell.dispatches import dispatch_replica
 from server.federation.committee.dispatches import verify_reply
 from server.http.call import Call
 from server.oversight.dispatches import referrals
+from server.oversight.exchange.queries import PASSED_DOWN
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import dispatches, peers
-from server.store.federation.committee_dispatches import PASSED_DOWN
 from server.store.federation.dispatch_envelopes import InvalidDispatch, parse_dispatch, sign_reply
 from server.store.federation.dispatch_models import Envelope
 

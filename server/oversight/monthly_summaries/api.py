@@ -3,6 +3,7 @@
 from starlette.responses import Response
 
 from server.accounts.access import audit_log
+from server.accounts.access.queries import name_of
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.texts import say
@@ -11,7 +12,7 @@ from server.documents.issuing.models import Way
 from server.documents.issuing.signing_methods import signed_upload, signing_key, signing_methods
 from server.federation.committee import dossiers
 from server.http.call import Call
-from server.oversight.monthly_summaries import drafting, files, views
+from server.oversight.monthly_summaries import drafting, files, queries, views
 from server.oversight.monthly_summaries.calendar import is_month, month_of, month_vi
 from server.oversight.monthly_summaries.drafting import Draft
 from server.oversight.monthly_summaries.figures import FIGURES
@@ -28,13 +29,11 @@ from server.oversight.monthly_summaries.models import (
     SummarySignature,
     TopicChoice,
 )
+from server.oversight.monthly_summaries.queries import ReportedPetition
 from server.oversight.monthly_summaries.signing import sign_draft
 from server.oversight.monthly_summaries.topics import classify
-from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import tree_on
-from server.store.oversight import monthly_summaries, months
-from server.store.oversight.months import ReportedPetition
 
 
 async def list_own_bodies(call: Call) -> OwnBodies:
@@ -112,7 +111,7 @@ async def take_signed(call: Call) -> Done:
 
 async def read_summary(call: Call) -> Response:
     read, form = call.services.database.read, call.path["form"]
-    row = await read(monthly_summaries.get, call.path["summary_id"])
+    row = await read(queries.get, call.path["summary_id"])
     if row is None or row.body_id != call.path["body_id"]:
         raise NotFound
     data = await files.read_file(call.services, row.id, form)
@@ -123,7 +122,7 @@ async def read_summary(call: Call) -> Response:
 
 async def list_topics(call: Call) -> PetitionTopics:
     session_id = (await dossiers.access_dossier(call)).session_id
-    petitions = await call.services.database.read(months.petitions_of, session_id)
+    petitions = await call.services.database.read(queries.petitions_of, session_id)
     return PetitionTopics(petitions=[_with_topic(row) for row in petitions])
 
 
@@ -131,7 +130,7 @@ async def choose_topic(call: Call[TopicChoice]) -> PetitionTopics:
     if call.body.petition not in {row.id for row in (await list_topics(call)).petitions}:
         raise NotFound
     chosen = call.path["session_id"], call.body.petition, call.body.topic
-    await call.services.database.write(months.choose_topic, *chosen)
+    await call.services.database.write(queries.choose_topic, *chosen)
     return await list_topics(call)
 
 

@@ -18,14 +18,14 @@ from server.oversight.monthly_summaries.figures import (
     Progress,
     progress_of,
 )
-from server.oversight.monthly_summaries.topics import TOPICS, Topic, classify
-from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
-from server.store.oversight.months import (
+from server.oversight.monthly_summaries.queries import (
     AnnouncedSession,
     Dispute,
     MeasuredMeeting,
     ReportedPetition,
 )
+from server.oversight.monthly_summaries.topics import TOPICS, Topic, classify
+from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.store.tables.bodies import CellPeriod
 from voting.kinds import REGULAR
 

@@ -9,15 +9,15 @@ from server.base.revisions import require_revision, revision_of
 from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Tree
+from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.document import proposed_assessment, proposed_proposals
 from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts
 from server.oversight.monthly_summaries.loading import load_figures, load_months
+from server.oversight.monthly_summaries.queries import StoredSummary
 from server.oversight.monthly_summaries.record import MAX_VERSIONS, SummaryContent, SummaryText
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.oversight import monthly_summaries as store
-from server.store.oversight.monthly_summaries import StoredSummary
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: 
     if body_id in loaded[0].remote:
         raise Conflict("summary_elsewhere")
     body, last = loaded[0].tree.bodies[body_id], loaded[0].newest_summary(body_id)
-    figures, written = load_figures(conn, loaded, body_id), store.written(conn, body_id, month)
+    figures, written = load_figures(conn, loaded, body_id), queries.written(conn, body_id, month)
     proposed = _proposed(conn, body, last, figures.counts)
     tree = tree_on(conn, today)
     content = SummaryContent(
@@ -71,7 +71,7 @@ def _proposed(
     conn: Connection, body: Body, last: StoredSummary | None, counts: MonthCounts
 ) -> SummaryText:
     """Proposes a summary's text and document number. A correction keeps its earlier number."""
-    before = store.find(conn, body_id=body.id)
+    before = queries.find(conn, body_id=body.id)
     firsts = [summary.number for summary in before if summary.version == 1]
     suffix = say(f"monthly.suffix.{'province' if body.level == 'province' else 'committee'}")
     parts = re.fullmatch(r"([0-9]{1,6})(\D.{0,20})", firsts[-1] if firsts else "")
@@ -89,10 +89,10 @@ def _proposed(
 def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str | None) -> None:
     """Saves the summary's edited fields. Unedited ones stay generated from the statistics."""
     body_id, month = draft.content.body_id, draft.content.month
-    store.lock(conn, body_id)
-    require_revision(revision, revision_of(store.written(conn, body_id, month)))
+    queries.lock(conn, body_id)
+    require_revision(revision, revision_of(queries.written(conn, body_id, month)))
     changed = {name: value for name, value in text if value != getattr(draft.proposed, name)}
-    store.write(conn, body_id, month, changed)
+    queries.write(conn, body_id, month, changed)
 
 
 def require_signable(conn: Connection, draft: Draft) -> None:
@@ -104,7 +104,7 @@ def require_signable(conn: Connection, draft: Draft) -> None:
         raise Conflict("summary_too_many", most=MAX_VERSIONS)
     if not content.text.number:
         raise Conflict("summary_no_number")
-    signed = store.find(conn, body_id=content.body_id)
+    signed = queries.find(conn, body_id=content.body_id)
     last = next((row.id for row in reversed(signed) if row.month == content.month), None)
     if last != (draft.last.id if draft.last else None):
         raise Conflict("summary_changed")

@@ -12,9 +12,9 @@ from typing import Annotated, Literal, TypeVar
 from pydantic import Field
 
 from server.base.model import Model
+from server.oversight.desk.queries import MAX_FIGURE
 from server.oversight.monthly_summaries.calendar import MONTH_PATTERN
 from server.oversight.monthly_summaries.topics import TOPICS, Topic
-from server.store.oversight.months import MAX_FIGURE
 from voting.kinds import PARTIAL, REGULAR
 
 MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000

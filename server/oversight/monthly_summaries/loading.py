@@ -9,6 +9,7 @@ from functools import cached_property
 from server.base.names import title_order
 from server.base.shortening import shorten
 from server.base.tree import Cell, Placements, Tree
+from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.attribution import (
     KnownCell,
     PlacementHistory,
@@ -27,11 +28,10 @@ from server.oversight.monthly_summaries.figures import (
     count,
     total,
 )
+from server.oversight.monthly_summaries.queries import StoredSummary
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.oversight import monthly_summaries, months
-from server.store.oversight.monthly_summaries import StoredSummary
 from server.store.tables.federation import PeerRow
 
 EARLIER_MONTHS = 3
@@ -126,36 +126,36 @@ def load_months(
     trees = {period: _tree_of(conn, period, ends[period]) for period in wanted}
     paired = peers.peers(conn)
     unplaced = Placements(trees[month].root, {}, {peer.id: peer.body_id for peer in paired})
-    history = PlacementHistory(months.cell_periods(conn), unplaced)
+    history = PlacementHistory(queries.cell_periods(conn), unplaced)
     known = _known_cells(conn, paired)
     if body_id != unplaced.root:
         bodies = {id_ for tree in trees.values() for id_ in _with_merged(tree, body_id)}
         known = {cell: info for cell, info in known.items() if history.bodies_of(cell) & bodies}
-    signed = monthly_summaries.of_months(conn, wanted)
+    signed = queries.of_months(conn, wanted)
     remote = {row.body_id for row in paired if row.kind == "lower_committee" and row.confirmed_at}
 
     def load(period: str) -> LoadedMonth:
-        span = months.Span(*month_span(period), {cell[1] for cell in known})
+        span = queries.Span(*month_span(period), {cell[1] for cell in known})
         frame, local = (
             (period, ends[period], trees[period], history, known),
             dict[str, list[MonthCell]](),
         )
         if period == month:
-            facts = months.petitions(conn, span), months.disputes(conn, span)
-            local = cell_rows(*frame, session_rows(months.sessions(conn, span), *facts))
+            facts = queries.petitions(conn, span), queries.disputes(conn, span)
+            local = cell_rows(*frame, session_rows(queries.sessions(conn, span), *facts))
             sums = {body: count(cells) for body, cells in local.items()}
         else:
-            sums = trend_counts(*frame, months.meetings(conn, span))
+            sums = trend_counts(*frame, queries.meetings(conn, span))
         summaries = [summary for summary in signed if summary.month == period]
         return LoadedMonth(period, trees[period], local, sums, summaries, frozenset(remote))
 
-    with months.joining_by_key(conn):
+    with queries.joining_by_key(conn):
         return [load(period) for period in wanted]
 
 
 def carried_cells(conn: Connection, loaded: LoadedMonth, body_id: str) -> list[MonthCell]:
     """Returns the cell rows from the summaries that this remote Party body sent."""
-    stored = (monthly_summaries.cells_of(conn, row.id) for row in loaded.received(body_id))
+    stored = (queries.cells_of(conn, row.id) for row in loaded.received(body_id))
     return [MonthCell(**cell) for cells in stored for cell in cells]
 
 
@@ -207,13 +207,13 @@ def _known_cells(conn: Connection, paired: Sequence[PeerRow]) -> dict[Cell, Know
 
     That runs from its first session or registration until its installation drops it or is removed.
     """
-    by_id, registered = {peer.id: peer for peer in paired}, months.registration_times(conn)
+    by_id, registered = {peer.id: peer for peer in paired}, queries.registration_times(conn)
     known: dict[Cell, KnownCell] = {}
-    for row in months.meeting_cells(conn):
+    for row in queries.meeting_cells(conn):
         cell = row.peer_id, row.cell_id
         since = min(row.first, known[cell].since if cell in known else row.first)
         known[cell] = KnownCell(row.name, min(since, registered.get(cell, since)), row.last)
-    served = months.served_cells(conn)
+    served = queries.served_cells(conn)
     listing = {peer_id for peer_id, _ in served}
     for cell in {*served, *(cell for cell in known if cell[0] not in listing)}:
         if peer := by_id.get(cell[0]):

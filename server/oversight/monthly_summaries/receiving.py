@@ -13,7 +13,7 @@ from server.documents.signatures import isolation
 from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault
 from server.federation.committee.chunks import read_upload
 from server.http.call import Call
-from server.oversight.monthly_summaries import files
+from server.oversight.monthly_summaries import files, queries
 from server.oversight.monthly_summaries.calendar import first_day, midnight, month_of
 from server.oversight.monthly_summaries.figures import count
 from server.oversight.monthly_summaries.record import (
@@ -30,7 +30,6 @@ from server.oversight.monthly_summaries.record import (
 from server.store.accounts.rulings import rules_on
 from server.store.federation import peer_keys, peers
 from server.store.federation.dispatch_models import Envelope
-from server.store.oversight import monthly_summaries as store
 from server.verify.findings import Finding
 from voting.errors import VotingError
 from voting.signing import from_base64url
@@ -41,7 +40,7 @@ CLOCKS_DIFFER = timedelta(days=1)
 
 async def list_held(call: Call) -> SummariesHeld:
     sender = call.principal.peer_id or ""
-    rows = await call.services.database.read(lambda conn: store.find(conn, peer_id=sender))
+    rows = await call.services.database.read(lambda conn: queries.find(conn, peer_id=sender))
     return SummariesHeld(ids=[row.id for row in rows])
 
 
@@ -58,15 +57,15 @@ async def receive_summary(call: Call) -> SummaryReceipt:
     content, summary_id = record.content, id_of(envelope)
     if peer is None or not peer.body_id or content.body_id != sender:
         raise Forbidden("summary_of_another")
-    earlier = await read(lambda conn: store.find(conn, peer_id=sender, month=content.month))
+    earlier = await read(lambda conn: queries.find(conn, peer_id=sender, month=content.month))
     if summary_id not in {summary.id for summary in earlier}:
         if len(earlier) >= MAX_VERSIONS:
             raise Conflict("summary_too_many", most=MAX_VERSIONS)
         row = files.row_of(envelope, record, await _findings(call, record, pdf, peer.body_id))
         await files.store_files(services, envelope, content, pdf)
         row |= {"body_id": peer.body_id, "peer_id": sender, "received_by": ""}
-        await services.database.write(store.add, row | {"received_at": to_millisecond(call.now)})
-    stored = await read(store.get, summary_id)
+        await services.database.write(queries.add, row | {"received_at": to_millisecond(call.now)})
+    stored = await read(queries.get, summary_id)
     if stored is None or stored.received_at is None:
         raise NotFound
     signature = services.keys.seal.sign(receipt_statement(summary_id, stored.received_at))

@@ -5,7 +5,10 @@ from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import PeerError, RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import MONTHLY_SUMMARY
+from server.federation.queries.holdings import Held
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory
+from server.oversight.monthly_summaries import queries
+from server.oversight.monthly_summaries.queries import StoredSummary
 from server.oversight.monthly_summaries.record import (
     SummariesHeld,
     SummaryReceipt,
@@ -16,9 +19,6 @@ from server.oversight.monthly_summaries.record import (
 from server.store.bodies.tree import own_body
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
-from server.store.federation.holdings import Held
-from server.store.oversight import monthly_summaries as store
-from server.store.oversight.monthly_summaries import StoredSummary
 
 PATH, OUTBOX_KIND = "/api/peer/summaries", "summary"
 
@@ -33,12 +33,12 @@ async def _send(link: Link, summary_id: str, _item: str) -> None:
     if not is_signed_by(keys, receipt_statement(summary_id, at), receipt.signature):
         raise RetryLater(say("monthly.receipt_invalid"))
     signed = receipt.model_dump_json()
-    await services.database.write(store.put_receipt, summary_id, peer.id, at, signed)
+    await services.database.write(queries.put_receipt, summary_id, peer.id, at, signed)
 
 
 def _root_summaries(conn: Connection) -> list[StoredSummary]:
     """Returns the root Party body's summaries. Only these are sent, as they include the rest."""
-    return store.find(conn, body_id=own_body(conn), peer_id="")
+    return queries.find(conn, body_id=own_body(conn), peer_id="")
 
 
 def _held(_conn: Connection, scope: Scope) -> Held:
@@ -67,7 +67,7 @@ SUMMARIES = Replica(
     _held,
     _held,
     send=_send,
-    subjects=store.SUBJECTS,
+    subjects=queries.SUBJECTS,
     without_receipt=_without_receipt,
     older=OlderPeers(_list_older),
     explain=_explain,

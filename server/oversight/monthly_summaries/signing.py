@@ -6,14 +6,13 @@ from server.documents.issuing.signing import as_http_refusal
 from server.documents.signatures import isolation
 from server.documents.signatures.authority import CertificateAuthority
 from server.documents.signatures.messages import Pkcs11Token, SignatureFault, SoftwareKey
-from server.oversight.monthly_summaries import files
+from server.oversight.monthly_summaries import files, queries
 from server.oversight.monthly_summaries.calendar import month_vi
 from server.oversight.monthly_summaries.drafting import Draft, require_signable
 from server.oversight.monthly_summaries.record import SummaryRecord, seal, sha256_of
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.oversight import monthly_summaries as store
 from voting.signing import to_base64url
 
 
@@ -46,9 +45,9 @@ async def sign_draft(
     row = files.row_of(envelope, record, signature_findings(done.signatures, by_body=True))
 
     def keep(conn: Connection) -> None:
-        store.lock(conn, content.body_id)
+        queries.lock(conn, content.body_id)
         require_signable(conn, draft)
-        store.add(conn, row | {"peer_id": "", "received_by": ""})
+        queries.add(conn, row | {"peer_id": "", "received_by": ""})
         actor.audit(conn, "summary.sign", f"{content.body_name}: {month_vi(content.month)}")
 
     await services.database.write(keep)

@@ -6,6 +6,7 @@ from datetime import date
 from server.base.access_scope import AccessScope
 from server.base.names import title_order
 from server.base.tree import Tree
+from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.calendar import midnight, month_of, shifted
 from server.oversight.monthly_summaries.drafting import upper_name
 from server.oversight.monthly_summaries.figures import MonthCell, behind, urgency
@@ -25,13 +26,12 @@ from server.oversight.monthly_summaries.models import (
     SignedSummary,
     SummaryFinding,
 )
+from server.oversight.monthly_summaries.queries import StoredSummary
 from server.oversight.monthly_summaries.sending import OUTBOX_KIND
 from server.store.accounts.scopes import access_scope
 from server.store.bodies.tree import bodies_of_role, tree_on
 from server.store.database import Connection
 from server.store.federation import outbox
-from server.store.oversight import monthly_summaries as store
-from server.store.oversight.monthly_summaries import StoredSummary
 
 
 def body_month(
@@ -157,7 +157,7 @@ def due_summaries(conn: Connection, account_id: str, today: date) -> list[DueSum
     """
     tree, month, due = tree_on(conn, today), shifted(month_of(today), -1), []
     for body in own_bodies(conn, account_id, today):
-        if not upper_name(conn, tree, body.id) and not store.find(conn, body_id=body.id):
+        if not upper_name(conn, tree, body.id) and not queries.find(conn, body_id=body.id):
             continue
         (loaded,) = load_months(conn, body.id, month, today, earlier=0)
         if body.id not in loaded.remote:

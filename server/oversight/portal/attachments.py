@@ -16,6 +16,8 @@ from server.federation.committee import dossiers
 from server.federation.committee.chunks import read_upload
 from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.models import PapersHeld
+from server.federation.queries import attachments as store
+from server.federation.queries import chunks
 from server.http.call import Call
 from server.meeting.convening.attachments import MAX_DOCUMENTS, download_headers
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS, lines_of
@@ -23,8 +25,7 @@ from server.recordings.storage import committee_copies
 from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.federation import attachments as store
-from server.store.federation import chunks, peers
+from server.store.federation import peers
 from server.store.tables.oversight import InboxRow
 from server.verify.chain import read_log
 from server.verify.files.enclosed import attachments_of

@@ -17,7 +17,7 @@ from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed, VerdictSummary
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING, Stage
 from server.store.federation.peers import BoardSession
-from server.store.oversight.verdicts import StoredMarks
+from server.store.federation.verdicts import StoredMarks
 from voting.signing import from_base64url
 
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")

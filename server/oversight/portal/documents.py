@@ -21,6 +21,7 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.models import IssuedDocuments
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record, Sealed
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion
@@ -34,7 +35,6 @@ from server.http.call import Call
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.store.archive import disposals
 from server.store.database import Connection
-from server.store.documents import issuing as store
 from server.store.federation import peer_keys, peers
 from server.store.federation.peers import ReceivedReport
 from server.store.tables.documents import IssuedDocumentRow

@@ -7,6 +7,7 @@ import asyncio
 from contextlib import suppress
 from datetime import date
 
+from server.accounts.access import queries as access_queries
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Model
 from server.federation.outbox import address
@@ -17,12 +18,11 @@ from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
 from server.recordings.cell.integrity import verify_stored_session
 from server.session.log.stages import ENDED
-from server.store.accounts import audit_log, people
+from server.store.accounts import people
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, dispatches, routing
+from server.store.federation import dispatch_envelopes, dispatches, routing, verdicts
 from server.store.federation.dispatch_models import DispatchAnswerBody, Threads
 from server.store.meeting import convening
-from server.store.oversight import verdicts
 from server.verify.answers import Answer
 
 COMMITTEE_TIMEOUT = 4.0  # seconds that a leader waits for the committee's server
@@ -100,7 +100,7 @@ async def explain(call: Call[DispatchAnswerBody]) -> Threads:
             session_id=session_id,
             about=session_id,
             issuer=cell.name,
-            by=audit_log.name_of(conn, call.principal.account_id or ""),
+            by=access_queries.name_of(conn, call.principal.account_id or ""),
             title=session.title,
             text=call.body.text,
         )

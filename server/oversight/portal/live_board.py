@@ -14,6 +14,7 @@ from server.federation.protocol.models import CellBoard, DisputeTask
 from server.http.call import Call
 from server.http.services import Services
 from server.http.sockets import wait_for_revocation
+from server.oversight.confirmations import queries as confirmations_queries
 from server.oversight.portal.board import (
     CellInstallation,
     build_board,
@@ -28,7 +29,7 @@ from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers as store
-from server.store.oversight import confirmations, verdicts
+from server.store.federation import verdicts
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
 
@@ -56,7 +57,9 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]
         whole = whole.model_copy(update={"tiles": tiles})
         cell_of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
-        disputes = tuple(map(DisputeTask.from_row, confirmations.open_disputes(conn, scope)))
+        disputes = tuple(
+            map(DisputeTask.from_row, confirmations_queries.open_disputes(conn, scope))
+        )
         return filter_board(whole, scope, cell_of).model_copy(update={"disputes": disputes})
 
     return await services.database.read(read)

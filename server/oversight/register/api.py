@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 
+from server.accounts.people.queries import reported_offices
 from server.base.access_scope import Cell
 from server.base.errors import Conflict, NotFound
 from server.base.names import title_order
@@ -13,6 +14,8 @@ from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
 from server.federation.protocol.offices import CellOffices
 from server.federation.protocol.register import RosterMember
+from server.federation.queries import register as store
+from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.oversight.dispatches.permits import require_reason, revoke
 from server.oversight.dispatches.sender import Sender
@@ -23,9 +26,6 @@ from server.oversight.register.wording import describe_change
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import permits
-from server.store.notebook.roster import reported_offices
-from server.store.oversight import register as store
-from server.store.tables.oversight import RegisteredCell, RegisteredMember
 
 
 async def list_cells(call: Call) -> m.RegisterCells:

@@ -8,6 +8,7 @@ from server.base.times import vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
+from server.federation.queries import register as store
 from server.oversight.register.cells import has_namesake, origin
 from server.oversight.register.length_grounds import length_grounds
 from server.oversight.register.permit_grounds import permit_grounds
@@ -24,7 +25,6 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers, permits
 from server.store.federation.peers import ReceivedReport
-from server.store.oversight import register as store
 from server.verify.answers import Ground, Outside
 from server.verify.chain import VerifiedEntry
 from voting.errors import VotingError

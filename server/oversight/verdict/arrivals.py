@@ -22,7 +22,7 @@ from server.oversight.verdict.clocks import (
     measure_offsets,
     our_countersignatures,
 )
-from server.store.ops.downtime import Downtime
+from server.store.downtime import Downtime
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 from server.verify.log.session import ENDS

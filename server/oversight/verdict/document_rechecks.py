@@ -2,13 +2,13 @@
 
 from datetime import datetime, timedelta
 
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import sha256_of
 from server.documents.issuing.signing import renew_timestamp
 from server.federation.committee.document_check import verify_received_document
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.documents import issuing as store
 
 RETRY_DELAY = timedelta(days=1)
 

@@ -5,9 +5,9 @@ from server.base.times import stamp_vi
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.decisions import signed_decision, with_signed_decision
 from server.federation.committee.own_faults import record_fault
+from server.federation.queries import own_records as store
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices
-from server.store.oversight import own_records as store
 from server.store.tables.oversight import InboxRow
 from server.verify.answers import Ground, Outside
 

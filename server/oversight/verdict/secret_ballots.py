@@ -8,8 +8,8 @@ from server.base.times import stamp_vi
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.secret_ballots.protocol import BoxCount
 from server.secret_ballots.queries import committee_boxes
+from server.secret_ballots.tables import CommitteeBox
 from server.store.core import CoreServices
-from server.store.tables.meeting import CommitteeBox
 from server.store.tables.oversight import InboxRow
 from server.verify.answers import Ground, Outside, Tone
 from server.verify.chain import VerifiedEntry

@@ -12,6 +12,7 @@ from server.base.fingerprints import fingerprint
 from server.base.texts import say
 from server.base.threads import in_long_task_pool, in_thread_pool
 from server.documents.issuing.kinds import fold_history
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.signature_status import (
     RequiredDocuments,
     correction_notes,
@@ -29,6 +30,8 @@ from server.documents.reports.bundle import (
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.key_directory import DeviceKeyEvent, check_device_keys
 from server.federation.protocol.client import PeerClient
+from server.federation.queries import key_directory as directory
+from server.federation.tables import KeyDirectoryRow
 from server.oversight.verdict import carried_tasks, permits
 from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
@@ -60,14 +63,11 @@ from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.documents import issuing
+from server.store.downtime import Downtime, all_downtimes
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys
-from server.store.federation import key_directory as directory
 from server.store.federation import peers as store
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.peers import ReceivedReport
-from server.store.ops.downtime import Downtime, all_downtimes
-from server.store.tables.oversight import KeyDirectoryRow
 from server.verify.answers import Answers, Outside
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes

@@ -31,6 +31,7 @@ from server.federation.outbox import (
 )
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import RecordingsWanted, WantedFiles
+from server.federation.queries import holdings
 from server.federation.replication import (
     LONGEST_RETRY_DELAY,
     SENT_AFTER_EACH_CHANGE,
@@ -41,10 +42,10 @@ from server.federation.replication import (
 from server.recordings.storage.segments import read_raw, read_supplement_list
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import holdings, outbox
+from server.store.federation import handovers as store
+from server.store.federation import outbox
+from server.store.federation.handovers import KIND
 from server.store.meeting import sessions
-from server.store.recordings import handovers as store
-from server.store.recordings.handovers import KIND
 
 PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"

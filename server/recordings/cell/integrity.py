@@ -21,9 +21,9 @@ from server.recordings.storage.disk import load_manifest_index, recording_direct
 from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.session.log.chain import Entry
+from server.store.archive import retention
 from server.store.federation import peer_keys, restores
 from server.store.meeting import events, sessions
-from server.store.recordings import retention
 from server.store.tables.recordings import CheckpointRow
 from server.verify.answers import Answers
 from server.verify.chain import VerifiedEntry, read_log

@@ -16,6 +16,8 @@ from functools import partial
 from recording.encryption import encryptor
 from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
 from server.federation.replication import SENT_AFTER_EACH_CHANGE, Link, Replica, Scope
 from server.recordings.committee.key_escrow import (
     audit_statement,
@@ -26,12 +28,11 @@ from server.recordings.keys import age_key, session_keys
 from server.recordings.retention_models import AuditKey, Deposit, Deposited, RecorderStatement
 from server.recordings.statements import enrolled_key
 from server.store import comparisons, key_values
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import holdings, subjects
-from server.store.federation.holdings import Held
+from server.store.federation import subjects
 from server.store.meeting import sessions
-from server.store.recordings import retention
 from voting.signing import PublicKey, from_base64url, to_base64url
 
 PATH = "/api/peer/vault"

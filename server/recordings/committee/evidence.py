@@ -26,15 +26,16 @@ from server.recordings.committee.assessment import (
     trusted_manifest,
     was_received,
 )
+from server.recordings.queries import received as store
+from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
+from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting.sessions import GOING_ON
-from server.store.recordings import received as store
-from server.store.recordings import received_files, retention
 from server.store.tables.recordings import HandedFileRow, ReceivedFileRow
 from server.verify.chain import VerifiedEntry
 from server.verify.recording import supplement

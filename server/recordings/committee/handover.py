@@ -22,15 +22,15 @@ from server.recordings.committee.evidence import (
 )
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
+from server.recordings.queries import received_files as store
+from server.recordings.queries.received_files import File
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.store.accounts.rulings import rules_of_session
+from server.store.archive import retention
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received_files as store
-from server.store.recordings import retention
-from server.store.recordings.received_files import File
 
 BATCH_SIZE = 50  # names in one answer
 RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back

@@ -12,9 +12,9 @@ from server.base.threads import in_thread_pool
 from server.recordings.keys import age_key, session_keys
 from server.recordings.keys.session_keys import SessionKey
 from server.recordings.retention_models import AuditKey, Deposit, Deposited
+from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.recordings import retention
 from voting.errors import VotingError
 from voting.signing import PublicKey, canonical_bytes, from_base64url, to_base64url
 

@@ -8,11 +8,12 @@ from server.base.model import Model
 from server.http.call import Call
 from server.recordings.committee.evidence import load_manifest_copies, load_supplement_copy
 from server.recordings.committee.key_escrow import load_recorder_statements
+from server.recordings.queries import received, received_files
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.storage import committee_copies
+from server.store.archive import retention
 from server.store.federation import peers, restores
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received, received_files, retention
 
 
 class HeldRecording(Model):

@@ -30,13 +30,13 @@ from server.recordings.committee.selection import (
     select_segments,
     speaker_intervals,
 )
+from server.recordings.queries import received as store
 from server.recordings.timeline import segment_name
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.recording.manifest import read_manifest, read_supplement

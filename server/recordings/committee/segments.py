@@ -8,13 +8,13 @@ from server.base.errors import Conflict, NotFound, Unavailable
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.evidence import evidence_path, store_file_hashes
+from server.recordings.queries.received_files import File
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.recordings.timeline import segment_name
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import retention
-from server.store.recordings.received_files import File
 
 log = structlog.get_logger()
 

@@ -9,6 +9,7 @@ from starlette.responses import Response
 
 from server.accounts.access import audit_log
 from server.accounts.access.assignments import stated_purpose
+from server.accounts.access.queries import name_of
 from server.base.errors import NotFound
 from server.base.model import Model
 from server.federation.committee.dossiers import access_dossier
@@ -17,11 +18,10 @@ from server.http.download_names import session_file_stem
 from server.http.ranges import range_response
 from server.recordings.films.sources import film_file_name, load_footage
 from server.recordings.keys import session_keys
+from server.recordings.queries import films as store
 from server.recordings.storage import derived
-from server.store.accounts.audit_log import name_of
+from server.recordings.tables import FilmRow
 from server.store.blobs import BlobMissing
-from server.store.recordings import films as store
-from server.store.tables.recordings import FilmRow
 
 FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
 

@@ -18,12 +18,12 @@ from server.base.threads import in_long_task_pool, in_thread_pool, to_thread_uni
 from server.base.times import to_text
 from server.recordings.films import render
 from server.recordings.films.sources import Footage, film_file_name, load_footage
+from server.recordings.queries import films as store
 from server.recordings.storage import derived
 from server.recordings.storage.committee_copies import DISK_RESERVE
+from server.recordings.tables import FilmRow
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
-from server.store.recordings import films as store
-from server.store.tables.recordings import FilmRow
 from voting.signing import canonical_bytes, to_base64url
 
 log = structlog.get_logger()

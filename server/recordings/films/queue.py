@@ -3,9 +3,9 @@
 import asyncio
 from datetime import datetime
 
+from server.recordings.queries import films as store
+from server.recordings.tables import FilmRow
 from server.store.core import CoreServices
-from server.store.recordings import films as store
-from server.store.tables.recordings import FilmRow
 from signaling.shared.tasks import spawn
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film

@@ -13,13 +13,13 @@ from server.recordings.committee.received import load_recording_index
 from server.recordings.drops import is_late_track
 from server.recordings.films.script import EditList
 from server.recordings.playback.reader import RecordingReader, open_recording
+from server.recordings.queries import received_files
 from server.recordings.timeline import recording_of, segment_name
 from server.session.log.fold import fold
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.meeting import events
-from server.store.recordings import received_files
 from server.verify.recording.supplement import is_late
 
 MAX_HOURS = 24

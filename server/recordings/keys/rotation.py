@@ -5,8 +5,8 @@ import asyncio
 from server.base.texts import say
 from server.recordings.keys import age_key, session_keys
 from server.store.accounts import people
+from server.store.archive import retention
 from server.store.core import CoreServices
-from server.store.recordings import retention
 
 
 async def rotate(services: CoreServices) -> str:

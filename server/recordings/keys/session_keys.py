@@ -18,10 +18,10 @@ from server.base.errors import Conflict, Unavailable
 from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
+from server.store.archive import retention
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
 from server.store.federation import routing
-from server.store.recordings import retention
 
 OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
 AUDIT = "audit_key/"  # with a committee's id, in the key-value store: the public key it has signed

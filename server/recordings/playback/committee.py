@@ -26,10 +26,10 @@ from server.recordings.keys import session_keys
 from server.recordings.models import HandedRecording, Recording
 from server.recordings.playback.cell import media_response, thumbnail_of
 from server.recordings.playback.reader import is_encrypted, open_recording, playable_file
+from server.recordings.queries import received_files as store
 from server.recordings.timeline import THUMBNAIL, recording_of
+from server.store.archive import retention
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received_files as store
-from server.store.recordings import retention
 from server.verify.recording.supplement import is_late
 
 PROBE_TIMEOUT = 5.0  # seconds; the longest wait for the cell when our own copy can be played

@@ -22,10 +22,10 @@ from server.recordings.committee.evidence import (
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies, segments
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import retention
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.recording.manifest import (

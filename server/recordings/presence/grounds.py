@@ -8,9 +8,9 @@ from server.base.threads import in_thread_pool
 from server.recordings.committee.assessment import Record, RecordingEvidence, trusted_manifest
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.selection import ROOM
+from server.recordings.queries import samples
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import samples
 from server.verify.answers import Ground, Outside, Presence, Tone
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of

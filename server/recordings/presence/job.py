@@ -16,11 +16,11 @@ from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.received import load_recording_index
 from server.recordings.keys import session_keys
 from server.recordings.presence.sample import Measured, Results, choose_sample, sum_up
+from server.recordings.queries import received_files, samples
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received_files, samples
 from server.verify.recording.supplement import is_late
 
 LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * runner.MB, output=400 * runner.MB)

@@ -17,13 +17,14 @@ from server.recordings.committee.evidence import load_recording_evidence
 from server.recordings.committee.handover import files_to_transfer
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
+from server.recordings.queries import received_files
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.destruction import sign_with_key_history
 from server.store.accounts.rulings import rules_of_session
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received_files, retention
 from server.verify.recording.destruction import (
     Certificate,
     consent_statement,

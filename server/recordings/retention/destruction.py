@@ -28,17 +28,18 @@ from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import lines_of
 from server.recordings.keys import session_keys
 from server.recordings.playback.export import manifest_of
+from server.recordings.queries import received_files
+from server.recordings.queries import status as status_store
 from server.recordings.retention import status as retention_status
 from server.recordings.retention_models import DestructionCertificate
 from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
 from server.store.accounts import people
+from server.store.archive import retention
 from server.store.blobs import translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peers
-from server.store.recordings import handovers, received_files, retention
-from server.store.recordings import status as status_store
+from server.store.federation import handovers, peers
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
 from voting.signing import to_base64url

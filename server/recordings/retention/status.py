@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from datetime import date
 
+from server.accounts.access import queries as access_queries
 from server.base.errors import NotFound
 from server.base.texts import say
 from server.base.times import date_vi, from_text, to_text
@@ -17,12 +18,12 @@ from server.recordings.retention.rules import (
     changes_for_action,
 )
 from server.recordings.retention_models import Keeping, KeepingBody, Keepings
-from server.store.accounts import accounts, assignments, audit_log, people, permissions
+from server.store.accounts import accounts, assignments, people, permissions
 from server.store.accounts.rulings import rules_of_session, rules_on
+from server.store.archive import retention
+from server.store.archive.retention import RetainedSession, RetentionSubject
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.recordings import retention
-from server.store.recordings.retention import RetainedSession, RetentionSubject
 from server.verify.recording.destruction import describe_certificate, loss_sentences, months_after
 
 MAX_DUE_LISTED = 50  # listed at once
@@ -63,7 +64,7 @@ def apply_retention_action(
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
     account = actor.account_id or ""
-    name, reason = audit_log.name_of(conn, account), one_line(body.reason)
+    name, reason = access_queries.name_of(conn, account), one_line(body.reason)
     return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
 
 

@@ -6,11 +6,11 @@ import hashlib
 import structlog
 
 from server.base.errors import Unavailable
+from server.recordings.queries import received_files as store
+from server.recordings.queries.received_files import File
+from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.recordings import received_files as store
-from server.store.recordings import retention
-from server.store.recordings.received_files import File
 from server.store.tables.oversight import InboxRow
 
 MAX_FILE_BYTES = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest

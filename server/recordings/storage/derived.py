@@ -17,10 +17,10 @@ from typing import BinaryIO
 
 from server.base.errors import Conflict
 from server.recordings.keys.session_keys import require_not_destroyed, session_key
+from server.recordings.queries import films, samples, transcripts
 from server.store.blobs import BlobMissing, clamp_range
 from server.store.core import BlobStream, CoreServices
 from server.store.database import Connection
-from server.store.recordings import films, samples, transcripts
 
 CHUNK_BYTES = 4 * 1024 * 1024  # bytes
 # Delete rows that reveal what was said. Each gets the session, in the destroying transaction.

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from server.session.law.recording import MIN_DISK_FREE
+from server.store.archive import retention
+from server.store.archive.retention import PlannedSession
 from server.store.database import Connection
-from server.store.recordings import retention
-from server.store.recordings.retention import PlannedSession
 
 PER_PERSON_MINUTE = 3_750_000  # bytes of a camera and a microphone: docs/operating/recordings.md
 MIN_MINUTES = 90  # an agenda's minutes leave out the gathering, the roll call and the close

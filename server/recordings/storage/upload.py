@@ -23,11 +23,11 @@ from server.recordings.storage.disk import (
     resolve_recording_file,
 )
 from server.store import key_values
+from server.store.archive import retention
+from server.store.archive.retention import UnmovedRecording
 from server.store.blobs import BlobMissing, LocalBlobs
 from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
-from server.store.recordings import retention
-from server.store.recordings.retention import UnmovedRecording
 from server.verify.recording import supplement
 
 CONCURRENT_UPLOADS = 4  # files on the way

@@ -29,11 +29,12 @@ from server.recordings.committee.received import load_recording_index
 from server.recordings.drops import lost_marks
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.queries import received_files
+from server.recordings.queries.received_files import File
 from server.recordings.storage import committee_copies
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.store.recordings import received_files, retention
-from server.store.recordings.received_files import File
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import SPEECH_LOST, Finding, Findings, Level
 from server.verify.recording.manifest import read_manifest, read_supplement

@@ -19,17 +19,19 @@ from server.base.threads import in_thread_pool
 from server.base.times import epoch_ms, from_text
 from server.recordings.decoding import check_late_piece
 from server.recordings.keys import session_keys
+from server.recordings.queries import status
 from server.recordings.storage.disk import load_supplement, recording_directory
 from server.recordings.supplement.coverage import Coverage
 from server.recordings.supplement.microphones import microphone_records
 from server.recordings.supplement.models import LatePiece
 from server.session.log.chain import Entry
 from server.session.log.state import State
+from server.store.archive import retention
 from server.store.blobs import LocalBlobs, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import handovers
 from server.store.meeting import events, sessions
-from server.store.recordings import handovers, retention, status
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session_times import Span
 from server.verify.recording import supplement

@@ -14,6 +14,7 @@ from starlette.responses import Response
 
 from recording.errors import BadSegment
 from server.accounts.access import assignments, audit_log
+from server.accounts.access.queries import name_of
 from server.base.errors import Forbidden, NotFound
 from server.base.revisions import require_revision
 from server.base.texts import say
@@ -22,6 +23,8 @@ from server.http.call import Call
 from server.recordings.decoding import excerpt
 from server.recordings.playback.reader import open_recording
 from server.recordings.playback.responses import RangeResponse
+from server.recordings.queries import transcripts as store
+from server.recordings.tables import TranscriptRow
 from server.recordings.transcription import consent, language_model
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription import models as m
@@ -29,10 +32,7 @@ from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.names import apply_correction
 from server.recordings.transcription.transcript import display_lines
 from server.session.log.stages import ENDED
-from server.store.accounts.audit_log import name_of
-from server.store.recordings import transcripts as store
 from server.store.rows import Values
-from server.store.tables.recordings import TranscriptRow
 
 T = TypeVar("T")
 B = TypeVar("B")

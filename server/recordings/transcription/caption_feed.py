@@ -7,10 +7,10 @@ from datetime import timedelta
 from server.base.errors import Conflict
 from server.http.services import Services
 from server.recordings.keys.session_keys import SessionKey
+from server.recordings.queries import transcripts as store
 from server.recordings.transcription import consent
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription.models import CaptionLine, CaptionLines
-from server.store.recordings import transcripts as store
 
 POLL_INTERVAL = 0.1  # seconds
 STATUS_INTERVAL = 2.0  # seconds between checks of the rules and the recogniser

@@ -15,6 +15,7 @@ from server.http.call import Call
 from server.http.sockets import wait_for_revocation
 from server.meeting.live.service import session_service
 from server.recordings.keys.session_keys import session_key
+from server.recordings.queries import transcripts as store
 from server.recordings.transcription import consent
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.caption_feed import CaptionFeed
@@ -23,7 +24,6 @@ from server.recordings.transcription.protocol import HeardLines, Span
 from server.recordings.transcription.transcript import display_lines, speaker
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, Member, State
-from server.store.recordings import transcripts as store
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
 

@@ -17,6 +17,8 @@ from server.base.errors import Conflict, Refused, TooMany
 from server.base.settings.transcription import ModelServer, ModelUnavailable
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.recordings.queries import transcripts as store
+from server.recordings.tables import TranscriptRow
 from server.recordings.transcription import model_output, private_http
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import (
@@ -29,9 +31,7 @@ from server.recordings.transcription.models import (
 )
 from server.recordings.transcription.transcript import display_lines
 from server.store.core import CoreServices
-from server.store.recordings import transcripts as store
 from server.store.rows import Values
-from server.store.tables.recordings import TranscriptRow
 from signaling.shared.tasks import spawn
 
 LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question

@@ -5,14 +5,14 @@ from server.base.model import Done
 from server.base.times import from_text
 from server.http.call import Call
 from server.recordings.keys.session_keys import require_not_destroyed
+from server.recordings.queries import transcripts as store
+from server.recordings.tables import TranscriptRow
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import HandedTranscript, Transcript
 from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments
 from server.store.federation import peers
-from server.store.recordings import transcripts as store
 from server.store.rows import Values
-from server.store.tables.recordings import TranscriptRow
 
 MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
 

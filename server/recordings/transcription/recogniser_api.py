@@ -15,9 +15,11 @@ from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.service import session_service
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import playable_file
+from server.recordings.queries import transcripts as store
 from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.supplement.intake import load_coverage
+from server.recordings.tables import TranscriptProgress, TranscriptRow
 from server.recordings.transcription import consent
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription import storage as transcription_storage
@@ -34,9 +36,7 @@ from server.recordings.transcription.transcript import append_utterances, transc
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
-from server.store.recordings import transcripts as store
 from server.store.rows import Values
-from server.store.tables.recordings import TranscriptProgress, TranscriptRow
 from server.verify.recording.supplement import TRACK_PREFIX
 
 

@@ -8,6 +8,8 @@ from server.base.search_terms import Phrase, excerpt, matches, parse_query
 from server.base.threads import in_thread_pool
 from server.documents.search.api import search_scope
 from server.http.call import Call
+from server.recordings.queries import transcripts as store
+from server.recordings.tables import TranscriptProgress
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import (
     SpeechHit,
@@ -19,8 +21,6 @@ from server.recordings.transcription.models import (
 from server.recordings.transcription.transcript import display_lines
 from server.store.accounts import assignments
 from server.store.database import Connection
-from server.store.recordings import transcripts as store
-from server.store.tables.recordings import TranscriptProgress
 
 MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript

@@ -13,9 +13,9 @@ from server.federation.replication import (
     Replica,
     query,
 )
+from server.recordings.queries import transcripts
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import HandedTranscript
-from server.store.federation import holdings
 
 
 async def _send(link: Link, session_id: str, revised_at: str) -> None:
@@ -34,8 +34,8 @@ async def _send(link: Link, session_id: str, revised_at: str) -> None:
 
 TRANSCRIPTS = Replica(
     "transcript",
-    query(holdings.finished_transcripts),
-    query(holdings.finished_transcripts),
+    query(transcripts.finished_transcripts),
+    query(transcripts.finished_transcripts),
     send=_send,
     versioned=True,
     older=SENT_AFTER_EACH_CHANGE,

@@ -10,11 +10,11 @@ from collections.abc import Callable
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.recordings.keys.session_keys import SessionKey, session_key
+from server.recordings.queries import transcripts as store
+from server.recordings.tables import TranscriptRow
 from server.recordings.transcription.models import Transcript
 from server.store.core import CoreServices
-from server.store.recordings import transcripts as store
 from server.store.rows import Values
-from server.store.tables.recordings import TranscriptRow
 
 MAX_ATTEMPTS = 8  # recogniser, secretary and chair may write at the same time
 Change = Callable[[TranscriptRow, Transcript], tuple[Transcript, Values] | None]

@@ -21,11 +21,11 @@ from server.secret_ballots.committee import checks
 from server.secret_ballots.committee.countersigned_log import WitnessedLog, read_witnessed
 from server.secret_ballots.committee.erasure import give_up
 from server.secret_ballots.queries import ballots, committee_boxes, secrets
+from server.secret_ballots.tables import CommitteeBox
 from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
-from server.store.tables.meeting import CommitteeBox
 from voting import belenios
 from voting.errors import BoxInvalid, VotingError
 from voting.rules import RuleSet

@@ -19,8 +19,7 @@ from server.store.accounts.rulings import RuleBook
 from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
 from server.store.database import Connection
-from server.store.federation import peers
-from server.store.oversight import verdicts
+from server.store.federation import peers, verdicts
 from voting import belenios
 
 SHORTEST_MONTH = timedelta(days=28)

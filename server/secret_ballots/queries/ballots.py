@@ -5,8 +5,11 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
+from server.federation.queries.holdings import Held, Ids
+from server.secret_ballots.tables import box_ballot
+from server.store.conditions import one_of
 from server.store.inserting import insert_if_absent
-from server.store.tables.meeting import box_ballot, cell_box
+from server.store.tables.meeting import cell_box
 
 c = box_ballot.c
 
@@ -67,3 +70,9 @@ def sessions(conn: Connection) -> dict[str, datetime]:
 
 def drop_session(conn: Connection, session_id: str) -> int:
     return conn.execute(delete(box_ballot).where(c.session_id == session_id)).rowcount
+
+
+def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
+    c = box_ballot.c
+    query = select(c.session_id, func.count()).where(one_of(c.session_id, sessions), c.counted)
+    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(c.session_id))]

@@ -5,9 +5,9 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Connection, delete, select
 
 from server.base.keys import Keyring
+from server.secret_ballots.tables import box_secret
 from server.store.database import Database
 from server.store.inserting import insert_if_absent
-from server.store.tables.meeting import box_secret
 
 c = box_secret.c
 

@@ -4,8 +4,6 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
-from sqlalchemy import BigInteger
-
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 
 FactorKind = Literal["totp", "card", "recovery", "passkey"]
@@ -81,18 +79,6 @@ recovery_code = table("recovery_code", RecoveryCodeRow)
 
 
 @dataclass(frozen=True, slots=True)
-class PasskeyRow:
-    factor_id: Annotated[str, ref("factor", index=False, primary_key=True)]
-    credential_id: Annotated[str, Sql(unique=True)]  # base64url, by the phone
-    public_key: bytes  # COSE
-    host: str  # it works under this name alone
-    counter: Annotated[int, Sql(type=BigInteger())]  # of the phone's signatures; many always send 0
-
-
-passkey = table("passkey", PasskeyRow)
-
-
-@dataclass(frozen=True, slots=True)
 class SignInRow:
     id: Key
     token_hash: Annotated[str, Sql(64, unique=True)]
@@ -111,17 +97,6 @@ class SignInRow:
 
 
 sign_in = table("sign_in", SignInRow)
-
-
-@dataclass(frozen=True, slots=True)
-class ThrottleRow:
-    key: Annotated[str, Sql(80, primary_key=True)]  # hash of source, or of source and account
-    failures: int
-    last_at: dt.datetime
-    blocked_until: dt.datetime | None
-
-
-throttle = table("throttle", ThrottleRow)
 
 
 @dataclass(frozen=True, slots=True)

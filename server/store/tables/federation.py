@@ -135,30 +135,6 @@ class PeerBackoffRow:
 peer_backoff = table("peer_backoff", PeerBackoffRow)
 
 
-@dataclass(frozen=True, slots=True)
-class ParcelPieceRow:
-    peer_id: Key
-    sha256: Annotated[str, Sql(64, primary_key=True)]  # of the whole
-    place: Annotated[int, Sql(primary_key=True)]
-    data: bytes
-    received_at: dt.datetime
-
-
-parcel_piece = table("parcel_piece", ParcelPieceRow)
-
-
-# Apart from `peer`, whose changes wake the outbox.
-@dataclass(frozen=True, slots=True)
-class PeerHealthRow:
-    peer_id: Key
-    seen_at: dt.datetime  # its last signed request
-    reported_at: dt.datetime | None
-    report: Any | None
-
-
-peer_health = table("peer_health", PeerHealthRow)
-
-
 # Sent down or replied, the same on both sides; never changed.
 @dataclass(frozen=True, slots=True)
 class DispatchRow:
@@ -203,17 +179,6 @@ class ReferralRow:
 
 
 referral = table("referral", ReferralRow)
-
-
-# Whom a higher committee's dispatch was passed on to.
-@dataclass(frozen=True, slots=True)
-class ForwardedDispatchRow:
-    dispatch_id: Key
-    peer_id: Key
-    cell_id: Key  # empty: a lower committee
-
-
-forwarded_dispatch = table("forwarded_dispatch", ForwardedDispatchRow)
 
 
 # Upper committee: the cells that an installation says it serves.

@@ -1,9 +1,8 @@
 """Tables of sessions: their preparation, their log, and who is connected."""
 
 import datetime as dt
-import json
 from dataclasses import dataclass
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any
 
 from sqlalchemy import Index
 
@@ -11,10 +10,6 @@ from server.session.log.events_convened import Declared, SessionMode
 from server.session.view.agenda_models import ItemKind
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 from voting.kinds import SessionKind
-from voting.paper import Slip
-
-# keying: it has a key part. signed: it has signed the election. Then the part is erased.
-Stage = Literal["keying", "signed", "counted", "void"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -251,57 +246,6 @@ class CellBoxRow:
 
 
 cell_box = table("cell_box", CellBoxRow)
-
-
-@dataclass(frozen=True, slots=True)
-class BoxBallotRow:
-    box: Key
-    hash: Annotated[str, Sql(64, primary_key=True)]  # SHA-256 of `text`
-    session_id: Annotated[str, Sql(40, index=True)]
-    text: str
-    received_at: dt.datetime
-    counted: bool  # part of a result
-
-
-box_ballot = table("box_ballot", BoxBallotRow)
-
-
-# A trustee's key part and the messages of the key rounds; never backed up.
-@dataclass(frozen=True, slots=True)
-class BoxSecretRow:
-    box: Key
-    name: Annotated[str, Sql(100, primary_key=True)]
-    session_id: Annotated[str, Sql(40, index=True)]
-    encrypted: bytes
-    stored_at: dt.datetime
-
-
-box_secret = table("box_secret", BoxSecretRow)
-
-
-# Holds nothing secret: the key part is in `box_secret`.
-@dataclass(frozen=True, slots=True)
-class CommitteeBox:
-    id: Key
-    peer_id: Id
-    session_id: Annotated[str, Sql(40, index=True)]
-    motion: str
-    stage: Annotated[Stage, Sql(20)]
-    created_at: dt.datetime
-    public_key: str
-    description: str
-    slip: str  # JSON
-    election: str = ""
-    trustees: str = ""
-    answer: str = ""  # JSON: the count, exactly as the cell received it
-    counted_at: dt.datetime | None = None
-
-    def read_slip(self) -> Slip:
-        fields = json.loads(self.slip)
-        return Slip(**fields | {"names": tuple(fields["names"])})
-
-
-committee_box = table("committee_box", CommitteeBox)
 
 
 @dataclass(frozen=True, slots=True)

@@ -74,14 +74,3 @@ class NoticeRecipientRow:
 
 
 notice_recipient = table("notice_recipient", NoticeRecipientRow, tag="deleted_with_member")
-
-
-# Upper committee: who has read a notice, as the cell reported last.
-@dataclass(frozen=True, slots=True)
-class NoticeReportRow:
-    dispatch_id: Key
-    recipients: list[dict[str, Any]]
-    reported_at: dt.datetime
-
-
-notice_report = table("notice_report", NoticeReportRow)

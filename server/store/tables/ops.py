@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from sqlalchemy import JSON
 
-from server.store.columns import Id, Key, Sql, ref, table
+from server.store.columns import Key, Sql, table
 
 DisposalKind = Literal["documents", "papers"]
 
@@ -45,48 +45,6 @@ class UpkeepRow:
 
 
 upkeep = table("upkeep", UpkeepRow)
-
-
-# Each administrator's latest list, removed after a week.
-@dataclass(frozen=True, slots=True)
-class ListImportRow:
-    account_id: Annotated[str, ref("account", index=False, primary_key=True)]
-    id: Id
-    file_name: str
-    kind: str  # of those whom the list calls neither official nor probationary
-    state: Annotated[str, Sql(10)]
-    summary: Any | None
-    file: bytes | None  # encrypted; null once it is imported
-    findings: bytes | None  # encrypted CSV
-    changed_at: dt.datetime
-
-
-list_import = table("list_import", ListImportRow)
-
-
-# Append-only.
-@dataclass(frozen=True, slots=True)
-class FilingRow:
-    session_id: Key
-    place: Key
-    reference: Annotated[str, Sql(300, primary_key=True)]
-    by: str
-    at: dt.datetime
-
-
-filing = table("filing", FilingRow)
-
-
-@dataclass(frozen=True, slots=True)
-class ArchiveCheckRow:
-    session_id: Key
-    checked_at: dt.datetime
-    files: int
-    damaged: Annotated[bool, Sql(index=True)]
-    faults: list[str]  # sentences
-
-
-archive_check = table("archive_check", ArchiveCheckRow)
 
 
 # Each file of the blob store, as it was written.

@@ -9,15 +9,14 @@ import typst
 from recording.disk import SessionDisk
 from recording.signing import Signer
 from server.base.times import to_text
+from server.recordings.queries import status as status_store
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.session.law.drafts import circulate
 from server.session.log import events as e
 from server.session.log.resolution import ResolutionText
 from server.store.attachment_blobs import file_blob
-from server.store.federation import peers
+from server.store.federation import handovers, peers
 from server.store.meeting import convening, sessions
-from server.store.recordings import handovers
-from server.store.recordings import status as status_store
 from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import Person, people_of
 from tests.server.documents.issuing.voted import due_soon

@@ -1,6 +1,6 @@
 """A secret vote on both real servers, up to the committee's receipt for its report."""
 
-from server.store.documents import reports
+from server.documents.reports import queries as reports_queries
 from tests.support.voting_cell import VotingCell
 from tests.support.waiting import until
 
@@ -20,7 +20,7 @@ async def secret_vote_reported(held: VotingCell) -> None:
     await held.give("close")
 
     async def acknowledged() -> bool:
-        return not await held.cell.services.database.read(reports.unreported)
+        return not await held.cell.services.database.read(reports_queries.unreported)
 
     async with held.cell.worker():
         await until(acknowledged)

@@ -11,14 +11,14 @@ from server.archive.metadata import retention_schedule
 from server.base.probe_state import ProbeState
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
+from server.recordings.queries import transcripts
+from server.recordings.tables import transcript
 from server.store.attachment_blobs import file_blob
 from server.store.federation import dispatch_envelopes
-from server.store.recordings import transcripts
 from server.store.tables.access import cell_officer
 from server.store.tables.federation import dispatch
 from server.store.tables.meeting import event_payload
 from server.store.tables.oversight import followed_header
-from server.store.tables.recordings import transcript
 from server.verify.command import verify_dossier
 from server.verify.files.dossier import Means
 from tests.server.archive.forger import flipped

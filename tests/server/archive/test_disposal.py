@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 from server.archive.disposal_job import dispose_due
 from server.base.fingerprints import fingerprint
 from server.base.times import from_text
+from server.documents.issuing.queries import issuing
 from server.federation.protocol.client import PeerClient
-from server.store.documents import issuing
-from server.store.meeting import drafts
+from server.meeting.convening.queries import drafts
 from server.store.tables.meeting import DraftCommentRow
 from server.verify.command import verify_dossier
 from server.verify.files.dossier import Means

@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 from server.archive.dossier import load_dossier_source, write_dossier
 from server.base.keys import rotate
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
-from server.store.documents import issuing
 from server.store.federation import peers
 from server.verify.command import verify_dossier
 from server.verify.files.dossier import DossierVerdict, Means

@@ -1,7 +1,7 @@
 """Sending a session's attachments to the committee."""
 
+from server.federation.tables import received_paper
 from server.store.tables.meeting import agenda_item, document
-from server.store.tables.oversight import received_paper
 from server.verify.files.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.paths import THEIRS, faults

@@ -5,19 +5,19 @@ from types import SimpleNamespace
 
 from sqlalchemy import LargeBinary
 
+from server.archive import queries as archive_queries
 from server.archive.fixity import TABLE_CHECKS
 from server.archive.fixity_job import run_due_fixity_checks
+from server.archive.queries import ArchiveTotals
 from server.base.texts import say
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.signature_status import update_signature_summary
+from server.recordings.queries import films
 from server.store.archive import disposals
-from server.store.archive import sessions as sessions_store
-from server.store.archive.sessions import ArchiveTotals
 from server.store.blob_inventory import InventoriedBlobs
 from server.store.blobs import LocalBlobs
 from server.store.columns import whole_schema
 from server.store.database import Connection, Database
-from server.store.documents import issuing
-from server.store.recordings import films
 from server.store.tables import meeting as meeting_tables
 from server.store.tables.people import cell
 
@@ -31,27 +31,27 @@ async def test_damaged_archive_is_rechecked_sooner_and_requests_are_idempotent(d
         session = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
         session |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
         conn.execute(meeting_tables.session.insert(), session)
-        assert sessions_store.due_for_fixity_check(conn, NOW, LATER, LATER) == []
-        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
-        sessions_store.record_fixity_check(conn, "s", 3, [], NOW)
-        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == []
-        sessions_store.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
-        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
-        assert (sessions_store.count_damaged(conn), sessions_store.damaged(conn)[0].faults) == (
+        assert archive_queries.due_for_fixity_check(conn, NOW, LATER, LATER) == []
+        assert archive_queries.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
+        archive_queries.record_fixity_check(conn, "s", 3, [], NOW)
+        assert archive_queries.due_for_fixity_check(conn, LATER, NOW, LATER) == []
+        archive_queries.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
+        assert archive_queries.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
+        assert (archive_queries.count_damaged(conn), archive_queries.damaged(conn)[0].faults) == (
             1,
             ["Mất."],
         )
-        assert sessions_store.archive_totals(conn, None) == ArchiveTotals(
+        assert archive_queries.archive_totals(conn, None) == ArchiveTotals(
             sessions=1, waiting=0, files=3, last_at=NOW
         )
-        assert [len(sessions_store.sessions_of_cell(conn, cell)) for cell in ("c", "other")] == [
+        assert [len(archive_queries.sessions_of_cell(conn, cell)) for cell in ("c", "other")] == [
             1,
             0,
         ]
         for at in (NOW, LATER):
-            sessions_store.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
+            archive_queries.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.request_film(conn, "s", "video", "Chung", at)
-        assert sessions_store.transferred(conn)["s"].at == films.next_queued(conn).asked_at == NOW
+        assert archive_queries.transferred(conn)["s"].at == films.next_queued(conn).asked_at == NOW
 
         for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
             disposals.change(conn, "s", "papers", values)
@@ -90,7 +90,7 @@ async def test_integrity_check_covers_every_blob_until_deleted(database: Databas
         await run_due_fixity_checks(
             SimpleNamespace(database=database, blobs=blobs, clock=lambda: now)
         )
-        return (await database.read(sessions_store.last_full_fixity_check)).faults
+        return (await database.read(archive_queries.last_full_fixity_check)).faults
 
     await disk.put("document/d1/1.webp", b"of an earlier version")
     await disk.put("others/file", b"not ours")
@@ -109,6 +109,6 @@ async def test_integrity_check_covers_every_blob_until_deleted(database: Databas
     assert await faults_after(29) == []
     named = [fault.split()[-1] for fault in await faults_after(31)]
     assert named == ["document/d1/1.webp.", "novel/A/1.", "novel/once."]
-    assert await database.read(sessions_store.count_damaged) == 1
+    assert await database.read(archive_queries.count_damaged) == 1
     await disk.put("novel/A/1", b"first")
     assert len(await faults_after(33)) == 2

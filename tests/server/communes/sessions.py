@@ -16,10 +16,10 @@ from recording.disk import SessionDisk
 from recording.encryption import encryptor
 from recording.signing import Signer
 from server.recordings.keys import session_keys
+from server.recordings.queries import status
 from server.session.log import events as e
 from server.session.log.fold import fold
 from server.store.meeting import events, sessions
-from server.store.recordings import status
 from tests.server.communes.browser import Official
 from tests.server.communes.servers import Server
 from tests.support.convening import draft_body

@@ -11,12 +11,12 @@ from server.demo.run import make_plans
 from server.demo.seed import CELL
 from server.demo.year import ELDEST, store_year
 from server.meeting.followup.open_tasks import open_tasks
+from server.notebook.dues import queries as dues_queries
 from server.ops.launch import prepare_database
 from server.store.accounts import people
 from server.store.composition import build_core
 from server.store.database import Connection
 from server.store.meeting import convening, sessions
-from server.store.notebook import dues
 
 NOW = datetime(2027, 2, 10, tzinfo=VIETNAM)
 
@@ -44,7 +44,7 @@ def test_seeded_sessions_are_closed_and_only_latest_tasks_open(tmp_path: Path) -
         tasks = [task.line for task in run(open_tasks, "cell")]
         assert {task.given_on for task in tasks} == {"2027-01-03"}
         assert ELDEST in {task.name for task in tasks}
-        assert {"2026-12", "2027-01"} <= set(run(dues.paid_months, "sen"))
+        assert {"2026-12", "2027-01"} <= set(run(dues_queries.paid_months, "sen"))
         run(store_replies, past[-1], NOW)
         replies = {summons.name: summons.reply for summons in run(convening.summonses, past[-1])}
         assert Counter(replies.values()) == {"coming": 16, "absent": 1, "none": 5}

@@ -12,6 +12,7 @@ from sqlalchemy import select
 from server.base.times import to_text
 from server.federation.protocol.models import ScheduleBody
 from server.ops.key_rotation import rotate_key
+from server.recordings.queries import transcripts
 from server.recordings.transcription import storage
 from server.recordings.transcription.models import Transcript, Utterance
 from server.secret_ballots.queries import ballots
@@ -21,7 +22,6 @@ from server.store.attachment_blobs import file_blob
 from server.store.columns import whole_schema
 from server.store.federation import outbox
 from server.store.meeting import convening
-from server.store.recordings import transcripts
 from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import people_of
 from tests.server.federation.secret_vote import MOTION

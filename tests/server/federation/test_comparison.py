@@ -14,7 +14,7 @@ from server.archive.fixity import SessionFixityCheck
 from server.federation.cell.comparison import ARCHIVE_INTERVAL, POLL_INTERVAL
 from server.federation.protocol.client import PeerAddress, PeerRefused
 from server.federation.protocol.comparison import PATH
-from server.federation.protocol.notices import NoticeReader, keep_readings
+from server.notebook.notices.models import NoticeReader, keep_readings
 from server.store import comparisons
 from server.store.columns import whole_schema
 from server.store.database import Connection

@@ -9,7 +9,7 @@ from server.archive.destruction_records import ITEMS, PATH
 from server.archive.disposal_job import dispose_due
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.store.archive import disposals
-from server.store.recordings import retention as store
+from server.store.archive import retention as store
 from tests.server.archive.disposals import KINDS, aged, do
 from tests.server.archive.paths import CHECKS
 from tests.server.federation import replicated

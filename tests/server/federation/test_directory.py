@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from server.federation.committee.key_directory import DeviceKeyEvent, check_device_keys
+from server.federation.queries import key_directory as directory
+from server.federation.tables import key_directory
 from server.store.database import Connection
-from server.store.federation import key_directory as directory
-from server.store.tables.oversight import key_directory
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.support.delivery import closed, deliver, package_of

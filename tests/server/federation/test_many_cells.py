@@ -14,10 +14,10 @@ from server.federation.cell.register import register_kinds
 from server.federation.outbox import Outbox
 from server.federation.peers import dispatch_digest
 from server.federation.protocol.client import PeerClient
+from server.federation.queries import register
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, dispatches
-from server.store.oversight import register
 from server.store.tables.people import cell, member
 from tests.support.installations import Installation, Pair
 

@@ -3,8 +3,8 @@
 import json
 from datetime import UTC, date, datetime
 
+from server.documents.issuing.queries import register
 from server.session.minutes.numbers import register_years
-from server.store.documents import register
 from server.store.federation import peers as store
 from server.verify.command import verify
 from tests.support.delivery import closed

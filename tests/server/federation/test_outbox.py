@@ -26,10 +26,10 @@ from server.federation.outbox import (
 )
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Holdings
+from server.ops.queries import counts
 from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import outbox as store
-from server.store.ops import counts
 from server.store.tables.federation import PeerBackoffRow
 from server.store.tables.meeting import session
 from tests.support.delivery import closed

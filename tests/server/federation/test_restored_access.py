@@ -10,21 +10,22 @@ import pytest
 
 from server import app
 from server.accounts.identity.installation import first_administrator_link
+from server.accounts.identity.queries import outside_identities
 from server.accounts.identity.sign_in import add_factor, add_recovery
 from server.base.keys import new_id
 from server.base.times import vietnam_day
 from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import own_formats
+from server.federation.queries import register
 from server.ops.backup.restored_copy import take_over
+from server.ops.onboarding.queries.rosters import RosterWrites, write_rosters
 from server.ops.recovery import revocations
+from server.ops.recovery.queries import REAPPLY
 from server.routes import ROUTES
-from server.store.accounts import accounts, assignments, outside_identities, people
+from server.store.accounts import accounts, assignments, people
 from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.federation import outbox, restore_waits
-from server.store.ops.reapplying import REAPPLY
-from server.store.ops.rosters import RosterWrites, write_rosters
-from server.store.oversight import register
 from server.store.tables.accounts import factor
 from server.store.tables.federation import RevocationKind, held_revocation
 from server.store.tables.meeting import summons

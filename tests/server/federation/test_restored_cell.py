@@ -12,6 +12,7 @@ from server.archive.fixity import SessionFixityCheck
 from server.base.errors import Conflict
 from server.base.times import to_text
 from server.demo.history import simulate_sessions, store_sessions
+from server.documents.issuing.queries import register
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
@@ -19,7 +20,6 @@ from server.federation.protocol.recovery_models import Restores, SignedRestore
 from server.ops.backup.restored_copy import take_over
 from server.routes import ROUTES
 from server.session.log import events as e
-from server.store.documents import register
 from server.store.federation import outbox, peers
 from server.store.meeting import events
 from tests.server.documents.issuing.office import ISSUED, Person, people_of, tended

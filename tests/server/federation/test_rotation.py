@@ -19,12 +19,12 @@ from server.base.keys import Keyring, KeysUnusable, rotate
 from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.http.peer_signatures import signed_headers
 from server.ops.key_rotation import RotationRefused, rotate_key
+from server.ops.queries import heartbeats
 from server.oversight.exports.cell import write_export
 from server.store.accounts import people
 from server.store.database import Database
 from server.store.federation import peer_keys
 from server.store.federation import peers as store
-from server.store.ops import heartbeats
 from server.verify.command import verify
 from tests.server.federation.rotation import keys, new_unsigned_key, tell
 from tests.server.federation.worker_process import START_SECONDS, ended, started

@@ -17,8 +17,10 @@ from server.base.errors import Conflict
 from server.base.keys import new_id
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS, Body
+from server.documents.issuing.queries import register
 from server.federation.protocol import client
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
+from server.federation.queries import register as committee_register
 from server.meeting.convening.notifications import notify_committee
 from server.recordings.keys import session_keys
 from server.session.log import events as e
@@ -27,11 +29,16 @@ from server.store.bodies import tree
 from server.store.caller import Actor
 from server.store.columns import whole_schema
 from server.store.database import Connection
-from server.store.documents import register
-from server.store.federation import dispatch_envelopes, dispatches, outbox, peers, permits, restores
+from server.store.federation import (
+    dispatch_envelopes,
+    dispatches,
+    handovers,
+    outbox,
+    peers,
+    permits,
+    restores,
+)
 from server.store.meeting import events
-from server.store.oversight import register as committee_register
-from server.store.recordings import handovers
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import SESSION, Installation, introduce, meeting_of, ok, send_once
 from tests.support.meeting import Meeting

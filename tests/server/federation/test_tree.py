@@ -13,12 +13,12 @@ from server.base.times import vietnam_day
 from server.base.tree import ALWAYS
 from server.federation.committee import tree as committee_tree
 from server.federation.protocol import tree as m
+from server.federation.queries import register
 from server.store import key_values
 from server.store.accounts import people
 from server.store.bodies import tree as store
 from server.store.federation import outbox, peers
 from server.store.federation.routing import cells_of_committee
-from server.store.oversight import register
 from server.store.tables.federation import peer
 from server.worker import Worker
 from tests.support.installations import (

@@ -14,13 +14,13 @@ from sqlalchemy import delete, insert
 from server.base.errors import Unavailable
 from server.base.keys import new_id
 from server.config import Config
+from server.jobs import queries as queries_jobs
 from server.jobs import scheduler
 from server.jobs.scheduler import Job, Scheduler, retry_backoff
 from server.store import changes, key_values, notifications
 from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection, Database
-from server.store.ops import jobs as store
 from server.store.tables.ops import JobStatus
 from server.store.tables.people import cell
 from tests.support.waiting import until
@@ -82,7 +82,7 @@ def add_cell_and_fail(conn: Connection) -> None:
 
 async def stored(database: Database, name: str, failing: bool = False) -> JobStatus:
     async def matching() -> JobStatus | None:
-        for job in await database.read(store.all_statuses):
+        for job in await database.read(queries_jobs.all_statuses):
             if job.name == name and (job.failures or job.last_success_at):
                 return job if bool(job.failures) == failing else None
         return None
@@ -188,7 +188,7 @@ async def test_failing_job_backs_off_alone_and_error_is_persisted(
     assert status.last_success_at
     assert status.last_error_at < status.last_success_at
     assert status.due_at - status.last_success_at == timedelta(minutes=5)
-    assert [job.name for job in await services.database.read(store.all_statuses)] == ["bad"]
+    assert [job.name for job in await services.database.read(queries_jobs.all_statuses)] == ["bad"]
 
 
 def test_job_backoff_doubles_up_to_thirty_seconds() -> None:

@@ -12,10 +12,10 @@ from server import worker as worker_module
 from server.archive.fixity_job import CHECK_REQUESTED_KEY
 from server.base.errors import Unavailable
 from server.base.texts import catalogue
+from server.jobs import queries as queries_jobs
 from server.store import changes, comparisons
 from server.store.columns import whole_schema
-from server.store.ops import jobs as store
-from server.store.oversight import verdicts
+from server.store.federation import verdicts
 from server.worker import Worker
 from tests.support.site import Site
 from tests.support.waiting import until
@@ -82,6 +82,6 @@ async def test_idle_installation_runs_only_lease_queries(
             await asyncio.sleep(3)
             return all("job_lease" in sql or "strftime" in sql for sql in statements)
 
-        await until(lambda: database.read(store.all_statuses))
+        await until(lambda: database.read(queries_jobs.all_statuses))
         await until(is_quiet)
         assert statements  # the lease was renewed meanwhile

@@ -8,10 +8,10 @@ import pytest
 
 from server.base.errors import BadInput, Conflict
 from server.notebook.dues.ledger import DuesCount, paid_count
+from server.notebook.dues.queries import paid_months
+from server.notebook.score.queries import score_prepared
 from server.session.law.refusal import Unlawful
 from server.store.meeting import convening, events
-from server.store.notebook.dues import paid_months
-from server.store.notebook.scores import score_prepared
 from server.store.tables.meeting import session
 from server.store.tables.people import member
 from tests.support.desk import NOW, Desk

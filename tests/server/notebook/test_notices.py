@@ -5,7 +5,7 @@ from typing import Any
 
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.formats import RELEASE_0_2_0, own_formats
-from server.federation.protocol.notices import NoticeReport
+from server.notebook.notices.models import NoticeReport
 from server.store.accounts import accounts, people
 from server.store.federation import dispatches
 from tests.server.notebook.pushing import Pushes, pushes

@@ -7,13 +7,14 @@ from typing import Any
 import httpx
 import pytest
 
+from server.accounts.access import queries as access_queries
 from server.notebook.checklist.sources import needs_attention
+from server.notebook.opinions import queries as opinions_queries
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.oversight.enrolment.devices import signed_statement
-from server.store.accounts import assignments, audit_log
+from server.store.accounts import assignments
 from server.store.columns import whole_schema
 from server.store.database import Connection
-from server.store.notebook import opinions as store
 from server.store.tables.federation import peer
 from tests.server.notebook.villagers import (
     MARKUP,
@@ -78,7 +79,7 @@ async def test_opinion_is_answered_once_and_hidden_from_other_members(
     for days, kept in ((364, 6), (2, 5)):  # what waits for an answer stays
         village.clock.forward(days=days)
         await erase_old_opinions(village.services)
-        assert len(await database.read(store.at_cell, "a")) == kept
+        assert len(await database.read(opinions_queries.at_cell, "a")) == kept
 
 
 async def call(
@@ -132,7 +133,7 @@ async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(
         "access_head",
     }
     me = (await above.officer.ok("GET", "/api/me"))["account_id"]
-    lines = await database.read(audit_log.entries_since, above.clock() - timedelta(days=1))
+    lines = await database.read(access_queries.entries_since, above.clock() - timedelta(days=1))
     assert [(row.session_id, sent["id"] in row.body) for row in lines] == [(f"by-{me}", True)] * 2
 
     colleague = await above.person("0900000141", "Cán bộ khác", "officer")

@@ -10,15 +10,16 @@ from typing import Any
 import pytest
 from sqlalchemy import select
 
+from server.documents.issuing.queries import issuing
+from server.documents.reports import queries as reports_queries
 from server.http.origin import csrf_token
 from server.http.routing import Who
 from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
 from server.routes import ROUTES
+from server.store.archive import retention
 from server.store.columns import whole_schema
 from server.store.database import Connection
-from server.store.documents import issuing, reports
 from server.store.meeting import presence, sessions
-from server.store.recordings import retention
 from server.store.tables import people as people_tables
 from server.store.tables.federation import peer
 from server.store.tables.meeting import session
@@ -120,7 +121,7 @@ async def test_rehearsal_runs_without_quorum_and_leaves_no_data(cell: Cell) -> N
 
     async def require_unseen() -> None:
         assert [await leader.ok("GET", url) for url in lists] == listed
-        assert await read(sessions.to_record) == await read(reports.running) == []
+        assert await read(sessions.to_record) == await read(reports_queries.running) == []
         assert await read(issuing.sessions_of, "member1") == []
         assert cell.id not in await read(retention.all_sessions)
         row = await read(lambda conn: conn.execute(select(session).filter_by(id=cell.id)).one())

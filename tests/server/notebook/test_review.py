@@ -11,13 +11,15 @@ import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.notebook.checklist.sources import needs_attention
+from server.notebook.dues import queries as dues_queries
+from server.notebook.dues.tables import DuesMarkRow
 from server.notebook.review import assessments
+from server.notebook.review.tables import self_assessment
 from server.store.database import Connection
 from server.store.meeting import convening, events
-from server.store.notebook import dues
 from server.store.tables.accounts import audit
 from server.store.tables.meeting import session
-from server.store.tables.people import DuesMarkRow, member, self_assessment
+from server.store.tables.people import member
 from tests.support.convening import SESSION, Cell, cell
 from tests.support.desk import NOW
 from tests.support.working import worked
@@ -159,7 +161,7 @@ def enter_year(conn: Connection, cell: Cell) -> None:
         ]
         convening.put_summonses(conn, f"s{year}", summoned)
     for row in cell.members[:5]:
-        dues.put_mark(conn, DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
+        dues_queries.put_mark(conn, DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
     left = member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())
     conn.execute(left)
 
@@ -187,7 +189,9 @@ async def test_yearly_summary_is_computed_from_records_and_keeps_edits(cell: Cel
     await lead(cell, "PUT", "/summary", edit)
     with pytest.raises(Conflict, match="stale_revision"):
         await lead(cell, "PUT", "/summary", edit)
-    await execute(cell, dues.dues_mark.delete)  # a section that was not edited follows the records
+    await execute(
+        cell, dues_queries.dues_mark.delete
+    )  # a section that was not edited follows the records
     word = docx.Document(io.BytesIO((await lead(cell, "GET", "/files/{form}", form="docx")).body))
     words = "\n".join(paragraph.text for paragraph in word.paragraphs)
     assert "Làm xong đường & cầu." in words

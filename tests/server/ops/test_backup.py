@@ -9,6 +9,7 @@ from alembic import command
 from alembic.config import Config as Alembic
 
 from server.config import Config
+from server.federation.queries import receipts
 from server.ops.backup import backup
 from server.ops.backup.backup import make_backup, restore_backup
 from server.ops.backup.reader import BackupFailed
@@ -16,7 +17,6 @@ from server.ops.backup.restored_copy import take_over
 from server.secret_ballots.queries import ballots, secrets
 from server.store import schema
 from server.store.database import Database
-from server.store.federation import receipts
 from server.store.tables.accounts import account
 from tests.support.postgres import Cluster
 from tests.support.postgres import program as postgres_program

@@ -17,8 +17,10 @@ from server.cli import main
 from server.config import Config
 from server.documents.reports.bundle import LOG, unpack_report
 from server.federation.cell.attachments import may_forward
+from server.federation.queries import attachments
 from server.ops.backup import scheduled
 from server.ops.backup.backup import files, restore_backup
+from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import StillACopy, take_over
 from server.ops.backup.schedule import (
@@ -40,9 +42,8 @@ from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
 from server.store.database import Connection, Database
-from server.store.federation import attachments, peers, subjects
+from server.store.federation import peers, subjects
 from server.store.meeting.sessions import GOING_ON
-from server.store.ops.integrity import check_integrity
 from server.store.tables.meeting import session
 from server.verify.chain import read_log
 from server.verify.findings import Findings

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from server.ops.monitoring.monitor import Monitor
-from server.store.ops.downtime import Downtime, all_downtimes
+from server.store.downtime import Downtime, all_downtimes
 from tests.support.site import Site
 
 

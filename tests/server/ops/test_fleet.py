@@ -19,8 +19,8 @@ from server.ops.fleet.command import NEEDS_ATTENTION, run_action
 from server.ops.fleet.overview import fleet_health, peer_health
 from server.ops.fleet.reporting import build_report
 from server.ops.monitoring.health_checks import check_health
+from server.ops.queries.health import PeerContact
 from server.store.bodies.tree import create_body, tree_on
-from server.store.federation.health import PeerContact
 from tests.support.installations import Installation, ok, send_once
 
 NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)

@@ -10,9 +10,9 @@ from server import routes
 from server.accounts.identity.throttling import is_any_address_throttled
 from server.http.openapi import document
 from server.ops.monitoring import health_checks
+from server.ops.queries import counts, heartbeats
 from server.store import leases
 from server.store.database import Connection
-from server.store.ops import counts, heartbeats
 from tests.server.ops.answering import answering
 from tests.support.site import Site
 from tests.support.waiting import until

@@ -9,8 +9,8 @@ from server.base.fingerprints import fingerprint
 from server.base.keys import KeysUnusable
 from server.ops.key_rotation import RotationRefused
 from server.ops.lost_keys import replace_lost_keys
+from server.ops.queries import heartbeats
 from server.store.accounts import accounts
-from server.store.ops import heartbeats
 from tests.support.site import PASSWORD
 from tests.support.village import ADMINISTRATOR, SECRETARY, Village
 

@@ -2,8 +2,11 @@
 
 from datetime import UTC, datetime, timedelta
 
+from server.ops.queries import health
+from server.oversight.dispatches import queries as dispatches_queries
+from server.oversight.exchange import queries as exchange_queries
 from server.store.database import Connection, Database
-from server.store.federation import committee_dispatches, dispatches, health, peers, referrals
+from server.store.federation import dispatches, peers
 from server.store.tables.federation import ReferralRow
 
 NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
@@ -42,18 +45,18 @@ def test_new_pairing_code_replaces_only_same_bodys_code(database: Database):
 def test_petition_referral_and_dispatch_forwarding_are_idempotent(database: Database):
     def check(conn: Connection) -> None:
         row = ReferralRow("r", "p", "c", "s", "k1", "Chi bộ", "Sửa cầu", [{"by": "An"}], "b", NOW)
-        assert [referrals.create(conn, row) for _ in range(2)] == [True, False]
-        assert referrals.lock(conn, "r") == row
-        assert referrals.open_or_answered_since(conn, NOW) == [row]
-        referrals.change(conn, "r", {"answered_at": EARLIER})
-        assert not referrals.open_or_answered_since(conn, NOW)
-        assert referrals.count_open(conn, "p") == 0
+        assert [dispatches_queries.create(conn, row) for _ in range(2)] == [True, False]
+        assert dispatches_queries.lock(conn, "r") == row
+        assert dispatches_queries.open_or_answered_since(conn, NOW) == [row]
+        dispatches_queries.change(conn, "r", {"answered_at": EARLIER})
+        assert not dispatches_queries.open_or_answered_since(conn, NOW)
+        assert dispatches_queries.count_open(conn, "p") == 0
 
         first, second = ("p", "c"), ("lower", "")
-        assert committee_dispatches.claim_forwarding(conn, "d", [first]) == [first]
-        assert committee_dispatches.claim_forwarding(conn, "d", [first, second]) == [second]
-        assert committee_dispatches.forwarded_to(conn, ["d"]) == {"d": {first, second}}
-        assert committee_dispatches.received(conn, NOW) == []
-        assert committee_dispatches.count_undelivered(conn, {"lower": ""}.keys()) == {}
+        assert exchange_queries.claim_forwarding(conn, "d", [first]) == [first]
+        assert exchange_queries.claim_forwarding(conn, "d", [first, second]) == [second]
+        assert exchange_queries.forwarded_to(conn, ["d"]) == {"d": {first, second}}
+        assert exchange_queries.received(conn, NOW) == []
+        assert exchange_queries.count_undelivered(conn, {"lower": ""}.keys()) == {}
 
     database.write_blocking(check)

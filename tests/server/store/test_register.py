@@ -2,8 +2,8 @@
 
 import asyncio
 
+from server.documents.issuing.queries import register
 from server.store.database import Database
-from server.store.documents import register
 
 YEARS = range(2025, 2027)
 

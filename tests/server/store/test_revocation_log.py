@@ -2,10 +2,10 @@
 
 from datetime import UTC, datetime
 
+from server.ops.recovery.queries import REAPPLY
 from server.store import comparisons, revocations
 from server.store.database import Connection, Database
 from server.store.federation import peers, subjects
-from server.store.ops.reapplying import REAPPLY
 
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 

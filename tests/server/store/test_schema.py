@@ -6,14 +6,14 @@ from alembic.runtime.migration import MigrationContext
 from sqlalchemy import column, table
 from sqlalchemy.exc import StatementError
 
+from server.accounts.identity.queries.factors import passkeys
 from server.base.errors import BadInput
-from server.store.accounts.factors import passkeys
+from server.documents.search.tables import FULL_TEXT
 from server.store.accounts.people import create_account
 from server.store.accounts.permissions import sign_ins_by_token
 from server.store.columns import UtcDateTime, whole_schema
 from server.store.database import Connection, Database
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
-from server.store.tables.documents import FULL_TEXT
 
 
 async def test_migrated_schema_matches_table_definitions(

@@ -5,13 +5,14 @@ from typing import Any
 
 from sqlalchemy import column, select, table
 
+from server.accounts.identity.queries import control
+from server.accounts.messages.queries import notices
 from server.base.account_control import Giver, may
-from server.store.accounts import control, permissions
+from server.recordings.queries.transcripts import finished_transcripts
+from server.store.accounts import permissions
 from server.store.accounts.rulings import standing_rulings
 from server.store.columns import whole_schema
 from server.store.database import Connection, Database
-from server.store.federation.holdings import finished_transcripts
-from server.store.notebook import notices
 from server.store.schema import upgrade
 
 NOW, DAY = datetime(2025, 3, 3, tzinfo=UTC), date(2025, 3, 3)

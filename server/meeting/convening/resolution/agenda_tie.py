@@ -8,9 +8,10 @@ from server.base.errors import BadInput, Conflict
 from server.base.texts import say
 from server.meeting.convening.agenda import MAX_ITEMS
 from server.meeting.convening.preparation import Preparation
+from server.meeting.convening.queries import drafts
 from server.session.log.resolution import ResolutionText
 from server.store.database import Connection
-from server.store.meeting import convening, drafts
+from server.store.meeting import convening
 from server.store.tables.meeting import AgendaItemRow
 from voting.decision import Content, DecisionKind
 from voting.kinds import may_decide

@@ -7,6 +7,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.revisions import require_revision
 from server.http.call import Call
 from server.meeting.convening.preparation import load_preparation, stray_tasks
+from server.meeting.convening.queries import drafts as store
 from server.meeting.convening.resolution import agenda_tie
 from server.meeting.convening.resolution import models as m
 from server.meeting.convening.resolution.circulation import circulated, logged_texts, member_ids
@@ -22,7 +23,6 @@ from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.database import Connection
 from server.store.meeting import convening, sessions
-from server.store.meeting import drafts as store
 from server.store.tables.meeting import DraftCommentRow
 
 

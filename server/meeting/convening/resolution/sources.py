@@ -17,6 +17,7 @@ from server.documents.papers.extraction import read_docx
 from server.documents.papers.text import UnreadableText
 from server.http.call import Call
 from server.meeting.convening.preparation import vietnamese_day
+from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution import models as m
 from server.meeting.convening.resolution.api import state_of
 from server.meeting.convening.resolution.blocks import Block, paper_blocks, pasted_blocks
@@ -28,7 +29,6 @@ from server.session.log.adopted import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
 from server.session.log.state import State
 from server.store.blobs import translate_os_errors
-from server.store.meeting import drafts
 from server.store.tables.meeting import CellSession, SessionRow
 from voting.kinds import PARTIAL
 

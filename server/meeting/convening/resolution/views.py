@@ -7,6 +7,8 @@ from server.base.errors import NotFound
 from server.base.revisions import revision_of
 from server.http.authorise import leads
 from server.meeting.convening.preparation import load_preparation
+from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries.drafts import NamedComment
 from server.meeting.convening.resolution import models as m
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.circulation import logged_texts
@@ -15,8 +17,7 @@ from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.caller import Principal
 from server.store.database import Connection
-from server.store.meeting import convening, drafts
-from server.store.meeting.drafts import NamedComment
+from server.store.meeting import convening
 from server.store.tables.meeting import CellSession
 from voting.electorate import barred_from_attending
 from voting.kinds import PARTIAL

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from typing import Any
 
+from server.accounts.bodies.queries import names_on
 from server.base.times import vietnam_day
 from server.store.bodies.tree import body_of_cell
-from server.store.bodies.tree_changes import names_on
 from server.store.database import Connection
 from server.store.federation.peers import put_code
 from server.store.tables.federation import peer, told_cell

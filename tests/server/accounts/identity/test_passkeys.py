@@ -5,7 +5,8 @@ from typing import Any
 
 from webauthn.helpers import bytes_to_base64url
 
-from server.store.accounts import factors, people
+from server.accounts.identity.queries import factors
+from server.store.accounts import people
 from tests.support.phone import Phone, options_of
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village

@@ -1,5 +1,5 @@
 from server.accounts.identity.installation import first_administrator_link
-from server.store.accounts import factors
+from server.accounts.identity.queries import factors
 from tests.server.accounts.identity.links import NEW, enrol_app, token_of, use
 from tests.support.site import PASSWORD
 from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village

@@ -11,10 +11,11 @@ from sqlalchemy import update
 from structlog.testing import capture_logs
 
 from server.accounts.identity import access_grants
+from server.accounts.identity.queries import factors
 from server.base.keys import new_id
 from server.config import Config
 from server.ops.setup.single_sign_on import check_single_sign_on
-from server.store.accounts import accounts, factors
+from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.tables.accounts import account
 from tests.oidc.provider import OpenIdProvider, openid_provider

@@ -9,9 +9,9 @@ import httpx
 from argon2 import PasswordHasher
 
 from server.base.keys import token_hash
+from server.documents.issuing.queries import issuing as store
 from server.oversight.verdict.document_rechecks import recheck_next_document
 from server.store.core import CoreServices
-from server.store.documents import issuing as store
 from server.store.meeting import convening
 from server.store.tables import people as people_tables
 from server.store.tables.accounts import account, sign_in

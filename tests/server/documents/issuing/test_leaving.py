@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record
 from server.documents.reports.bundle import unpack_report
 from server.federation.cell import formats
@@ -11,7 +12,6 @@ from server.federation.cell.reports import package_blob
 from server.federation.committee.document_check import check_content
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.routes import ROUTES
-from server.store.documents import issuing as store
 from tests.server.documents.issuing.office import (
     ISSUED,
     PASSWORD,

@@ -5,6 +5,7 @@ import shutil
 from dataclasses import replace
 from itertools import cycle
 
+from server.accounts.messages.queries import messages
 from server.accounts.messages.sender import address, link_to
 from server.documents.issuing import offline_check, signing
 from server.documents.issuing.files import issued_files
@@ -12,14 +13,13 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.reminders import send_due_reminders
 from server.documents.issuing.session_documents import load_session_documents
 from server.documents.reports.bundle import unpack_report
+from server.documents.signatures import queries as signatures_queries
 from server.documents.signatures.personal_keys import unlock_personal_key
 from server.federation.cell.reports import package_blob
 from server.federation.committee.document_check import check_content
+from server.federation.queries import receipts
 from server.oversight.desk.indexing import Indexer
-from server.store.accounts import messages
 from server.store.caller import Actor
-from server.store.documents import issuing as store
-from server.store.federation import receipts
 from server.store.tables.accounts import sign_in
 from server.store.tables.people import role
 from server.verify.files.enclosed import unzipped
@@ -261,7 +261,9 @@ async def test_summons_is_issued_with_notice_number_before_session(cell_side):
 async def test_personal_signing_key_unlocks_only_with_its_password(cell_side):
     services, actor = cell_side.services, Actor("p01", NOW, str)
     key = await unlock_personal_key(services, actor, CHAIR, "hòa bình 1954")
-    assert key.private not in (await services.database.read(store.key_of, "p01")).locked
+    assert (
+        key.private not in (await services.database.read(signatures_queries.key_of, "p01")).locked
+    )
     assert (
         await unlock_personal_key(services, actor, CHAIR, "hoà bình 1954") == key
     )  # another keyboard

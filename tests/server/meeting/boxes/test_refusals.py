@@ -14,8 +14,8 @@ from server.demo.headless import ServerRefused
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.secret_ballots.cell import committee_client
 from server.secret_ballots.queries import ballots, secrets
+from server.secret_ballots.tables import box_ballot
 from server.store.meeting import cell_boxes
-from server.store.tables.meeting import box_ballot
 from tests.support.installations import Installation, send_once
 from tests.support.voting_cell import ALLOWED, VotingCell, rule, voting_cell
 from voting import belenios

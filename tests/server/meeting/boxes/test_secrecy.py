@@ -17,7 +17,7 @@ from structlog.testing import capture_logs
 
 from server.demo.headless import HeadlessMember
 from server.secret_ballots.queries import ballots, secrets
-from server.store.tables.meeting import box_secret
+from server.secret_ballots.tables import box_secret
 from tests.support.installations import Installation
 from tests.support.restoring import backed_up
 from tests.support.voting_cell import PATIENCE, voting_cell

@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 from server.accounts.messages import wording
+from server.accounts.messages.queries import messages
 from server.base.errors import NotFound, Refused
 from server.session.law.requests import Command
-from server.store.accounts import messages
 from server.store.meeting import convening
 from server.store.tables.messages import message
 from tests.server.meeting.convening.changes import held, log_of, move, told

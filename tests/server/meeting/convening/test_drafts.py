@@ -9,10 +9,10 @@ import pytest
 from server.base.errors import BadInput, Conflict, NotFound, Refused
 from server.base.times import to_text
 from server.documents.papers import office
+from server.meeting.convening.queries import drafts as draft_store
 from server.session.log import events as e
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.meeting import drafts as draft_store
 from server.store.meeting import events as event_store
 from tests.server.documents.papers.office_samples import SECRET, word_file
 from tests.server.meeting.convening.changes import cancel, log_of, move

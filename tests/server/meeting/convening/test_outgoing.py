@@ -9,11 +9,11 @@ import pytest
 from icalendar import Calendar
 from sqlalchemy import select
 
+from server.accounts.messages.queries import messages as store
 from server.accounts.messages.sender import CLAIM_TIMEOUT, claim
 from server.base.settings.messages import MailServer
 from server.demo import people as demo_people
 from server.demo.people import FictionalPerson
-from server.store.accounts import messages as store
 from server.store.tables.messages import message
 from tests.server.meeting.convening.outgoing import Sent, sent
 from tests.support.convening import SESSION, STARTS

@@ -22,7 +22,7 @@ from server.ops.setup import command
 from server.ops.setup.checks import check_components
 from server.ops.setup.questions import QUESTIONS, BadAnswer, collect_answers
 from server.recordings.storage.disk_space import estimate_bytes
-from server.store.recordings.retention import PlannedSession
+from server.store.archive.retention import PlannedSession
 from tests.server.ops.setup.administrator import Administrator
 from tests.server.ops.setup.names import know
 from tests.support.authority import Authority

@@ -9,10 +9,10 @@ import httpx
 
 from server.accounts.messages.sender import send_due
 from server.base.times import VIETNAM
+from server.federation.queries import register
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.enrolment.devices import signed_statement
 from server.store.database import Connection
-from server.store.oversight import register
 from tests.support.installations import SESSION, Installation, meeting_of, ok
 from tests.support.meeting import Meeting
 from tests.support.post_office import PostOffice

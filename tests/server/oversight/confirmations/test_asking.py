@@ -4,21 +4,17 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from server.base.times import vietnam_day
+from server.federation.tables import registered_member
+from server.oversight.confirmations import queries as confirmations_queries
 from server.oversight.confirmations.asking import ask_members
+from server.oversight.confirmations.tables import confirmation_link
 from server.oversight.confirmations.witnesses import load_hearing, obstacles
 from server.store.bodies.tree import place_cell
 from server.store.database import Connection, Database
-from server.store.oversight import confirmations as store
-from server.store.oversight import verdicts
+from server.store.federation import verdicts
 from server.store.schema import upgrade
 from server.store.tables.federation import peer
-from server.store.tables.oversight import (
-    confirmation_link,
-    followed,
-    inbox,
-    registered_member,
-    verdict_summary,
-)
+from server.store.tables.oversight import followed, inbox, verdict_summary
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
@@ -60,8 +56,10 @@ async def test_members_get_one_confirmation_link_and_reminder_if_silent(
         # A corrected report has a new receipt. Only member 4 had been told something else.
         def corrected(conn: Connection) -> None:
             conn.execute(inbox.update().values(number=2))
-            row = store.of_session(conn, SESSION)[3]
-            store.put(conn, replace(row, statement=row.statement | {"part": "absent"}))
+            row = confirmations_queries.of_session(conn, SESSION)[3]
+            confirmations_queries.put(
+                conn, replace(row, statement=row.statement | {"part": "absent"})
+            )
 
         await write(corrected)
         ok(await by_link(http, links["4"], "confirmed"))
@@ -148,7 +146,9 @@ async def test_upgrade_requests_no_confirmations_for_earlier_reports(
     await bare_database.write(report, 1)
     upgrade(bare_database)
     await bare_database.write(report, 2)
-    due = await bare_database.read(store.reports_to_confirm, now - timedelta(days=14))
+    due = await bare_database.read(
+        confirmations_queries.reports_to_confirm, now - timedelta(days=14)
+    )
     assert [row.session_id for row in due] == ["s2"]
 
 
@@ -168,12 +168,12 @@ async def test_upgrade_recomputes_verdicts_and_call_samples_of_unreviewed_report
             checked = {"version": number, "checked_at": now, "due_at": now + timedelta(days=90)}
             conn.execute(verdict_summary.insert().values(**ids, **checked))
             asked = {"receipt_number": number, "with_register": True, "asked_at": now}
-            store.put_round(conn, state, asked)
+            confirmations_queries.put_round(conn, state, asked)
 
     upgrade(bare_database, "0058")
     await bare_database.write(released)
     upgrade(bare_database)
-    due = await bare_database.read(store.reports_to_confirm, now)
+    due = await bare_database.read(confirmations_queries.reports_to_confirm, now)
     assert [report.session_id for report in due] == ["received"]
     assert await bare_database.read(verdicts.next_to_check, now)
     await bare_database.write(verdicts.mark_permit_doubts_stale, [("p", "c")])

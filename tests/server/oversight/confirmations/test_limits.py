@@ -3,8 +3,8 @@
 import pytest
 
 from server.oversight.confirmations import asking
+from server.oversight.confirmations.tables import confirmation, confirmation_round
 from server.store.database import Connection
-from server.store.tables.oversight import confirmation, confirmation_round
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,

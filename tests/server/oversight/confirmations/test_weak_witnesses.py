@@ -2,9 +2,9 @@
 
 from datetime import UTC, datetime, timedelta
 
+from server.federation.tables import registered_member
 from server.oversight.confirmations.asking import ask_members
 from server.store.database import Connection
-from server.store.tables.oversight import registered_member
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,

@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime
 
+from server.federation.tables import registered_member
 from server.oversight.confirmations.asking import ask_members
-from server.store.tables.oversight import registered_member
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,

@@ -9,12 +9,12 @@ import httpx
 from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
 from server.base.search_terms import excerpt, matches, parse_query
+from server.documents.search import queries as search_queries
 from server.documents.search.log_passages import passages_of
+from server.oversight.desk import queries as desk_queries
 from server.oversight.desk.indexing import Indexer
+from server.oversight.desk.queries import UnsummarisedSession
 from server.store.database import Connection, Database
-from server.store.documents import search_index
-from server.store.oversight import summaries
-from server.store.oversight.summaries import UnsummarisedSession
 from server.store.tables.oversight import summary
 from server.store.tables.people import member
 from tests.server.oversight.portal.grants import CASES, standing
@@ -43,14 +43,14 @@ FINDS = {
 async def test_search_handles_diacritics_identically_on_both_databases(database: Database) -> None:
     now, reach = (
         datetime.now(UTC),
-        search_index.SearchScope(AccessScope("me", {}), set(), set(), set()),
+        search_queries.SearchScope(AccessScope("me", {}), set(), set(), set()),
     )
-    row = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
-    await database.write(summaries.put, UnsummarisedSession(**row), 1, None)
-    await database.write(search_index.put, "a", [Passage("task", "đảng 中文, replaced", now)])
-    await database.write(search_index.put, "a", [Passage("task", text, now) for text in TEXTS])
+    row = dict.fromkeys(desk_queries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(desk_queries.put, UnsummarisedSession(**row), 1, None)
+    await database.write(search_queries.put, "a", [Passage("task", "đảng 中文, replaced", now)])
+    await database.write(search_queries.put, "a", [Passage("task", text, now) for text in TEXTS])
     for typed, expected in FINDS.items():
-        rows = await database.read(search_index.find, parse_query(typed), reach, None, 0, 9)
+        rows = await database.read(search_queries.find, parse_query(typed), reach, None, 0, 9)
         assert [TEXTS.index(row.text) for row in rows] == expected, typed
         assert [n for n, text in enumerate(TEXTS) if matches(text, parse_query(typed))] == expected
 
@@ -88,18 +88,18 @@ def test_search_finds_numbers_dates_and_amounts_in_any_format() -> None:
 
 async def test_document_quoting_log_is_not_duplicate_search_hit(database: Database) -> None:
     now = datetime.now(UTC)
-    reach = search_index.SearchScope(AccessScope("me", {}), set(), set(), set())
-    session = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
-    await database.write(summaries.put, UnsummarisedSession(**session), 1, None)
-    await database.write(search_index.put, "a", [Passage("opinion", OPINION, now)])
+    reach = search_queries.SearchScope(AccessScope("me", {}), set(), set(), set())
+    session = dict.fromkeys(desk_queries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(desk_queries.put, UnsummarisedSession(**session), 1, None)
+    await database.write(search_queries.put, "a", [Passage("opinion", OPINION, now)])
     row = Passage("document", f"{OPINION} · 20/01/2027", now)
-    await database.write(search_index.put_documents, "a", [row])
+    await database.write(search_queries.put_documents, "a", [row])
     for typed, kind, expected in (
         ("duong ong", None, ["opinion"]),
         ("duong ong", "document", ["document"]),
         ("duong ong 20/1/2027", None, ["document"]),
     ):
-        rows = await database.read(search_index.find, parse_query(typed), reach, kind, 0, 9)
+        rows = await database.read(search_queries.find, parse_query(typed), reach, kind, 0, 9)
         assert [row.kind for row in rows] == expected
 
 
@@ -161,7 +161,7 @@ async def test_members_search_only_sessions_they_were_summoned_to(pair: Pair, re
 
 async def test_upgrade_indexes_documents_of_earlier_sessions(pair: Pair, reported):
     def as_release_0_2_0_left_it(conn: Connection) -> None:
-        search_index.put_documents(conn, "s1", ())
+        search_queries.put_documents(conn, "s1", ())
         conn.execute(summary.update().values(reckoning=3))
 
     for side in pair:

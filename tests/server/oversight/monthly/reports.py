@@ -12,13 +12,13 @@ from python_calamine import load_workbook
 from server.base.times import VIETNAM
 from server.base.tree import ALWAYS, Body, Level
 from server.meeting.followup.session_summary import Absent, Roll
+from server.oversight.desk import queries as desk_queries
 from server.oversight.desk.figures import Kept
 from server.oversight.desk.models import SessionFigures
+from server.oversight.desk.queries import UnsummarisedSession
 from server.store.bodies import tree
 from server.store.database import Connection
 from server.store.inserting import insert_if_absent
-from server.store.oversight import summaries
-from server.store.oversight.summaries import UnsummarisedSession
 from server.store.tables.accounts import account
 from server.store.tables.federation import peer, told_cell
 from server.store.tables.oversight import followed, inbox, verdict_summary
@@ -86,8 +86,12 @@ def report(
         times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
         kept = Kept(figures=numbers, **times, least_minutes=90, least_lead_hours=24, roll=roll)
         figures = kept.model_dump(mode="json")
-    summaries.put(conn, UnsummarisedSession(session_id, PEER, cell, "", "", at, number), 1, figures)
-    summaries.put_petitions(conn, session_id, {f"k{n}": text for n, text in enumerate(petitions)})
+    desk_queries.put(
+        conn, UnsummarisedSession(session_id, PEER, cell, "", "", at, number), 1, figures
+    )
+    desk_queries.put_petitions(
+        conn, session_id, {f"k{n}": text for n, text in enumerate(petitions)}
+    )
     if tone:
         marks = [{"tone": mark, "headline": "", "sentence": ""} for mark in ("good", tone, "info")]
         conn.execute(verdict_summary.insert(), key | {"version": number, "marks": marks})

@@ -6,7 +6,9 @@ from types import SimpleNamespace
 
 import pytest
 
+from server.oversight.confirmations.tables import confirmation, confirmation_answer
 from server.oversight.monthly_summaries import files, views
+from server.oversight.monthly_summaries import queries as monthly_summaries_queries
 from server.oversight.monthly_summaries.drafting import load_draft
 from server.oversight.monthly_summaries.figures import MonthTrend, behind
 from server.oversight.monthly_summaries.loading import load_figures, load_months
@@ -14,9 +16,8 @@ from server.oversight.monthly_summaries.topics import classify, keywords
 from server.oversight.monthly_summaries.views import earlier_months
 from server.store.bodies import tree
 from server.store.database import Connection, Database
-from server.store.oversight import months
 from server.store.tables.accounts import account, installation
-from server.store.tables.oversight import confirmation, confirmation_answer, inbox
+from server.store.tables.oversight import inbox
 from server.store.tables.people import role
 from tests.server.oversight.monthly.reports import (
     ABSENT,
@@ -132,7 +133,7 @@ def test_monthly_figures_classify_every_cell_and_session(conn_test):
             rows = [row for cell in behind(figure, figures.cells) for row in cell.sessions]
             assert len(rows) == getattr(figures.counts, figure)
         assert [row.cell_id for row in behind("not_met", figures.cells)] == list("cdefgh")
-        months.choose_topic(conn, first, "k0", "roads")
+        monthly_summaries_queries.choose_topic(conn, first, "k0", "roads")
         assert figures_of(conn, "A").counts.petitions == {"roads": 2}
         conn.execute(inbox.update().filter_by(session_id=first).values(number=10**6))
         assert figures_of(conn, "A").counts.sound == 1, "a corrected report is not checked yet"

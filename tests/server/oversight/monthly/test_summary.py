@@ -10,11 +10,11 @@ import docx
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.oversight.monthly_summaries import views
 from server.oversight.monthly_summaries.record import SummaryRecord, blob_name, seal, sha256_of
+from server.oversight.monthly_summaries.tables import monthly_summary
 from server.store.archive import stored_files
 from server.store.database import Connection
 from server.store.tables.access import cell_officer
 from server.store.tables.accounts import sign_in
-from server.store.tables.oversight import monthly_summary
 from tests.server.documents.issuing.authorities import SCRIBE, authorities
 from tests.server.oversight.monthly.pdf_text import text_of
 from tests.server.oversight.monthly.reports import (

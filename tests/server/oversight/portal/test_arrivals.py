@@ -9,7 +9,7 @@ from server.documents.reports.bundle import log_as_jsonl
 from server.federation.protocol import statements
 from server.oversight.verdict.arrivals import KINDS, check_arrival_times, classify_arrivals
 from server.session.log.events import SYSTEM, HeadWitnessed
-from server.store.ops.downtime import Downtime
+from server.store.downtime import Downtime
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings
 from tests.support.meeting import meeting

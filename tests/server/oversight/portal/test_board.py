@@ -7,7 +7,7 @@ from server.base.access_scope import AccessScope
 from server.oversight.portal.board import CellInstallation, build_board, month_start
 from server.oversight.portal.scoped_board import filter_board
 from server.store.federation.peers import BoardSession
-from server.store.oversight.verdicts import StoredMarks
+from server.store.federation.verdicts import StoredMarks
 
 NOW = datetime(2026, 12, 10, 3, 0, tzinfo=UTC)
 PEERS = [CellInstallation(f"peer{n}", f"Chi bộ {n}") for n in range(1, 8)]

@@ -16,12 +16,11 @@ from pyrage import x25519
 from recording.encryption import encryptor
 from server import app
 from server.recordings.committee import selection
+from server.recordings.queries import status as status_store
 from server.recordings.storage import committee_copies
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.federation import outbox
-from server.store.recordings import handovers
-from server.store.recordings import status as status_store
+from server.store.federation import handovers, outbox
 from server.store.tables.meeting import session
 from server.store.tables.recordings import handed_file, handover
 from server.verify.command import verify

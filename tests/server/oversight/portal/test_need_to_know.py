@@ -8,11 +8,11 @@ import httpx
 import pytest
 
 from server.accounts.access import audit_log
+from server.accounts.access.tables import access_line
 from server.base.times import VIETNAM
 from server.http.routing import Who
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.tables.access import access_line
 from server.store.tables.people import role
 from tests.server.oversight.portal.grants import CASES, standing
 from tests.server.oversight.portal.playable import recorded

@@ -5,12 +5,13 @@ from datetime import UTC, datetime, timedelta
 import httpx
 from sqlalchemy import Executable, func, select
 
+from server.accounts.access.tables import access_head, access_line
 from server.archive.fixity import SessionFixityCheck
+from server.documents.search.tables import passage
+from server.federation.tables import database_fault, signed_decision
 from server.oversight.desk.indexing import Indexer
-from server.store.tables.access import access_head, access_line
 from server.store.tables.accounts import account
-from server.store.tables.documents import passage
-from server.store.tables.oversight import database_fault, inbox, signed_decision, summary
+from server.store.tables.oversight import inbox, summary
 from tests.support.delivery import closed
 from tests.support.installations import (
     SESSION,

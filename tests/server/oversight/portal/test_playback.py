@@ -7,12 +7,12 @@ import httpx
 from sqlalchemy import func
 
 from server.accounts.access.audit_models import AccessRecord
+from server.accounts.access.tables import access_line
 from server.federation.protocol.client import PeerAddress, PeerClient, parse_response
 from server.recordings.models import Recording, SegmentListed, TrackListed
 from server.recordings.playback.committee import rebase_urls
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.tables.access import access_line
 from server.store.tables.accounts import sign_in
 from tests.server.oversight.portal.playable import recorded
 from tests.support.installations import SESSION, Pair, ok, review

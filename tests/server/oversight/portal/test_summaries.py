@@ -10,9 +10,8 @@ import pytest
 
 from server.oversight.verdict import summaries
 from server.oversight.verdict.summaries import VerdictChecker
-from server.store.federation import peers
-from server.store.oversight import verdicts
-from server.store.recordings import received
+from server.recordings.queries import received
+from server.store.federation import peers, verdicts
 from tests.support.correspondence import CELL, DOSSIER, reported
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.meeting import Meeting

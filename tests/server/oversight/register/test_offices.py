@@ -5,13 +5,13 @@ from datetime import UTC, date, datetime
 import pytest
 
 from server.accounts.people.offices import OfficeChange, apply_change
+from server.accounts.people.queries import reported_offices
 from server.base.keys import new_id
 from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.notebook.roster import reported_offices
 from tests.support.installations import Pair, send_once
 from tests.support.register import page, synchronise, with_members
 

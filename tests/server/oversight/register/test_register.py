@@ -7,10 +7,10 @@ from sqlalchemy import func
 
 from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0
+from server.federation.queries import register as store
+from server.federation.tables import register_entry, registered_cell, registered_member
 from server.store import key_values
 from server.store.federation import outbox
-from server.store.oversight import register as store
-from server.store.tables.oversight import register_entry, registered_cell, registered_member
 from tests.server.oversight.portal.grants import standing
 from tests.support.installations import Pair, ok, signed_post
 from tests.support.register import CELL, change, page, synchronise, with_members

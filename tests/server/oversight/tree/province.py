@@ -19,26 +19,19 @@ import server.app
 from server.base.search_passage import Passage
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS, Body
+from server.documents.search import queries as search_queries
+from server.federation.tables import registered_cell, registered_member
 from server.http.call import Call
 from server.http.routing import Route
+from server.notebook.opinions.tables import committee_opinion
 from server.routes import ROUTES
 from server.store.bodies import tree
 from server.store.database import Connection
-from server.store.documents import search_index
 from server.store.tables import people as people_tables
 from server.store.tables.access import reading_grant
 from server.store.tables.accounts import account
 from server.store.tables.federation import peer, told_cell
-from server.store.tables.oversight import (
-    followed,
-    inbox,
-    petition,
-    registered_cell,
-    registered_member,
-    summary,
-    verdict_summary,
-)
-from server.store.tables.people import committee_opinion
+from server.store.tables.oversight import followed, inbox, petition, summary, verdict_summary
 from tests.server.route_walk import reached
 from tests.support.site import Browser, Site
 from voting.signing import to_base64url
@@ -147,7 +140,7 @@ def _seed_session(conn: Connection, number: int, key: str, cell: str, at: dateti
         (petition, {"session_id": of["session_id"], "id": "1", "text": f"Bí mật {key}"}),
     ):
         conn.execute(table.insert().values(**values))
-    search_index.put(conn, of["session_id"], [Passage("task", f"Bí mật {key} làm đường", at)])
+    search_queries.put(conn, of["session_id"], [Passage("task", f"Bí mật {key} làm đường", at)])
 
 
 def _switchable(route: Route) -> Route:

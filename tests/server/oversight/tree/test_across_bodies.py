@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from server.base.times import vietnam_day
+from server.notebook.notices import queries as notices_queries
+from server.notebook.notices.tables import NoticeReportRow
 from server.store.bodies.tree import place_cell
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import has_valid_signature, parse_dispatch
 from server.store.federation.dispatch_models import Dispatch
-from server.store.notebook import notices
-from server.store.tables.messages import NoticeReportRow
 from tests.server.oversight.tree.province import ONLY_PERMISSION, PEER, Province, running_province
 from tests.server.route_walk import REACHED
 from tests.support.site import Browser
@@ -211,7 +211,7 @@ async def test_province_sees_only_read_totals_of_its_notice(province: Province) 
     url, now = f"{path}/{notice['id']}", province.clock()
     readers = [{"name": "Lò Văn An", "read_at": now.isoformat()}, {"name": "B", "read_at": None}]
     report = NoticeReportRow((await sent(province, "notice"))["merged"].id, readers, now)
-    await province.services.database.write(notices.put_report, report)
+    await province.services.database.write(notices_queries.put_report, report)
     sums = {"name": "Đảng ủy east", "cells": 3, "received": 0, "recipients": 2, "read": 1}
     assert await top.ok("GET", f"{url}/readers") == {"cells": [], "bodies": [sums]}
     assert "Lò Văn An" in (await east("GET", f"{url}/readers")).text

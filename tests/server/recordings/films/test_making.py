@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from server.recordings.films.queue import render_next_film
-from server.store.recordings import films
+from server.recordings.queries import films
 from tests.server.recordings.films.watching import beeps, probed
 from tests.support.handover import OFFICER, handed_over, reported
 from tests.support.installations import SESSION, Pair, ok

@@ -11,10 +11,10 @@ from recording.signing import Signer
 from recording.status import GapStatus, RecorderStatus, TrackStatus
 from server.base.errors import Conflict, Forbidden
 from server.http.call import Call
+from server.recordings.queries import status as status_store
 from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.meeting import events, sessions
-from server.store.recordings import status as status_store
 from server.store.tables import people as people_tables
 from server.store.tables.meeting import session
 from tests.support.desk import NOW, Desk

@@ -4,8 +4,8 @@ import numpy as np
 import pytest
 
 from server.recordings.presence.job import sample_next_recording
+from server.recordings.queries import samples
 from server.recordings.storage import derived
-from server.store.recordings import samples
 from tests.server.recordings.presence.signals import hum, picture_file, sitting, sound_file, talk
 from tests.support.installations import SESSION, Pair
 from tests.support.reported import get_verdict, sentences

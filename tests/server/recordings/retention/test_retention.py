@@ -15,7 +15,7 @@ from server.recordings.retention.rules import (
     changes_for_action,
 )
 from server.recordings.storage import disk_space
-from server.store.recordings.retention import PlannedSession
+from server.store.archive.retention import PlannedSession
 from server.verify.recording.destruction import months_after
 
 ENDED = datetime(2026, 1, 30, 18, tzinfo=UTC)  # the 31st in Vietnam

@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from server.base.times import to_text
+from server.recordings.queries import status as status_store
 from server.recordings.retention import status as retention_status
 from server.recordings.storage import disk_space
+from server.store.archive import retention
 from server.store.caller import Actor
 from server.store.database import Connection, Database
-from server.store.recordings import retention
-from server.store.recordings import status as status_store
 from server.store.tables.meeting import session
 from server.store.tables.people import cell, member
 from tests.support.desk import NOW

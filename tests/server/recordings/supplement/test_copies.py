@@ -20,12 +20,12 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.ops.backup import backup
 from server.recordings.films.sources import load_footage
 from server.recordings.keys.session_keys import recipient_for
+from server.recordings.queries import status
 from server.recordings.recogniser.interface import normalise_gain, rms_level, samples_of
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.recogniser.service import TranscriptionService
 from server.recordings.storage.upload import SegmentUploader
 from server.routes import ROUTES
-from server.store.recordings import status
 from server.verify.command import verify
 from server.verify.findings import Findings
 from tests.server.recordings.retention import destruction

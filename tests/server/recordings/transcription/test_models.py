@@ -17,11 +17,11 @@ from server.base.settings import transcription
 from server.base.settings.transcription import ModelServer, ModelUnavailable, is_allowed_url
 from server.config import Config, ConfigError
 from server.ops.launch import Plan, programs
+from server.recordings.queries import transcripts
 from server.recordings.recogniser.remote import RemoteRecogniser, build_prompt, spoken_words
 from server.recordings.transcription import language_model, model_output, private_http
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import Advice
-from server.store.recordings import transcripts
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import clip
 from tests.server.recordings.transcription.transcripts import SAID, SPOKEN, mend, transcript

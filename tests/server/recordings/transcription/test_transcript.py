@@ -14,18 +14,19 @@ from typing import Any
 import pytest
 
 from recording.audio import RATE, decoded
+from server.accounts.access import queries as access_queries
 from server.base.probe_state import ProbeState
 from server.base.times import VIETNAM, epoch_ms
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
+from server.recordings.queries import transcripts
 from server.recordings.recogniser.app_client import AppRequestFailed
 from server.recordings.storage.derived import ROW_DELETERS
 from server.recordings.transcription import consent
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.protocol import HeardLine
 from server.recordings.transcription.transcript import transcript_digest
-from server.store.accounts import assignments, audit_log
-from server.store.recordings import transcripts
+from server.store.accounts import assignments
 from server.store.tables.accounts import account
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import SAID, clip, speak
@@ -113,7 +114,7 @@ async def test_minute_taker_reads_plays_and_corrects_transcript_during_session(
         assert (await sitting.ask("p04", path)).status_code == 403
     await sitting.close()
     assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
-    accesses = await sitting.site.services.database.read(audit_log.list_entries, SESSION)
+    accesses = await sitting.site.services.database.read(access_queries.list_entries, SESSION)
     assert {"read", "played"} <= {json.loads(entry.body)["act"] for entry in accesses}
 
 

@@ -1,0 +1,1 @@
+"""Queries for sign-in, second factors and account recovery."""

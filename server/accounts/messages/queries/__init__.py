@@ -1,0 +1,1 @@
+"""Queries for email, SMS and push messages."""

@@ -1,0 +1,142 @@
+"""Queries for the archive: own and received sessions, fixity checks and filings."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from sqlalchemy import ColumnElement, Connection, delete, func, insert, literal, select, true
+
+from server.archive.tables import ArchiveCheckRow, FilingRow, archive_check, filing
+from server.base.access_scope import AccessScope
+from server.store.accounts.scopes import scope_filter
+from server.store.inserting import insert_if_absent
+from server.store.rows import fetch_all, fetch_first, fetch_one
+from server.store.tables.documents import report
+from server.store.tables.meeting import session
+from server.store.tables.oversight import FollowedHeaderRow, followed, followed_header, inbox
+from server.store.tables.people import cell
+
+WHOLE = ""  # in the place of a session: the check of every file in the store
+_s, _f, _c = session.c, followed.c, archive_check.c
+_received = select(
+    _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at,
+    inbox.c.received_at.label("since"),
+).join(inbox, (inbox.c.peer_id == _f.peer_id) & (inbox.c.session_id == _f.session_id))  # fmt: skip
+_own = (
+    select(_s.id, literal(""), _s.cell_id, cell.c.name, _s.title, _s.starts_at, _s.closed_at)
+    .join(cell, cell.c.id == _s.cell_id)
+    .where(_s.closed_at.is_not(None))
+)
+_archived = _received.union_all(_own).subquery()
+_with_checks = _archived.outerjoin(archive_check, _c.session_id == _archived.c.session_id)
+_ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
+
+
+@dataclass(frozen=True, slots=True)
+class ArchivedSession:
+    """An ended session, held here (`peer_id` is empty) or reported to us, with its last check."""
+
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    since: datetime  # when it ended, or its report arrived
+    checked_at: datetime | None
+    faults: list[str] | None
+
+
+def sessions_of_cell(conn: Connection, cell_id: str) -> Sequence[ArchivedSession]:
+    return _sessions(conn, _archived.c.cell_id == cell_id, _archived.c.peer_id == "")
+
+
+def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[ArchivedSession]:
+    """Returns the reported sessions that the officer may read."""
+    return _sessions(conn, _archived.c.peer_id != "", scope_filter(scope, _archived))
+
+
+def _sessions(conn: Connection, *which: ColumnElement[bool]) -> Sequence[ArchivedSession]:
+    query = _ALL.where(*which).order_by(_archived.c.cell_name, _archived.c.starts_at)
+    return fetch_all(conn, ArchivedSession, query)
+
+
+def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
+    """Returns an archived session, or None if it has not ended."""
+    return fetch_first(conn, ArchivedSession, _ALL.where(_archived.c.session_id == session_id))
+
+
+def due_for_fixity_check(
+    conn: Connection, new: datetime, intact: datetime, bad: datetime
+) -> list[str]:
+    """Returns a few sessions due for a check, by cutoffs for new, intact and damaged ones."""
+    never = _c.checked_at.is_(None) & (_archived.c.since < new)
+    due = never | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
+    return list(conn.execute(_ALL.where(due).limit(5)).scalars())
+
+
+def record_fixity_check(
+    conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
+) -> None:
+    conn.execute(delete(archive_check).where(_c.session_id == session_id))
+    values = {"files": files, "faults": faults, "damaged": bool(faults)}
+    conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **values))
+
+
+def last_full_fixity_check(conn: Connection) -> ArchiveCheckRow | None:
+    return fetch_first(conn, ArchiveCheckRow, select(archive_check).filter_by(session_id=WHOLE))
+
+
+def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[FollowedHeaderRow]:
+    query = select(followed_header).filter_by(peer_id=peer_id, session_id=session_id)
+    return fetch_all(conn, FollowedHeaderRow, query.order_by(followed_header.c.seq))
+
+
+def damaged(conn: Connection) -> Sequence[ArchivedSession]:
+    return fetch_all(
+        conn, ArchivedSession, _ALL.where(_c.damaged).order_by(_archived.c.since).limit(100)
+    )
+
+
+def count_damaged(conn: Connection) -> int:
+    return conn.execute(select(func.count(_c.session_id)).where(_c.damaged)).scalar_one()
+
+
+@dataclass(frozen=True, slots=True)
+class ArchiveTotals:
+    sessions: int
+    waiting: int
+    files: int
+    last_at: datetime | None
+
+
+def archive_totals(conn: Connection, asked: datetime | None) -> ArchiveTotals:
+    fresh = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
+    query = select(
+        func.count().label("sessions"),
+        (func.count() - fresh).label("waiting"),
+        func.coalesce(func.sum(_c.files), 0).label("files"),
+        func.max(_c.checked_at).label("last_at"),
+    )
+    return fetch_one(conn, ArchiveTotals, query.select_from(_with_checks))
+
+
+def report_files(conn: Connection, session_id: str) -> dict[str, str]:
+    """Maps the blob names of a session's report files to their hashes."""
+    rows = conn.execute(select(report).where(report.c.session_id == session_id))
+    return {row.blob: row.sha256 for row in rows}
+
+
+def add_filing(conn: Connection, session_id: str, values: Mapping[str, object]) -> None:
+    insert_if_absent(conn, filing, {"session_id": session_id, **values})
+
+
+def filings(conn: Connection, session_id: str) -> Sequence[FilingRow]:
+    query = select(filing).where(filing.c.session_id == session_id).order_by(filing.c.at)
+    return fetch_all(conn, FilingRow, query)
+
+
+def transferred(conn: Connection) -> dict[str, FilingRow]:
+    """Returns, by session, the latest record of a transfer to the historical archive."""
+    query = select(filing).where(filing.c.place == "archive").order_by(filing.c.at)
+    return {row.session_id: row for row in fetch_all(conn, FilingRow, query)}

@@ -1,0 +1,184 @@
+"""The full-text search index: FTS5 on SQLite, a text search vector on PostgreSQL."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import (
+    Connection,
+    and_,
+    delete,
+    exists,
+    func,
+    insert,
+    literal,
+    select,
+    text,
+    union_all,
+)
+
+from server.base.access_scope import AccessScope
+from server.base.search_passage import Passage
+from server.base.search_terms import Phrase, index_terms
+from server.documents.search.tables import PassageRow, passage
+from server.store.accounts.scopes import scope_filter
+from server.store.rows import fetch_all
+from server.store.tables.meeting import session, summons
+from server.store.tables.oversight import summary
+from server.store.tables.people import cell, member
+
+LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
+QUOTED = 20  # characters of a log's passage by which a document's passage is known to quote it
+# On PostgreSQL the passages of so many sessions are read one by one. The index would find a common
+# word in the whole province first, and the reader's few sessions among those.
+MAX_SCANNED_SESSIONS = 3000
+_PEER = func.coalesce(summary.c.peer_id, "")
+_CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
+
+
+@dataclass(frozen=True, slots=True)
+class SearchScope:
+    """The sessions that one user may search."""
+
+    sight: AccessScope | None  # an officer's, over reported sessions
+    leads: set[str]  # cells here: all of their sessions
+    summoned: set[str]  # sessions here: passages that are open to the whole cell
+    shut_out: set[str]
+
+
+def put(conn: Connection, session_id: str, passages: Iterable[Passage]) -> None:
+    """Replaces the search index's passages from a session's log."""
+    _replace(conn, session_id, passages, passage.c.kind != "document")
+
+
+def put_documents(
+    conn: Connection, session_id: str, passages: Iterable[Passage], title: str | None = None
+) -> None:
+    """Replaces the indexed passages of a session's documents, or only of those with `title`."""
+    titled = [passage.c.name == title] if title else []
+    _replace(conn, session_id, passages, passage.c.kind == "document", *titled)
+
+
+def _replace(conn: Connection, session_id: str, passages: Iterable[Passage], *which: Any) -> None:
+    key = {"session_id": session_id}
+    conn.execute(delete(passage).filter_by(**key).where(*which))
+    if rows := [key | row_of(entry) for entry in passages]:
+        conn.execute(insert(passage), rows)
+
+
+def row_of(entry: Passage) -> dict[str, Any]:
+    name, body_text = (part[:LONGEST].replace("\0", " ") for part in (entry.name, entry.text))
+    words = index_terms(f"{name} {body_text}")
+    return {
+        "kind": entry.kind,
+        "told": entry.told,
+        "at": entry.at,
+        "name": name,
+        "text": body_text,
+        "words": words,
+    }
+
+
+def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
+    """Maps the sessions that a current member was summoned to to their pseudonym in each."""
+    query = (
+        select(summons.c.session_id, summons.c.person)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(member.c.account_id == account_id, member.c.left_at.is_(None))
+    )
+    return {row.session_id: row.person for row in conn.execute(query)}
+
+
+@dataclass(frozen=True, slots=True)
+class FoundPassage(PassageRow):
+    """A search hit with its session's cell, title and figures."""
+
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    figures: dict[str, Any] | None
+
+
+def find(
+    conn: Connection,
+    phrases: Sequence[Phrase],
+    scope: SearchScope,
+    kind: str | None,
+    skip: int,
+    limit: int,
+) -> Sequence[FoundPassage]:
+    """Searches the scope for all phrases, newest first, even in sessions without a summary."""
+    if conn.dialect.name != "sqlite":
+        conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
+    source: Any = passage
+    if (few := _few_sessions(conn, scope)) is None:
+        wanted = [_match_clause(conn, phrases)]
+    else:  # a step of its own, or the planner repeats it for every session
+        within = passage.c.session_id.in_(few), _contains(conn, phrases, passage)
+        source, wanted = select(passage).where(*within).cte().prefix_with("MATERIALIZED"), []
+    wanted.append(source.c.kind == kind if kind else _is_no_quotation(conn, phrases, source))
+    query = (
+        select(source, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
+        .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
+        .add_columns(func.coalesce(summary.c.title, session.c.title).label("title"))
+        .select_from(source)
+        .outerjoin(summary, summary.c.session_id == source.c.session_id)
+        .outerjoin(session, session.c.id == source.c.session_id)
+        .outerjoin(cell, cell.c.id == session.c.cell_id)
+        .where(_CELL.is_not(None), _access_filter(scope, source), *wanted)
+        .order_by(source.c.at.desc(), source.c.n)
+    )
+    return fetch_all(conn, FoundPassage, query.offset(skip).limit(limit))
+
+
+def _few_sessions(conn: Connection, scope: SearchScope) -> set[str] | None:
+    """Returns a superset of the searchable sessions to scan, or None if the index is faster."""
+    if conn.dialect.name == "sqlite":
+        return None
+    parts = [select(session.c.id).where(session.c.cell_id.in_(scope.leads))]
+    if scope.sight:
+        parts.append(select(summary.c.session_id).where(scope_filter(scope.sight, summary)))
+    ids = conn.scalars(union_all(*parts).limit(MAX_SCANNED_SESSIONS + 1)).all()
+    return {*ids, *scope.summoned} if len(ids) <= MAX_SCANNED_SESSIONS else None
+
+
+def _position(conn: Connection, within: Any, part: Any) -> Any:
+    return (func.instr if conn.dialect.name == "sqlite" else func.strpos)(within, part)
+
+
+def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
+    """Returns an SQL condition that matches all phrases without the full-text index."""
+    words = literal(" ") + table.c.words + " "
+    return and_(*(_position(conn, words, f" {' '.join(phrase)} ") > 0 for phrase in phrases))
+
+
+def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], source: Any) -> Any:
+    """Returns an SQL condition that hides document passages quoting a matching log passage."""
+    logged = passage.alias("logged")
+    return (source.c.kind != "document") | ~exists().where(
+        logged.c.session_id == source.c.session_id,
+        logged.c.kind != "document",
+        logged.c.told | ~source.c.told,
+        _position(conn, source.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
+        _contains(conn, phrases, logged),
+    )
+
+
+def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
+    if conn.dialect.name == "sqlite":
+        asked = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
+        match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
+    else:
+        # A rare word and a common one want different plans: do not reuse a cached plan.
+        conn.execute(text("SET LOCAL plan_cache_mode = force_custom_plan"))
+        asked = " & ".join(" <-> ".join(phrase) for phrase in phrases)
+        match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :asked)"
+    return text(match).bindparams(asked=asked)
+
+
+def _access_filter(scope: SearchScope, source: Any) -> Any:
+    session_id, local = source.c.session_id, _PEER == ""
+    written = session_id.in_(scope.summoned) & source.c.told
+    own = local & (_CELL.in_(scope.leads) | written) & session_id.not_in(scope.shut_out)
+    return own if scope.sight is None else own | (~local & scope_filter(scope.sight, summary))

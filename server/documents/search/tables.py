@@ -1,0 +1,29 @@
+"""Tables for full-text search."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated
+
+from sqlalchemy import Index
+
+from server.base.search_passage import Kind
+from server.store.columns import Sql, table
+
+FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin
+
+
+# Derived from the logs; can be rebuilt. The full-text index on `words` is specific to each
+# database, and is defined only in the migration.
+@dataclass(frozen=True, slots=True)
+class PassageRow:
+    n: Annotated[int, Sql(primary_key=True, autoincrement=True)]
+    session_id: Annotated[str, Sql(40, index=True)]
+    told: bool  # to the whole cell
+    kind: Annotated[Kind, Sql(20)]
+    name: str
+    at: dt.datetime
+    text: str
+    words: str
+
+
+passage = table("passage", PassageRow, Index("ix_passage_at", "at"))

@@ -1,0 +1,73 @@
+"""Queries for backups.
+
+Any of them may have been used or withdrawn after the backup.
+"""
+
+from datetime import datetime
+
+from sqlalchemy import Connection, Delete, Update, delete, select, update
+from sqlalchemy.exc import DatabaseError
+
+from server.notebook.opinions.tables import opinion_link
+from server.oversight.confirmations.tables import confirmation_link, confirmation_round
+from server.oversight.enrolment.tables import enrolment_invitation
+from server.session.log.chain import GENESIS
+from server.store.meeting.events import entries_after
+from server.store.tables.accounts import app_device, factor, one_time_link, sign_in
+from server.store.tables.federation import enrolment_code, proposed_key
+from server.store.tables.meeting import room_device, session
+from server.store.tables.messages import message
+from voting.signing import statement_hash
+
+
+def ending_statements(now: datetime) -> list[Update | Delete]:
+    links = select(confirmation_link.c.id).union(select(opinion_link.c.id))
+    carries_link = message.c.id.in_(links) & (message.c.state == "waiting")
+    unused_invitations = update(enrolment_invitation).filter_by(used_at=None, revoked_at=None)
+    unexpired_links = update(confirmation_link).where(confirmation_link.c.expires_at > now)
+    return [
+        delete(message).where(carries_link | message.c.recipient.in_(select(app_device.c.id))),
+        update(sign_in).filter_by(revoked_at=None).values(revoked_at=now),
+        delete(app_device),
+        update(factor).filter_by(confirmed_at=None, revoked_at=None).values(revoked_at=now),
+        update(one_time_link).filter_by(used_at=None).values(used_at=now),
+        update(room_device).filter_by(ended_at=None).values(ended_at=now),
+        delete(enrolment_code).filter_by(used_at=None),
+        delete(proposed_key),
+        unused_invitations.values(revoked_at=now),
+        unexpired_links.values(expires_at=now),
+        update(confirmation_round).values(reminders=0, reminded_at=None),  # to send new links
+        delete(opinion_link),
+    ]
+
+
+def end_outstanding(conn: Connection, now: datetime) -> None:
+    for statement in ending_statements(now):
+        conn.execute(statement)
+
+
+def check_integrity(conn: Connection) -> str:
+    """Returns a description of the first damage found in an SQLite database, or ""."""
+    try:
+        return _damage(conn)
+    except DatabaseError as error:
+        return str(error.orig)
+
+
+def _damage(conn: Connection) -> str:
+    for pragma in ("integrity_check", "foreign_key_check"):
+        for row in conn.exec_driver_sql(f"PRAGMA {pragma}"):
+            if row[0] != "ok":
+                return f"{pragma}: {row[0]}"
+    for head in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
+        seq, prev = 0, GENESIS
+        for entry in entries_after(conn, head.id, 0):
+            seq += 1
+            if (entry.seq, entry.prev) != (seq, prev) or statement_hash(
+                entry.header()
+            ) != entry.hash:
+                return f"session {head.id}, line {seq}"
+            prev = entry.hash
+        if head.head_seq != seq or (seq and head.head_hash != prev):
+            return f"session {head.id}, head {head.head_seq}"
+    return ""

@@ -1,0 +1,1 @@
+"""Queries for importing an organisation's list and inviting its members."""

@@ -1,0 +1,162 @@
+"""Reads the rosters of all cells at once, and writes an import's changes to them in bulk."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from datetime import datetime
+from typing import Any, TypeVar
+
+from sqlalchemy import Connection, Table, bindparam, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.accounts.identity.queries import approvals
+from server.base.errors import Conflict
+from server.store import revocations
+from server.store.accounts.people import record_departure
+from server.store.meeting.sessions import GOING_ON
+from server.store.rows import fetch_all
+from server.store.tables.accounts import (
+    ApprovalRow,
+    account,
+    approval,
+    audit,
+    factor,
+    one_time_link,
+    reset,
+)
+from server.store.tables.bodies import cell_body
+from server.store.tables.meeting import session
+from server.store.tables.people import CellRow, MemberRow, RoleRow, cell, member, role
+
+T = TypeVar("T")
+Row = dict[str, Any]
+CHUNK = 2000  # rows of one statement
+
+
+@dataclass(frozen=True, slots=True)
+class KnownAccount:
+    id: str
+    phone: str
+    name: str
+    enrolled: bool  # it has, or once had, a password or a second factor
+
+
+@dataclass(frozen=True, slots=True)
+class Rosters:
+    cells: list[CellRow]
+    accounts: list[KnownAccount]
+    members: list[MemberRow]  # also former ones
+    roles: list[RoleRow]  # held now
+    with_content: set[str]  # cells
+
+
+@dataclass(slots=True)
+class RosterWrites:
+    """The pending writes of a list import: new rows, and changed columns by row id."""
+
+    cells: list[Row] = field(default_factory=list)
+    placements: list[Row] = field(default_factory=list)
+    accounts: list[Row] = field(default_factory=list)
+    members: list[Row] = field(default_factory=list)
+    roles: list[Row] = field(default_factory=list)
+    proposals: list[ApprovalRow] = field(default_factory=list)
+    changed_cells: dict[str, Row] = field(default_factory=dict)
+    changed_accounts: dict[str, Row] = field(default_factory=dict)
+    changed_members: dict[str, Row] = field(default_factory=dict)
+    ended_roles: set[str] = field(default_factory=set)
+    withdrawn: set[str] = field(default_factory=set)  # proposals
+    unenrolled: set[str] = field(default_factory=set)  # accounts that must still have no password
+    readdressed: set[str] = field(default_factory=set)  # accounts whose links end
+
+    def __len__(self) -> int:
+        return len(self.members) + len(self.changed_members) + len(self.proposals)
+
+
+def read_rosters(conn: Connection) -> Rosters:
+    enrolled = (
+        account.c.password_hash.is_not(None)
+        | account.c.id.in_(select(factor.c.account_id))
+        | account.c.id.in_(select(reset.c.account_id).where(reset.c.approved_at.is_not(None)))
+    )
+    accounts = select(*account.c["id", "phone", "name"], enrolled.label("enrolled"))
+    return Rosters(
+        fetch_all(conn, CellRow, select(cell).order_by(cell.c.created_at, cell.c.id)),
+        fetch_all(conn, KnownAccount, accounts),
+        fetch_all(conn, MemberRow, select(member).order_by(member.c.created_at, member.c.id)),
+        fetch_all(conn, RoleRow, select(role).where(role.c.ended_at.is_(None))),
+        approvals.cells_with_content(conn),
+    )
+
+
+def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None:
+    """Writes an import. Raises Conflict if an account was activated or a number taken since."""
+    for ids in chunks(sorted(writes.unenrolled)):
+        query = select(account.c.password_hash).where(account.c.id.in_(ids)).with_for_update()
+        if any(conn.scalars(query).all()):
+            raise Conflict("list_overtaken")
+    try:
+        _write(conn, writes, now)
+    except IntegrityError:
+        raise Conflict("list_overtaken") from None
+
+
+def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
+    for table, changed in ((account, writes.changed_accounts), (member, writes.changed_members)):
+        # Numbers are unique and may be swapped, so each first gives way to its row's id.
+        _update(
+            conn, table, {id_: {"phone": id_[:20]} for id_ in changed if "phone" in changed[id_]}
+        )
+        _update(conn, table, changed)
+    _update(conn, cell, writes.changed_cells)
+    _update(conn, role, {role_id: {"ended_at": now} for role_id in writes.ended_roles})
+    for role_id in writes.ended_roles:
+        revocations.record(conn, "role", role_id, now)
+    for member_id, values in writes.changed_members.items():
+        if values.get("left_at"):
+            record_departure(conn, member_id, now)
+    for ids in chunks(sorted(writes.readdressed)):
+        live = one_time_link.c.account_id.in_(ids), one_time_link.c.used_at.is_(None)
+        conn.execute(update(one_time_link).where(*live).values(used_at=now))
+    for ids in chunks(sorted(writes.withdrawn)):
+        waiting = approval.c.id.in_(ids), approval.c.state == "waiting"
+        conn.execute(update(approval).where(*waiting).values(state="replaced", decided_at=now))
+    for table, rows in (
+        (cell, writes.cells),
+        (cell_body, writes.placements),
+        (account, writes.accounts),
+        (member, writes.members),
+        (role, writes.roles),
+        (approval, [asdict(proposal) for proposal in writes.proposals]),
+    ):
+        for part in chunks(rows):
+            conn.execute(insert(table), part)
+
+
+def _update(conn: Connection, table: Table, changed: Mapping[str, Row]) -> None:
+    by_columns = defaultdict[tuple[str, ...], list[Row]](list)
+    for row_id, values in changed.items():
+        by_columns[tuple(sorted(values))].append({"row_id": row_id, **values})
+    for rows in by_columns.values():
+        for part in chunks(rows):
+            conn.execute(update(table).where(table.c.id == bindparam("row_id")), part)
+
+
+def chunks(items: Sequence[T]) -> Iterator[Sequence[T]]:
+    return (items[at : at + CHUNK] for at in range(0, len(items), CHUNK))
+
+
+def committees_of_cells(conn: Connection) -> set[str]:
+    return set(conn.scalars(select(cell.c.committee).distinct()))
+
+
+def is_session_running(conn: Connection) -> bool:
+    running = select(session.c.id).where(session.c.stage.in_(GOING_ON))
+    return conn.scalar(running.limit(1)) is not None
+
+
+def write_audit(
+    conn: Connection, now: datetime, account_id: str | None, action: str, subjects: Sequence[str]
+) -> None:
+    same = {"at": now, "account_id": account_id, "action": action}
+    for part in chunks(subjects):
+        conn.execute(insert(audit), [{**same, "subject": subject} for subject in part])

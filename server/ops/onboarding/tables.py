@@ -1,0 +1,24 @@
+"""Tables for importing an organisation's list and inviting its members."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated, Any
+
+from server.store.columns import Id, Sql, ref, table
+
+
+# Each administrator's latest list, removed after a week.
+@dataclass(frozen=True, slots=True)
+class ListImportRow:
+    account_id: Annotated[str, ref("account", index=False, primary_key=True)]
+    id: Id
+    file_name: str
+    kind: str  # of those whom the list calls neither official nor probationary
+    state: Annotated[str, Sql(10)]
+    summary: Any | None
+    file: bytes | None  # encrypted; null once it is imported
+    findings: bytes | None  # encrypted CSV
+    changed_at: dt.datetime
+
+
+list_import = table("list_import", ListImportRow)

@@ -1,0 +1,1 @@
+"""Queries for health checks, alarms and metrics."""

@@ -1,0 +1,229 @@
+"""Queries for recovery after a restore.
+
+A revocation only ever withdraws access, so their order does not matter. One may arrive after
+people have signed in. It then also ends what they have added with the revoked credential.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date, datetime
+from typing import Literal
+
+from sqlalchemy import Connection, delete, insert, select, update
+
+from server.accounts.identity.queries import approvals, factors
+from server.base.keys import new_id
+from server.base.texts import say
+from server.base.times import vietnam_day
+from server.documents.issuing.tables import issued_draft
+from server.federation.queries import register
+from server.oversight.enrolment.queries import devices
+from server.oversight.enrolment.tables import member_device, verified_contact
+from server.session.log.chain import Entry
+from server.session.log.state import State
+from server.store.accounts import accounts, people, sign_ins
+from server.store.federation import peers, verdicts
+from server.store.meeting import convening, events
+from server.store.tables.access import reading_grant
+from server.store.tables.accounts import account, factor, outside_identity, recovery_code, reset
+from server.store.tables.bodies import body
+from server.store.tables.federation import RevocationKind, RevocationRow, outbox, peer
+from server.store.tables.meeting import event, event_payload, session, summons
+from server.store.tables.oversight import summary
+from server.store.tables.people import cell, member, role
+from server.store.tables.recordings import checkpoint
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """The effect of a reapplied revocation, to report to administrators and cell leaders."""
+
+    what: Literal["left", "role", "locked", "peer"]
+    name: str
+    cell_ids: tuple[str, ...] = ()
+
+
+def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    member = people.member_by_id(conn, lost.subject)
+    if member is None or member.left_at:
+        return None
+    day = date.fromisoformat(lost.detail["day"]) if "day" in lost.detail else vietnam_day(lost.at)
+    left = {"left_at": day, "left_reason": lost.detail.get("reason", "unknown")}
+    people.change_member(conn, member.id, left)
+    offices = update(role).filter_by(account_id=member.account_id, cell_id=member.cell_id)
+    conn.execute(offices.filter_by(ended_at=None).values(ended_at=now))
+    for request in approvals.find(conn, account_id=member.named_account, state="waiting"):
+        if request.change.get("member_id") == member.id:
+            approvals.settle(conn, request.id, "replaced", None, now)
+    return Outcome("left", member.name, (member.cell_id,))
+
+
+def _role(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+    row = conn.execute(select(role).filter_by(id=lost.subject, ended_at=None)).first()
+    if row is None:
+        return None
+    conn.execute(update(role).filter_by(id=row.id).values(ended_at=lost.at))
+    cell_ids = (row.cell_id,) if row.cell_id else ()
+    return Outcome("role", accounts.name_of(conn, row.account_id), cell_ids)
+
+
+def _password(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    if _was_reset_since(conn, lost.subject, lost.at):
+        return None
+    _end_additions(conn, lost.subject, lost.at, now)
+    return _require_reset(conn, lost.subject, now)
+
+
+def _reset(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    if _was_reset_since(conn, lost.subject, lost.at):
+        return None
+    usable = update(factor).filter_by(account_id=lost.subject, revoked_at=None)
+    conn.execute(usable.values(revoked_at=now))
+    conn.execute(delete(outside_identity).filter_by(account_id=lost.subject))
+    return _password(conn, lost, now)
+
+
+def _factor(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+    account_id = conn.scalar(select(factor.c.account_id).filter_by(id=lost.subject))
+    if account_id is None or _was_reset_since(conn, account_id, lost.at):
+        return None
+    conn.execute(update(factor).filter_by(id=lost.subject).values(revoked_at=lost.at))
+    _end_additions(conn, account_id, lost.at, now)
+    # Without any factor, the password alone would enrol a new one.
+    return None if factors.confirmed(conn, account_id) else _require_reset(conn, account_id, now)
+
+
+def _recovery_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    conn.execute(update(recovery_code).filter_by(id=lost.subject).values(used_at=lost.at))
+
+
+def _outside_identity(conn: Connection, lost: RevocationRow, now: datetime) -> None:
+    linked = delete(outside_identity).filter_by(account_id=lost.subject)
+    if not _was_reset_since(conn, lost.subject, lost.at) and conn.execute(linked).rowcount:
+        sign_ins.revoke_all(conn, lost.subject, now)
+
+
+def _was_reset_since(conn: Connection, account_id: str, since: datetime) -> bool:
+    """Returns whether two people have reset the account since, voiding all older credentials."""
+    approved = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
+    return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*approved)))
+
+
+def _end_additions(conn: Connection, account_id: str, since: datetime, now: datetime) -> None:
+    """Ends the account's sign-ins, and the factors and identity that it has gained since."""
+    sign_ins.revoke_all(conn, account_id, now)
+    usable = update(factor).filter_by(account_id=account_id, revoked_at=None)
+    conn.execute(usable.where(factor.c.created_at > since).values(revoked_at=now))
+    linked = delete(outside_identity).filter_by(account_id=account_id)
+    conn.execute(linked.where(outside_identity.c.linked_at > since))
+
+
+def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome | None:
+    """Clears the password and records a reset, so that one leader alone cannot reinvite."""
+    owner = accounts.by_id(conn, account_id)
+    if owner is None or owner.password_hash is None:
+        return None
+    conn.execute(update(account).filter_by(id=account_id).values(password_hash=None))
+    done = {"reason": say("recovery.reset_reason"), "requested_at": now, "approved_at": now}
+    accounts.request_reset(conn, {"id": new_id(), "account_id": account_id, **done})
+    cell_ids = tuple(member.cell_id for member in people.members_of_account(conn, account_id))
+    return Outcome("locked", owner.name, cell_ids)
+
+
+def _reading_grant(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    conn.execute(update(reading_grant).filter_by(id=lost.subject).values(ended_at=lost.at))
+
+
+def _member_device(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    device = update(member_device).filter_by(id=lost.subject)
+    conn.execute(device.filter_by(revoked_at=None).values(revoked_at=lost.at))
+    member_id = conn.scalar(select(member_device.c.member_id).filter_by(id=lost.subject))
+    if lost.detail.get("disowned") and (member := register.member(conn, member_id or "")):
+        conn.execute(device.values(disowned=True))
+        for session_id in devices.sessions_of_cell(conn, member.peer_id, member.cell_id):
+            verdicts.mark_stale(conn, member.peer_id, session_id)
+
+
+def _verified_contact(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    contact = delete(verified_contact).filter_by(member_id=lost.subject)
+    conn.execute(contact.where(verified_contact.c.verified_at <= lost.at))
+
+
+def _peer(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+    row = peers.peer_by_id(conn, lost.subject)
+    if row is None or row.removed_at:
+        return None
+    conn.execute(update(peer).filter_by(id=row.id).values(confirmed_at=None, removed_at=lost.at))
+    conn.execute(update(body).filter_by(peer_id=row.id).values(peer_id=""))
+    return Outcome("peer", row.name)
+
+
+REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Outcome | None]] = {
+    "member": _member,
+    "role": _role,
+    "password": _password,
+    "reset": _reset,
+    "factor": _factor,
+    "recovery_code": _recovery_code,
+    "outside_identity": _outside_identity,
+    "reading_grant": _reading_grant,
+    "member_device": _member_device,
+    "verified_contact": _verified_contact,
+    "peer": _peer,
+}
+
+
+def put_session(conn: Connection, state: State, now: datetime) -> None:
+    """Rebuilds a session's row, agenda and summonses from its state, skipping unknown members."""
+    first, session_id = state.convened, state.session
+    if conn.execute(select(cell.c.id).filter_by(id=first.cell_id)).first() is None:
+        cell_row = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
+        conn.execute(insert(cell).values(**cell_row, created_at=now))
+    values = {name: getattr(first, name) for name in ("cell_id", "title", "mode", "kind")}
+    values |= {"starts_at": state.starts_at, "place": state.place}
+    if convening.lock_session(conn, session_id) is None:
+        convening.create_session(
+            conn, values | {"id": session_id, "stage": "draft", "created_at": now}
+        )
+    else:
+        convening.change_session(conn, session_id, values)
+    undated = update(session).filter_by(id=session_id, convened_at=None)
+    conn.execute(undated.values(convened_at=state.starts_at))
+    convening.put_agenda(conn, session_id, [asdict(item) for item in first.items])
+    people = {entry.line.member_id: person for person, entry in state.members.items()}
+    here = set(conn.execute(select(member.c.id).filter_by(cell_id=first.cell_id)).scalars())
+    summoned = conn.execute(select(summons).filter_by(session_id=session_id)).all()
+    kept = {row.member_id for row in summoned if people.get(row.member_id) == row.person}
+    conn.execute(
+        delete(summons).filter_by(session_id=session_id).where(summons.c.member_id.not_in(kept))
+    )
+    for member_id in sorted(people.keys() & here - kept):
+        row = {"session_id": session_id, "member_id": member_id, "person": people[member_id]}
+        conn.execute(insert(summons).values(**row, sent_at=state.starts_at))
+
+
+def replace_log(conn: Connection, state: State, entries: Sequence[Entry], common: int) -> None:
+    """Keeps the first `common` entries, and continues with the rest of `entries`."""
+    session_id = state.session
+    for table in (event_payload, event):
+        conn.execute(delete(table).filter_by(session_id=session_id).where(table.c.seq > common))
+    head = {"head_seq": common, "head_hash": entries[common - 1].hash if common else ""}
+    convening.change_session(conn, session_id, head)
+    more = {"corrections": len(state.corrections), "witnessed_seq": state.witnessed_seq}
+    times = state.opened_at, state.ended_at
+    events.append(conn, session_id, entries[common:], state.stage.value, *times, more)
+    conn.execute(delete(summary).filter_by(session_id=session_id))  # so that it is indexed again
+
+
+def forget_reports(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(outbox).filter_by(session_id=session_id, kind="report"))
+
+
+def forget_checkpoints(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(checkpoint).filter_by(session_id=session_id))
+
+
+def number_draft(conn: Connection, session_id: str, name: str, number: int | None) -> None:
+    """Sets a draft's document number, so that the next version keeps that number."""
+    this = update(issued_draft).filter_by(session_id=session_id, name=name)
+    conn.execute(this.values(number=number))

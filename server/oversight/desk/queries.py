@@ -1,0 +1,143 @@
+"""Queries for the summary figures of ended sessions, and sessions that lack them."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, delete, exists, insert, literal, select
+
+from server.base.access_scope import AccessScope, Cell
+from server.oversight.desk.tables import session_figures
+from server.session.log.stages import ENDED
+from server.store.accounts.scopes import cell_filter, figures_filter
+from server.store.inserting import insert_if_absent
+from server.store.rows import fetch_all
+from server.store.tables.meeting import session
+from server.store.tables.oversight import SummaryRow, followed, inbox, petition, summary
+from server.store.tables.people import cell
+
+NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
+MAX_FIGURE = 10_000  # no session has more members, points or tasks
+
+
+def _lacks_summary(session_id: Any, version: Any, reckoning: int) -> Any:
+    return ~exists().where(
+        summary.c.session_id == session_id,
+        summary.c.version == version,
+        summary.c.reckoning == reckoning,
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class UnsummarisedSession:
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    version: int
+
+
+@dataclass(frozen=True, slots=True)
+class UnsummarisedReport(UnsummarisedSession):
+    blob: str
+
+
+def reports_without_summary(
+    conn: Connection, reckoning: int, after: int, most: int
+) -> Sequence[UnsummarisedReport]:
+    """Returns the received reports that lack a current summary, in order of receipt number."""
+    same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
+    query = (
+        select(*followed.c[NAMED], inbox.c.number.label("version"), inbox.c.blob)
+        .join_from(inbox, followed, same)
+        .where(
+            inbox.c.number > after, _lacks_summary(inbox.c.session_id, inbox.c.number, reckoning)
+        )
+    )
+    return fetch_all(conn, UnsummarisedReport, query.order_by(inbox.c.number).limit(most))
+
+
+def own_sessions_without_summary(
+    conn: Connection, reckoning: int, most: int
+) -> Sequence[UnsummarisedSession]:
+    query = (
+        select(
+            session.c.id.label("session_id"),
+            literal("").label("peer_id"),
+            *session.c["cell_id", "title", "starts_at"],
+            cell.c.name.label("cell_name"),
+            session.c.corrections.label("version"),
+        )
+        .join_from(session, cell)
+        .where(
+            session.c.stage.in_([stage.value for stage in ENDED]),
+            session.c.opened_at.is_not(None),
+            _lacks_summary(session.c.id, session.c.corrections, reckoning),
+        )
+    )
+    return fetch_all(
+        conn, UnsummarisedSession, query.order_by(session.c.starts_at.desc()).limit(most)
+    )
+
+
+def put(conn: Connection, row: UnsummarisedSession, reckoning: int, figures: Any) -> None:
+    conn.execute(delete(summary).where(summary.c.session_id == row.session_id))
+    values = {name: getattr(row, name) for name in (*NAMED, "version")}
+    conn.execute(insert(summary).values(**values, reckoning=reckoning, figures=figures))
+    put_figures(conn, row.peer_id, row.session_id, figures)
+
+
+def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:
+    conn.execute(delete(petition).where(petition.c.session_id == session_id))
+    for petition_id, text in texts.items():
+        conn.execute(insert(petition).values(session_id=session_id, id=petition_id, text=text))
+
+
+def cell_summaries(conn: Connection, scope: AccessScope, key: Cell) -> Sequence[SummaryRow]:
+    query = _visible_sessions(scope).filter_by(peer_id=key[0], cell_id=key[1])
+    return fetch_all(conn, SummaryRow, query)
+
+
+def summaries_between(
+    conn: Connection,
+    scope: AccessScope,
+    begin: datetime,
+    end: datetime,
+    most: int,
+    bodies: Collection[str] | None = None,
+) -> Sequence[SummaryRow]:
+    """Returns a period's visible session summaries, optionally of cells ever in `bodies`."""
+    query = _visible_sessions(scope).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+    if bodies is not None:
+        query = query.where(
+            cell_filter(scope, summary, lambda key: any(b in bodies for b in scope.bodies_of(key)))
+        )
+    return fetch_all(conn, SummaryRow, query.limit(most))
+
+
+def _visible_sessions(scope: AccessScope) -> Any:
+    """Returns a query for the reported sessions whose figures the officer may see."""
+    query = select(summary).where(summary.c.peer_id != "", figures_filter(scope, summary))
+    return query.order_by(summary.c.starts_at, summary.c.session_id)
+
+
+def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | None:
+    """Converts a reported session's `summary.figures` to a `session_figures` row, or None."""
+    if not peer_id or stored is None:
+        return None
+    names = ("expected", "attended", "tasks_due", "tasks_done")
+    numbers = {name: stored["figures"].get(name) for name in names}
+    numbers["score"] = stored["figures"].get("score_reckoned")
+    if not all(0 <= (number or 0) <= MAX_FIGURE for number in numbers.values()):
+        return None
+    kind = (stored.get("roll") or {}).get("kind", "")
+    return {"session_id": session_id, "peer_id": peer_id, "kind": kind, **numbers}
+
+
+def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) -> None:
+    conn.execute(delete(session_figures).filter_by(session_id=session_id))
+    if row := figures_row(peer_id, session_id, stored):
+        insert_if_absent(conn, session_figures, row)

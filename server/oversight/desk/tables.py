@@ -1,0 +1,22 @@
+"""Tables for officers' figures and search."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from server.store.columns import Id, Key, Sql, table
+
+
+# What is added up of `summary.figures`; no row if those are unknown.
+@dataclass(frozen=True, slots=True)
+class SessionFiguresRow:
+    session_id: Key
+    peer_id: Id
+    kind: Annotated[str, Sql(20)]  # empty: not known
+    expected: int
+    attended: int
+    score: int | None
+    tasks_due: int | None
+    tasks_done: int | None
+
+
+session_figures = table("session_figures", SessionFiguresRow)

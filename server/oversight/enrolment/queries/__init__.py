@@ -1,0 +1,1 @@
+"""Queries for enrolling members' devices at the committee."""

@@ -1,0 +1,75 @@
+"""Queries for what the committee found in a sample of each recording that it holds."""
+
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass
+from datetime import datetime
+
+from sqlalchemy import Connection, and_, delete, func, insert, or_, select
+
+from server.recordings.tables import recording_sample as sample
+from server.store.archive import retention
+from server.store.federation import verdicts
+from server.store.rows import fetch_first
+from server.store.tables.recordings import handed_file
+
+Results = Mapping[str, Mapping[str, str]]
+
+
+@dataclass(frozen=True, slots=True)
+class HeldRecording:
+    peer_id: str
+    session_id: str
+    files: int  # segments held here
+
+
+def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecording | None:
+    """Returns the newest recording to sample: one with new files, or due for a retry.
+
+    The first sample is taken as soon as no file is awaited; any other once none has come since
+    `settled`.
+    """
+    file = handed_file.c
+    held = (
+        select(
+            file.peer_id,
+            file.session_id,
+            func.count(file.kept_at).label("files"),
+            func.count(func.coalesce(file.kept_at, file.refused_at)).label("answered"),
+            func.count().label("wanted"),
+            func.max(file.kept_at).label("last_at"),
+        )
+        .where(file.turn >= 0)  # not the manifest
+        .group_by(file.peer_id, file.session_id)
+        .subquery()
+    )
+    same = and_(sample.c.peer_id == held.c.peer_id, sample.c.session_id == held.c.session_id)
+    due = or_(
+        and_(sample.c.files.is_(None), held.c.answered == held.c.wanted),
+        and_(func.coalesce(sample.c.files, 0) < held.c.files, held.c.last_at <= settled),
+        sample.c.retry_at <= now,
+    )
+    query = select(held.c.peer_id, held.c.session_id, held.c.files).outerjoin(sample, same)
+    query = query.where(held.c.files > 0, due).order_by(held.c.last_at.desc()).limit(1)
+    return fetch_first(conn, HeldRecording, query)
+
+
+def put(conn: Connection, copy: HeldRecording, latest: Results, retry_at: datetime | None) -> None:
+    """Stores a recording sample's results, unless destroyed. Empty results keep the old ones."""
+    before = results(conn, copy.peer_id, copy.session_id)
+    conn.execute(delete(sample).filter_by(peer_id=copy.peer_id, session_id=copy.session_id))
+    if retention.destroyed(conn, copy.session_id):
+        return
+    latest = latest or before or {}
+    conn.execute(insert(sample).values(**asdict(copy), results=latest, retry_at=retry_at))
+    if latest != before:
+        verdicts.mark_stale(conn, copy.peer_id, copy.session_id)
+
+
+def results(conn: Connection, peer_id: str, session_id: str) -> Results | None:
+    """Returns a recording's sample results: None if never tried, empty if all attempts failed."""
+    query = select(sample.c.results).filter_by(peer_id=peer_id, session_id=session_id)
+    return conn.execute(query).scalar()
+
+
+def forget(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(sample).where(sample.c.session_id == session_id))

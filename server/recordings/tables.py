@@ -1,0 +1,72 @@
+"""Tables for recordings."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal
+
+from server.store.columns import Id, Key, Sql, table
+
+
+# Committee: what a decoded sample of its copy held.
+@dataclass(frozen=True, slots=True)
+class RecordingSampleRow:
+    peer_id: Key
+    session_id: Key
+    files: int  # held when the sample was drawn
+    results: Any  # one word by source and pseudonym
+    retry_at: dt.datetime | None  # after an attempt that failed
+
+
+recording_sample = table("recording_sample", RecordingSampleRow)
+
+
+@dataclass(frozen=True, slots=True)
+class FilmRow:
+    session_id: Key
+    kind: Key  # video, audio
+    state: Annotated[Literal["making", "stopped", "done"], Sql(40)]  # making, stopped, done
+    asked_by: str
+    asked_at: dt.datetime
+    source: str  # what the stored parts were made of
+    parts: int
+    parts_done: int
+    left_out: list[str]  # files that could not be had or decoded
+    why: str  # it stopped, unless somebody stopped it
+    parentage: str  # encrypted, once it is done
+
+
+film = table("film", FilmRow)
+
+
+@dataclass(frozen=True, slots=True)
+class TranscriptProgress:
+    """A transcript's row without its text."""
+
+    session_id: Key
+    peer_id: Id  # at a committee, who handed it over; else empty
+    cell_id: Id
+    held_at: dt.datetime
+    stage: Annotated[str, Sql(10, index=True)]  # open, made, logged; received
+    version: Annotated[int, Sql(default="0")]
+    places: dict[str, Any]  # by track: up to where it is recognised
+    revised_at: dt.datetime | None  # when the cell finished or last corrected it
+
+
+@dataclass(frozen=True, slots=True)
+class TranscriptRow(TranscriptProgress):
+    sealed: bytes | None  # null until something is said
+
+
+transcript = table("transcript", TranscriptRow)
+
+
+# The last few captions, from the recogniser to every instance of the application.
+@dataclass(frozen=True, slots=True)
+class CaptionRow:
+    session_id: Key
+    wanted_until: dt.datetime | None
+    heard_at: dt.datetime | None
+    sealed: bytes | None
+
+
+caption = table("caption", CaptionRow)

@@ -1,1 +1,0 @@
-"""Queries for reports, issued documents, document numbers and the search index."""

@@ -1,1 +1,0 @@
-"""Queries for enrolment at the upper committee: invitations, devices and verified contacts."""

@@ -1,1 +1,0 @@
-"""Queries for what a cell does between two sessions."""

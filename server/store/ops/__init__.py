@@ -1,1 +1,0 @@
-"""Queries for heartbeats, downtime, metrics and the database's integrity check."""

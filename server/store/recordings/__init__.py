@@ -1,1 +1,0 @@
-"""Queries for recordings, their handover and retention, films and transcripts."""
