@@ -1,0 +1,38 @@
+"""Routes for sign-in, second factors and account recovery."""
+
+from server.accounts.identity import api, own_factors, passkeys, recovery, single_sign_on
+from server.http.routing import Route, StepUp, Who
+
+ROUTES = [
+    Route("GET", "/api/installation", Who.ANYONE, api.installation),
+    Route("POST", "/api/sign-in/password", Who.ANYONE, api.give_password),
+    Route("POST", "/api/sign-in/factor", Who.PASSWORD_GIVEN, api.give_factor),
+    Route("POST", "/api/sign-in/totp", Who.PASSWORD_GIVEN, api.begin_totp),
+    Route("POST", "/api/sign-in/totp/confirm", Who.PASSWORD_GIVEN, api.confirm_totp),
+    Route("POST", "/api/sign-in/passkey/question", Who.PASSWORD_GIVEN, passkeys.authentication_options),
+    Route("POST", "/api/sign-in/passkey", Who.PASSWORD_GIVEN, passkeys.sign_in),
+    Route("POST", "/api/sign-in/new-passkey/question", Who.PASSWORD_GIVEN, passkeys.registration_options),
+    Route("POST", "/api/sign-in/new-passkey", Who.PASSWORD_GIVEN, passkeys.register_passkey),
+    Route("POST", "/api/sign-in/sso", Who.ANYONE, single_sign_on.begin_sign_in),
+    Route("POST", "/api/sign-in/sso/callback", Who.ANYONE, single_sign_on.finish_sign_in),
+    Route("POST", "/api/sign-out", Who.PASSWORD_GIVEN, api.sign_out),
+    Route("GET", "/api/me", Who.SIGNED_IN, api.me),
+    Route("POST", "/api/me/factor", Who.SIGNED_IN, api.prove_factor),
+    Route("POST", "/api/me/passkey", Who.SIGNED_IN, passkeys.prove),
+    Route("GET", "/api/me/factors", Who.SIGNED_IN, own_factors.list_factors),
+    Route("PUT", "/api/me/factors/{factor_id}", Who.SIGNED_IN, own_factors.rename_factor),
+    Route("DELETE", "/api/me/factors/{factor_id}", Who.SIGNED_IN, own_factors.remove_factor),
+    Route("GET", "/api/me/sso", Who.SIGNED_IN, single_sign_on.show_link),
+    Route("POST", "/api/me/sso", Who.SIGNED_IN, single_sign_on.begin_link),
+    Route("POST", "/api/me/sso/callback", Who.SIGNED_IN, single_sign_on.finish_link),
+    Route("DELETE", "/api/me/sso", Who.SIGNED_IN, single_sign_on.remove_link),
+    Route("POST", "/api/me/password", Who.SIGNED_IN, api.change_password),
+    Route("GET", "/api/me/sign-ins", Who.SIGNED_IN, api.list_sign_ins),
+    Route("DELETE", "/api/me/sign-ins/{sign_in_id}", Who.SIGNED_IN, api.revoke_sign_in),
+    Route("POST", "/api/one-time-link", Who.ANYONE, recovery.use_one_time_link),
+    Route("POST", "/api/members/{member_id}/invitation", Who.INVITER_OF_MEMBER, recovery.invite),
+    Route("POST", "/api/members/{member_id}/card", Who.SECRETARY_OF_MEMBER, recovery.issue_card),
+    Route("POST", "/api/members/{member_id}/reset", Who.SECRETARY_OF_MEMBER, recovery.request_reset),
+    Route("GET", "/api/admin/resets", Who.ANY_ADMINISTRATOR, recovery.list_resets),
+    Route("POST", "/api/admin/resets/{reset_id}/approve", Who.ANY_ADMINISTRATOR, recovery.approve_reset, StepUp.RECENT),
+]  # fmt: skip

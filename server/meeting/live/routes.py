@@ -1,0 +1,50 @@
+"""Routes for running sessions."""
+
+from itertools import starmap
+
+from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
+from server.http.routing import Route, Who
+from server.meeting.live import api, ballots, projector
+from server.meeting.live.api import MAX_BALLOT_BODY
+from server.session.law.case import Law
+from server.session.law.commands import LAWS
+
+
+def command_route(name: str, law: Law) -> Route:
+    """Returns the route of a session command. The law checks the caller's role in the session."""
+    return Route(
+        "POST",
+        f"/api/sessions/{{session_id}}/commands/{name}",
+        Who.PARTICIPANT,
+        api.command_handler(name),
+        body=law.carries,
+        role=law.role.value,
+        max_body=law.most_bytes,
+        rate=BALLOT_RATE if law.vital else COMMAND_RATE,
+        rehearsed=True,
+    )
+
+
+ROUTES = [
+    Route("GET", "/api/sessions/{session_id}/view", Who.PARTICIPANT, api.show_view, rehearsed=True),
+    Route("WS", "/api/sessions/{session_id}/live", Who.PARTICIPANT, api.live, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/chain", Who.PARTICIPANT, api.show_chain, rate=HEAVY_RATE, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/resolutions/{item_id}/versions/{version}", Who.PARTICIPANT, api.show_draft_version, rehearsed=True),
+    Route("POST", "/api/sessions/{session_id}/device-keys", Who.PARTICIPANT, api.certify_device, rate=COMMAND_RATE, rehearsed=True),
+    Route("POST", "/api/sessions/{session_id}/media-token", Who.PARTICIPANT, api.media_token, rehearsed=True),
+    Route("POST", "/api/sessions/{session_id}/room-pairing", Who.PARTICIPANT, api.pair_room),
+    Route("GET", "/api/sessions/{session_id}/room-devices", Who.PARTICIPANT, api.list_rooms),
+    Route("DELETE", "/api/sessions/{session_id}/room-devices/{device_id}", Who.PARTICIPANT, api.end_room),
+    Route("POST", "/api/sessions/{session_id}/reminders", Who.PARTICIPANT, api.remind, rate=COMMAND_RATE, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/matters", Who.PARTICIPANT, ballots.list_matters, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", Who.PARTICIPANT, ballots.show_sheet),
+    Route("POST", "/api/decision-kind", Who.SIGNED_IN, ballots.propose_kind),
+    Route("POST", "/api/room-device", Who.ANYONE, api.join_as_room),
+    Route("POST", "/api/room-device/screen", Who.ANYONE, api.show_room),
+    Route("POST", "/api/room-device/projection", Who.ANYONE, projector.show_hall_projection),
+    Route("POST", "/api/room-device/paper/text", Who.ANYONE, projector.show_hall_paper_text),
+    Route("POST", "/api/room-device/paper/page", Who.ANYONE, projector.show_hall_paper_page),
+    Route("GET", "/api/sessions/{session_id}/projection", Who.PARTICIPANT, projector.show_projection, rehearsed=True),
+    *starmap(command_route, LAWS.items()),
+    Route("POST", "/api/worker/notes", Who.WORKER, api.receive_worker_event, max_body=MAX_BALLOT_BODY),
+]  # fmt: skip
