@@ -18,7 +18,7 @@ from server.demo.box_phone import BoxPhone
 from server.demo.headless import Account, HeadlessMember
 from server.federation.cell.app_client import AppClient
 from server.federation.protocol.client import PeerClient
-from server.secret_ballots.cell.job import BoxJob
+from server.secret_ballots.jobs import BoxJob
 from server.session.log import events as e
 from server.session.log.state import State
 from server.store.accounts import people, rulings

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from server.archive.ballot_retention import destroy_old_ballots
+from server.archive.jobs import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
 from server.secret_ballots.queries import ballots, secrets
 from server.store.archive import disposals

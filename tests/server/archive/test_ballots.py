@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from server.archive.ballot_retention import destroy_old_ballots
+from server.archive.jobs import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
 from server.session.law.replay import replay_findings
 from server.verify.command import verify_dossier

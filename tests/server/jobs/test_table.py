@@ -8,7 +8,6 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 from sqlalchemy import event
 
-from server import worker as worker_module
 from server.archive.fixity_job import CHECK_REQUESTED_KEY
 from server.base.errors import Unavailable
 from server.base.texts import catalogue
@@ -37,7 +36,7 @@ async def test_failing_job_shows_in_admin_api_and_metrics(
     async def storage_is_away(_services: object) -> None:
         raise Unavailable("storage_away")
 
-    monkeypatch.setattr(worker_module, "run_due_fixity_checks", storage_is_away)
+    monkeypatch.setattr("server.archive.jobs.run_due_fixity_checks", storage_is_away)
     site = Site(tmp_path)
     async with site.running(), Worker(site.services, lambda: 0.0):
         await site.person("0900000101", "Đinh Thị Vân", "administrator")

@@ -10,7 +10,7 @@ from argon2 import PasswordHasher
 
 from server.base.keys import token_hash
 from server.documents.issuing.queries import issuing as store
-from server.oversight.verdict.document_rechecks import recheck_next_document
+from server.oversight.verdict.jobs import recheck_next_document
 from server.store.core import CoreServices
 from server.store.meeting import convening
 from server.store.tables import people as people_tables

@@ -5,9 +5,9 @@ from typing import Any
 import pytest
 
 from server.base.errors import NotFound
+from server.documents.papers.jobs import PaperTextJob
 from server.documents.papers.stored_text import keep_text
 from server.documents.papers.text import PaperText
-from server.documents.papers.text_job import PaperTextJob
 from server.store.attachment_blobs import text_blob
 from server.store.meeting import convening
 from tests.server.documents.papers.report import report_pdf, scanned

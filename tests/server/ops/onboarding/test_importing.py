@@ -3,7 +3,7 @@
 import pytest
 
 from server.ops.onboarding import importing
-from server.ops.onboarding.job import handle_next_list
+from server.ops.onboarding.jobs import handle_next_list
 from server.store.tables.people import cell
 from tests.server.ops.onboarding.province import (
     ADMINISTRATOR,

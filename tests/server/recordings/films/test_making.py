@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
-from server.recordings.films.queue import render_next_film
+from server.recordings.films.jobs import render_next_film
 from server.recordings.queries import films
 from tests.server.recordings.films.watching import beeps, probed
 from tests.support.handover import OFFICER, handed_over, reported

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from server.recordings.presence.job import sample_next_recording
+from server.recordings.presence.jobs import sample_next_recording
 from server.recordings.queries import samples
 from server.recordings.storage import derived
 from tests.server.recordings.presence.signals import hum, picture_file, sitting, sound_file, talk

@@ -2,6 +2,7 @@
 
 import asyncio
 from datetime import datetime, timedelta
+from functools import partial
 
 import structlog
 
@@ -10,10 +11,12 @@ from server.base.texts import say
 from server.base.times import vietnam_day
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.jobs.scheduler import Job
 from server.meeting.live.writer import SessionLog
 from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
 from server.secret_ballots.cell.current_box import CurrentBox
 from server.secret_ballots.cell.trustee import CellTrustee
+from server.secret_ballots.committee.erasure import erase_abandoned_parts
 from server.secret_ballots.queries import ballots, secrets
 from server.session.log.box_state import BoxStage
 from server.store.core import CoreServices
@@ -123,3 +126,11 @@ class BoxJob:
         except BoxRefused as refusal:  # it erases its part by age
             log.warning("box_not_voided_above", box=row.id, reason=refusal.code)
         await database.write(cell_boxes.remove, row.id)
+
+
+def jobs(services: CoreServices, client: PeerClient, app: AppClient) -> list[Job]:
+    boxes = BoxJob(services, app, client)
+    return [
+        Job("boxes", boxes.run, ["session", "box_secret"], 60, 0.1, boxes.parts),
+        Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
+    ]

@@ -1,11 +1,14 @@
-"""Worker job that destroys encrypted ballots after their term, at cell and committee alike."""
+"""Background jobs of the archive: fixity checks, disposals and the destruction of old ballots."""
 
 from datetime import datetime, timedelta
+from functools import partial
 
-from server.archive.disposal_job import require_no_committee_hold
+from server.archive.disposal_job import dispose_due, require_no_committee_hold
+from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
 from server.base.errors import Conflict
 from server.base.times import VIETNAM
 from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.jobs.scheduler import Job
 from server.secret_ballots.queries import ballots, secrets
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_session
@@ -43,3 +46,11 @@ def _past_their_term(conn: Connection, now: datetime) -> list[str]:
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
     if not disposals.is_held(conn, session_id) and ballots.drop_session(conn, session_id):
         people.write_audit(conn, now, None, "disposal.ballots", session_id)
+
+
+def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
+    return [
+        Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
+        Job("disposals", partial(dispose_due, services, client), ["disposal"]),
+        Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),
+    ]

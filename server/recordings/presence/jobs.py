@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 import structlog
@@ -11,6 +12,7 @@ from server.base.confined import runner
 from server.base.errors import Conflict
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
+from server.jobs.scheduler import Job
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.received import load_recording_index
@@ -108,3 +110,9 @@ async def measure_confined(folder: Path) -> Measured:
     """Analyses the media in a sandbox. Raises NoIsolation, LimitExceeded or ValidationError."""
     job = runner.Job([_CHILD], LIMITS, folder=folder, isolation="required")
     return _MEASURED.validate_json((await runner.run(job)).output)
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [
+        Job("recording_samples", partial(sample_next_recording, services), ["handed_file"], 300, 5)
+    ]

@@ -2,7 +2,9 @@
 
 import asyncio
 from datetime import datetime
+from functools import partial
 
+from server.jobs.scheduler import Job
 from server.recordings.queries import films as store
 from server.recordings.tables import FilmRow
 from server.store.core import CoreServices
@@ -36,3 +38,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
 async def _is_still_wanted(services: CoreServices, row: FilmRow) -> bool:
     now = (await services.database.read(store.films_by_kind, row.session_id)).get(row.kind)
     return now is not None and now.state != "stopped" and now.asked_at == row.asked_at
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [Job("films", partial(render_next_film, services), ["film"])]

@@ -11,6 +11,7 @@ from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
 from server.documents.papers.stored_text import keep_text, paper_file, paper_text
 from server.documents.reports import queries as reports_queries
+from server.jobs.scheduler import Job
 from server.store.core import CoreServices
 
 log = structlog.get_logger()
@@ -58,3 +59,7 @@ class PaperTextJob:
             whole = await read_pdf(pdf, recognised=done)
             best = whole if whole.blocks else text.model_copy(update={"pending": False})
             await keep_text(services, document_id, best)
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [Job("paper_texts", PaperTextJob(services).run, ["document", "session"], 300, 1)]

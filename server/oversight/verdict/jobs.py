@@ -1,14 +1,18 @@
-"""Background job that verifies received documents and renews time stamps before they expire."""
+"""Background jobs that compute verdicts, verify received documents and renew time stamps."""
 
 from datetime import datetime, timedelta
+from functools import partial
 
 from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import sha256_of
 from server.documents.issuing.signing import renew_timestamp
 from server.federation.committee.document_check import verify_received_document
+from server.jobs.scheduler import Job
+from server.oversight.verdict.summaries import VerdictChecker
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation.verdicts import STALE
 
 RETRY_DELAY = timedelta(days=1)
 
@@ -38,3 +42,10 @@ def _notify_administrators(conn: Connection, now: datetime) -> None:
     }
     notices = [{"id": key, "account_id": admin, **notice} for key, admin in ids.items()]
     store.replace_notices(conn, list(ids), notices)
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [
+        Job("document_checks", partial(recheck_next_document, services), ["issued_document"]),
+        Job("verdicts", VerdictChecker(services).run, ["inbox", STALE], 300, 1),
+    ]

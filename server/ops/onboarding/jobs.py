@@ -9,12 +9,14 @@ import json
 import sys
 from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 import structlog
 
 from server.accounts.people.lists.organisation import Source
 from server.base.child_processes import background_child
+from server.jobs.scheduler import Job
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.queries import list_imports as store
 from server.store.core import CoreServices
@@ -52,3 +54,7 @@ async def handle_next_list(services: CoreServices) -> datetime | None:
         failed = {"state": "checked", "summary": outcome.summary().model_dump(mode="json")}
         await database.write(store.advance, due.id, due.state, {**failed, "file": None})
     return services.clock()
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [Job("list_imports", partial(handle_next_list, services), ["list_import"], 3600)]

@@ -1,0 +1,26 @@
+"""Background jobs for recordings."""
+
+from datetime import datetime, timedelta
+
+from server.federation.protocol.client import PeerClient
+from server.jobs.scheduler import Job
+from server.recordings.committee.evidence import ManifestCollector
+from server.recordings.retention.destruction import RecordingDestroyer
+from server.recordings.storage.upload import SegmentUploader
+from server.store.core import CoreServices
+
+STORAGE_INTERVAL = timedelta(seconds=5)  # while recordings are still to be uploaded or destroyed
+
+
+def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
+    destroyer, uploader = RecordingDestroyer(services, client), SegmentUploader(services)
+
+    async def store_recordings() -> datetime | None:
+        """Destroys and then uploads, so that no recording is uploaded while being destroyed."""
+        unfinished = [await destroyer.step(), await uploader.step()]
+        return services.clock() + STORAGE_INTERVAL if any(unfinished) else None
+
+    return [
+        Job("manifests", ManifestCollector(services, client).poll, [], 30),
+        Job("recordings", store_recordings, ["recording", "kept_recording"], 300, 2),
+    ]
