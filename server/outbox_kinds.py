@@ -24,7 +24,7 @@ from server.ops.recovery.access_check import access_check_kind
 from server.ops.recovery.outbox import Recovery
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind
-from server.replicas import LANE_OF, REPLICAS
+from server.replicas import REPLICAS
 from server.secret_ballots.replicas import box_status_kind
 from server.store.core import CoreServices
 
@@ -34,7 +34,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
     recording_requests, recording = RecordingSender(services, client).kinds()
 
     def replicas(lane: str) -> list[Kind[Any]]:
-        return [outbox_kind(replica, link_to) for replica in REPLICAS if LANE_OF[replica] == lane]
+        return [outbox_kind(replica, link_to) for replica in REPLICAS if replica.lane == lane]
 
     return {
         "reports": [*report_kinds(services, client), formats_kind(services, client)],

@@ -3,7 +3,7 @@
 A prerequisite holds back the replicas after it, so a lost report and its destructions come first.
 """
 
-from server.archive.destruction_records import DESTRUCTIONS
+from server.archive import replicas as archive
 from server.federation.cell.access_heads import ACCESS_HEADS
 from server.federation.cell.attachments import ATTACHMENTS
 from server.federation.cell.dispatches import DISPATCHES
@@ -13,42 +13,40 @@ from server.federation.cell.reviews import LOST_REVIEWS, REVIEWS
 from server.federation.committee.comparison import answer_comparison
 from server.federation.protocol.comparison import ComparisonAnswer, ComparisonRequest
 from server.http.call import Call
-from server.notebook.notices.replicas import NOTICE_READERS
+from server.notebook.notices import replicas as notices
 from server.ops.recovery.attachments import LOST_ATTACHMENTS
 from server.ops.recovery.outbox import RESTORE_STATEMENTS
 from server.ops.recovery.recordings import LOST_RECORDINGS
 from server.ops.recovery.revocations import REVOCATIONS
-from server.oversight.exchange.sync import HIGHER_DISPATCHES
-from server.oversight.monthly_summaries.sending import SUMMARIES
+from server.oversight.exchange import replicas as exchange
+from server.oversight.monthly_summaries import replicas as monthly_summaries
 from server.recordings.cell.handover import RECORDING_OFFERS
 from server.recordings.cell.key_escrow import SESSION_KEYS
-from server.recordings.transcription.send import TRANSCRIPTS
-from server.secret_ballots.replicas import LOST_BALLOTS
+from server.recordings.transcription import replicas as transcription
+from server.secret_ballots import replicas as secret_ballots
 
-# Each replica with the lane of the outbox in which it is copied.
-LANE_OF = {
-    RESTORE_STATEMENTS: "documents",
-    LOST_REPORTS: "documents",
-    REVOCATIONS: "polls",
-    DESTRUCTIONS: "polls",
-    DISPATCHES: "polls",
-    HIGHER_DISPATCHES: "polls",
-    NOTICE_READERS: "polls",
-    REVIEWS: "polls",
-    LOST_REVIEWS: "polls",
-    LOST_SCHEDULES: "documents",
-    ACCESS_HEADS: "documents",
-    LOST_BALLOTS: "documents",
-    DOCUMENTS: "documents",
-    SUMMARIES: "documents",
-    ATTACHMENTS: "documents",
-    LOST_ATTACHMENTS: "documents",
-    SESSION_KEYS: "recordings",
-    TRANSCRIPTS: "recordings",
-    RECORDING_OFFERS: "recordings",
-    LOST_RECORDINGS: "recordings",
-}
-REPLICAS = tuple(LANE_OF)
+REPLICAS = (
+    RESTORE_STATEMENTS,
+    LOST_REPORTS,
+    REVOCATIONS,
+    *archive.REPLICAS,
+    DISPATCHES,
+    *exchange.REPLICAS,
+    *notices.REPLICAS,
+    REVIEWS,
+    LOST_REVIEWS,
+    LOST_SCHEDULES,
+    ACCESS_HEADS,
+    *secret_ballots.REPLICAS,
+    DOCUMENTS,
+    *monthly_summaries.REPLICAS,
+    ATTACHMENTS,
+    LOST_ATTACHMENTS,
+    SESSION_KEYS,
+    *transcription.REPLICAS,
+    RECORDING_OFFERS,
+    LOST_RECORDINGS,
+)
 
 
 async def compare(call: Call[ComparisonRequest]) -> ComparisonAnswer:

@@ -114,6 +114,7 @@ class Replica:
     """
 
     name: str  # of its kind in the outbox
+    lane: Literal["polls", "documents", "recordings"]  # the outbox job that copies it
     below: Holding
     above: Holding
     send: Copy | None = None  # an item that the committee lacks

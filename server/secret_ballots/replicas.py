@@ -86,9 +86,11 @@ async def _list_older(link: Link) -> Inventory:
 
 LOST_BALLOTS = Replica(
     "lost_ballots",
+    "documents",
     query(ballots.counted_ballots),
     query(ballots.counted_ballots),
     send=_send_ballots,
     versioned=True,
     older=OlderPeers(_list_older),
 )
+REPLICAS = [LOST_BALLOTS]

@@ -49,6 +49,7 @@ async def _exchange_all(link: Link) -> Inventory:
 
 ACCESS_HEADS = Replica(
     "access_heads",
+    "documents",
     query(holdings.held_access_heads),
     query(holdings.last_access_entries),
     send=_exchange_one,

@@ -75,6 +75,7 @@ async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
 
 ATTACHMENTS = Replica(
     "attachment",
+    "documents",
     _forwardable,
     query(holdings.received_attachments),
     send=_send,

@@ -53,6 +53,7 @@ def dispatch_replica(
 ) -> Replica:
     return Replica(
         name,
+        "polls",
         query(holdings.dispatches),
         query(holdings.dispatches),
         send=_send,

@@ -72,6 +72,7 @@ def _explain(error: PeerError) -> str:
 
 DOCUMENTS = Replica(
     store.OUTBOX_KIND,
+    "documents",
     _signed,
     query(holdings.received_documents),
     send=_send,

@@ -84,6 +84,7 @@ async def _send_schedule(link: Link, session_id: str, _seq: str) -> None:
 
 LOST_REPORTS = Replica(
     "lost_report",
+    "documents",
     query(holdings.sent_reports),
     query(holdings.received_reports),
     send=_send_report,
@@ -92,6 +93,7 @@ LOST_REPORTS = Replica(
 )
 LOST_SCHEDULES = Replica(
     "lost_schedule",
+    "documents",
     query(holdings.sent_schedules),
     query(holdings.received_schedules),
     send=_send_schedule,

@@ -186,6 +186,7 @@ def _store_and_notify(
 
 REVIEWS = Replica(
     "review",
+    "polls",
     _known,
     _given,
     fetch=_fetch,
@@ -193,6 +194,7 @@ REVIEWS = Replica(
 )
 LOST_REVIEWS = Replica(
     "lost_review",
+    "polls",
     _known_decisions,
     _given,
     send=_return_decision,

@@ -40,6 +40,7 @@ async def _send_readers(link: Link, notice_id: str, _version: str) -> None:
 
 NOTICE_READERS = Replica(
     "notice_readers",
+    "polls",
     _readers_below,
     _readers_above,
     send=_send_readers,
@@ -47,3 +48,4 @@ NOTICE_READERS = Replica(
     versioned=True,
     older=SENT_AFTER_EACH_CHANGE,
 )
+REPLICAS = [NOTICE_READERS]

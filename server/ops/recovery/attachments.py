@@ -50,6 +50,7 @@ async def _fetch(link: Link, session_id: str, sha256: str) -> None:
 
 LOST_ATTACHMENTS = Replica(
     "lost_attachment",
+    "documents",
     query(holdings.own_attachments),
     query(holdings.received_attachments),
     fetch=_fetch,

@@ -183,6 +183,7 @@ async def _declare_again(link: Link, _subject: str, restored_at: str) -> None:
 
 RESTORE_STATEMENTS = Replica(
     "restore_statement",
+    "documents",
     _settled_restores,
     _declared_restores,
     send=_declare_again,

@@ -159,5 +159,10 @@ def _finish(
 
 
 LOST_RECORDINGS = Replica(
-    "lost_recording", _unwanted, query(holdings.received_recordings), fetch=_fetch, bulk=True
+    "lost_recording",
+    "recordings",
+    _unwanted,
+    query(holdings.received_recordings),
+    fetch=_fetch,
+    bulk=True,
 )

@@ -116,6 +116,7 @@ async def exchange_all(link: Link) -> bool:
 
 REVOCATIONS = Replica(
     "access_revocation",
+    "polls",
     below=query(store.digests),
     above=query(store.digests),
     send=_exchange_month,

@@ -27,7 +27,7 @@ from server.oversight.monthly_summaries.models import (
     SummaryFinding,
 )
 from server.oversight.monthly_summaries.queries import StoredSummary
-from server.oversight.monthly_summaries.sending import OUTBOX_KIND
+from server.oversight.monthly_summaries.replicas import OUTBOX_KIND
 from server.store.accounts.scopes import access_scope
 from server.store.bodies.tree import bodies_of_role, tree_on
 from server.store.database import Connection

@@ -155,6 +155,7 @@ async def _offer(link: Link, session_id: str, _item: str) -> None:
 
 RECORDING_OFFERS = Replica(
     "recording_offer",
+    "recordings",
     query(holdings.finished_recordings),
     query(holdings.received_recordings),
     send=_offer,

@@ -139,5 +139,11 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
 
 
 SESSION_KEYS = Replica(
-    "session_key", _keys_below, _keys_above, send=_send, older=SENT_AFTER_EACH_CHANGE, bulk=True
+    "session_key",
+    "recordings",
+    _keys_below,
+    _keys_above,
+    send=_send,
+    older=SENT_AFTER_EACH_CHANGE,
+    bulk=True,
 )

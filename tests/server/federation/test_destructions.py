@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from server.archive.destruction_records import ITEMS, PATH
 from server.archive.disposal_job import dispose_due
+from server.archive.replicas import ITEMS, PATH
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.store.archive import disposals
 from server.store.archive import retention as store

@@ -34,6 +34,7 @@ async def _send(link: Link, session_id: str, revised_at: str) -> None:
 
 TRANSCRIPTS = Replica(
     "transcript",
+    "recordings",
     query(transcripts.finished_transcripts),
     query(transcripts.finished_transcripts),
     send=_send,
@@ -41,3 +42,4 @@ TRANSCRIPTS = Replica(
     older=SENT_AFTER_EACH_CHANGE,
     bulk=True,
 )
+REPLICAS = [TRANSCRIPTS]

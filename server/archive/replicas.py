@@ -154,4 +154,7 @@ async def _fetch(link: Link, session_id: str, item: str) -> None:
         raise RetryLater(say("outbox.error.not_ours")) from None
 
 
-DESTRUCTIONS = Replica("destruction", _held, _held, send=_send, fetch=_fetch, prerequisite=True)
+DESTRUCTIONS = Replica(
+    "destruction", "polls", _held, _held, send=_send, fetch=_fetch, prerequisite=True
+)
+REPLICAS = [DESTRUCTIONS]

@@ -40,3 +40,6 @@ async def receive_petition(call: Call[Envelope]) -> Done:
 
     await call.services.database.write(write)
     return Done()
+
+
+REPLICAS = [HIGHER_DISPATCHES]

@@ -64,6 +64,7 @@ def _explain(error: PeerError) -> str:
 
 SUMMARIES = Replica(
     OUTBOX_KIND,
+    "documents",
     _held,
     _held,
     send=_send,
@@ -73,3 +74,4 @@ SUMMARIES = Replica(
     explain=_explain,
     receivers=peers.higher_committees,
 )
+REPLICAS = [SUMMARIES]
