@@ -8,15 +8,16 @@ from functools import lru_cache
 from pathlib import Path
 
 from server.base.errors import NotFound
+from server.base.texts import text_files
 
 ROOT = Path(__file__).parents[2]
 # The folders of all that `chibo verify` imports or reads; the libraries come with the web build.
 FOLDERS = (
-    "base base/texts documents documents/issuing documents/render documents/render/fonts "
+    "base documents documents/issuing documents/render documents/render/fonts "
     "documents/reports documents/signatures session session/law session/log session/minutes verify "
     "verify/counting verify/files verify/log verify/recording verify/verdict"
 )
-ENDINGS = (".py", ".toml", ".ttf", ".txt")
+ENDINGS = (".py", ".ttf", ".txt")
 
 
 @lru_cache(maxsize=1)
@@ -28,11 +29,15 @@ def verifier_page(dist: Path) -> bytes:
         raise NotFound("verifier_not_built") from None
     program = io.BytesIO()
     with zipfile.ZipFile(program, "w") as archive:
-        of_server = (f"server/{package}" for package in FOLDERS.split())
-        for folder in ("voting", "voting/belenios", "server", *of_server):
-            for file in sorted((ROOT / folder).iterdir()):
-                if file.suffix in ENDINGS:
-                    name = zipfile.ZipInfo(f"{folder}/{file.name}")
-                    archive.writestr(name, file.read_bytes(), zipfile.ZIP_DEFLATED)
+        folders = (
+            "voting",
+            "voting/belenios",
+            "server",
+            *(f"server/{name}" for name in FOLDERS.split()),
+        )
+        files = [file for folder in folders for file in (ROOT / folder).iterdir()]
+        for file in sorted(file for file in files if file.suffix in ENDINGS) + text_files():
+            entry = zipfile.ZipInfo(file.relative_to(ROOT).as_posix())
+            archive.writestr(entry, file.read_bytes(), zipfile.ZIP_DEFLATED)
     carried = base64.b64encode(program.getvalue())
     return built + b'\n<script type="text/plain" id="program">' + carried + b"</script>\n"

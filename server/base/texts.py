@@ -1,0 +1,115 @@
+"""The server's Vietnamese sentences, looked up by code in the features' `texts.toml` files.
+
+Sentences of a session's documents are versioned. `table.key` is the current text, and
+`table.wordingN.key` is the text up to and including version N.
+"""
+
+import re
+import tomllib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+_STOPS = (".", "!", "?", "…")
+_SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
+_wording: ContextVar[int | None] = ContextVar("wording", default=None)
+
+
+class UnknownText(KeyError):
+    """No sentence has this code, or a parameter of it was not given."""
+
+
+def say(code: str, /, **params: Any) -> str:
+    """Formats the Vietnamese message for `code`, e.g. `say("refused.no_quorum", missing=2)`.
+
+    No full stop is added after a parameter that already ends in one.
+    """
+    try:
+        text = template(code)
+        for name, value in params.items():
+            if isinstance(value, str) and has_stop(value):
+                text = text.replace(f"{{{name}}}.", f"{{{name}}}")
+        return text.format(**params)
+    except (KeyError, IndexError) as error:
+        raise UnknownText(f"{code}: {error}") from None
+
+
+def has_stop(words: str) -> bool:
+    """Returns whether text ends in punctuation, so that no full stop should follow.
+
+    Typed punctuation is never replaced: verifiers look for the logged words in the documents.
+    """
+    if wording_before(2):
+        return words.endswith(_STOPS)
+    return words.endswith((";", ":", ",", "|")) or words.rstrip('”"').endswith(_STOPS)
+
+
+@contextmanager
+def in_wording(version: int) -> Iterator[None]:
+    """Makes `say` use that version of the documents' wording within the block.
+
+    An enclosing choice stays in force. So code that writes a document chooses its session's
+    version, and a check can still make it write another.
+    """
+    enclosing = _wording.get()
+    token = _wording.set(version if enclosing is None else enclosing)
+    try:
+        yield
+    finally:
+        _wording.reset(token)
+
+
+def wording_before(version: int) -> bool:
+    """Returns whether documents are being written in a wording older than `version`."""
+    chosen = _wording.get()
+    return chosen is not None and chosen < version
+
+
+def template(code: str) -> str:
+    """Returns the message template for `code` in the active wording. Raises KeyError."""
+    if (chosen := _wording.get()) is not None:
+        for last_version, text in _superseded().get(code, ()):
+            if chosen <= last_version:
+                return text
+    return catalogue()[code]
+
+
+@cache
+def _superseded() -> dict[str, list[tuple[int, str]]]:
+    """Maps each message code to its earlier texts and their last versions, oldest first."""
+    earlier: dict[str, list[tuple[int, str]]] = {}
+    for code, text in catalogue().items():
+        if parts := _SUPERSEDED.fullmatch(code):
+            table, version, key = parts.groups()
+            earlier.setdefault(f"{table}.{key}", []).append((int(version), text))
+    return {code: sorted(texts) for code, texts in earlier.items()}
+
+
+def text_files() -> list[Path]:
+    patterns = "*/texts.toml", "*/*/texts.toml", "*/texts/*.toml"
+    return sorted(file for pattern in patterns for file in Path(__file__).parents[1].glob(pattern))
+
+
+@cache
+def catalogue() -> dict[str, str]:
+    """Loads all messages by `table.key`. Raises ValueError if two files disagree on one."""
+    texts: dict[str, str] = {}
+    for file in text_files():
+        for code, text in _flat(tomllib.loads(file.read_text("utf-8"))):
+            if texts.get(code, text) != text:
+                raise ValueError(f"{file}: {code} says something else in another file")
+            texts[code] = text
+    return texts
+
+
+def _flat(table: dict[str, Any], prefix: str = "") -> list[tuple[str, str]]:
+    texts: list[tuple[str, str]] = []
+    for key, value in table.items():
+        if isinstance(value, dict):
+            texts += _flat(value, f"{prefix}{key}.")
+        else:
+            texts.append((prefix + key, str(value)))
+    return texts
