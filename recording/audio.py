@@ -9,6 +9,10 @@ import av
 from recording.errors import BadSegment
 
 RATE = 16_000
+DECODERS = {"ogg": "opus", "wav": "adpcm_ima_wav"}  # no other codec's decoder sees a member's file
+PADDING_MS = 80  # encoders round a length up to whole frames
+BIT_RATE = 32_000
+_BYTES_PER_MS = 2 * RATE // 1000
 
 
 def decoded(file: bytes) -> bytes:
@@ -57,3 +61,56 @@ class Decoder:
 def _samples(resampler: av.AudioResampler, frames: Iterable[av.AudioFrame | None]) -> bytes:
     parts = (part for frame in frames for part in resampler.resample(frame))
     return b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in parts)
+
+
+def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
+    """Decodes an uploaded audio file to exactly `duration_ms` of mono 16-bit samples.
+
+    Raises BadSegment if the file is not of that format and length. Decoding stops at the length.
+    """
+    wanted, slack = duration_ms * _BYTES_PER_MS, PADDING_MS * _BYTES_PER_MS
+    resampler, samples = av.AudioResampler("s16", "mono", RATE), bytearray()
+    options = {"codec_whitelist": DECODERS[form]}
+    try:
+        with av.open(io.BytesIO(file), "r", format=form, container_options=options) as container:
+            codec = container.streams.audio[0].codec_context  # None if no decoder is known
+            if len(container.streams) > 1 or getattr(codec, "name", "") != DECODERS[form]:
+                raise BadSegment(f"not one stream of {DECODERS[form]}")
+            if codec.layout.nb_channels != 1 or not 8000 <= codec.sample_rate <= 48_000:
+                raise BadSegment("not mono at 8 to 48 kHz")
+            if form == "ogg":
+                # FFmpeg's own decoder turns some steady tones into a burst at full volume.
+                head, codec = codec.extradata, av.CodecContext.create("libopus", "r")
+                codec.extradata = head
+            for frame in (
+                decoded for packet in container.demux() for decoded in codec.decode(packet)
+            ):
+                for part in resampler.resample(frame):
+                    samples += bytes(part.planes[0])[: 2 * part.samples]
+                if len(samples) > wanted + slack:
+                    raise BadSegment(f"longer than {duration_ms} ms")
+    except (av.FFmpegError, IndexError, ValueError) as error:
+        raise BadSegment(f"no sound: {error}") from error
+    if len(samples) < wanted - slack:
+        raise BadSegment(f"shorter than {duration_ms} ms")
+    return bytes(samples[:wanted].ljust(wanted, b"\0"))
+
+
+def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:
+    """Encodes samples as Opus in WebM, muting the `silenced` spans (ms from the start).
+
+    The bytes are the same on every call, because players ask for ranges of them.
+    """
+    sound = bytearray(samples)
+    for from_ms, to_ms in silenced:
+        part = slice(from_ms * _BYTES_PER_MS, to_ms * _BYTES_PER_MS)
+        sound[part] = bytes(len(sound[part]))
+    frame = av.AudioFrame(format="s16", layout="mono", samples=len(sound) // 2)
+    frame.sample_rate, frame.pts = RATE, 0
+    frame.planes[0].update(bytes(sound).ljust(frame.planes[0].buffer_size, b"\0"))
+    sink = io.BytesIO()
+    with av.open(sink, "w", format="webm", container_options={"fflags": "+bitexact"}) as out:
+        stream = out.add_stream("libopus", RATE, {"compression_level": "3"}, layout="mono")
+        stream.bit_rate = BIT_RATE
+        out.mux([*stream.encode(frame), *stream.encode(None)])
+    return sink.getvalue()

@@ -11,10 +11,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
-from recording.cameras import CameraChoice
 from recording.disk import SessionDisk
 from recording.errors import RecordingError
-from recording.speech import Speech, SpeechLog
+from recording.speech import CameraChoice, Speech, SpeechLog
 from recording.status import GapStatus, RecorderStatus, State, TrackStatus, is_fresh
 from recording.timing import MinOffset
 from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe, joined

@@ -16,13 +16,12 @@ from typing import Any
 import uvloop
 
 from recording import manifest
-from recording.app_client import AppClient, Jobs
+from recording.app_client import AppClient, Jobs, Signer
 from recording.backpressure import LARGEST, Backpressure
 from recording.config import RecorderConfig
 from recording.disk import SessionDisk, write_problem
 from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
-from recording.signing import Signer
 from recording.status import State, not_recording
 from signaling.shared.overload import OverloadTracker
 from signaling.shared.tasks import spawn

@@ -1,4 +1,4 @@
-"""Composition root: builds the web application and its services, and runs it under uvicorn."""
+"""Composition root: builds the web application and its services from one Config."""
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -26,7 +26,7 @@ from server.http.web_bundle import Bundle
 from server.meeting.live.service import SessionService, session_service
 from server.ops.backup.restored_copy import require_original
 from server.ops.monitoring.monitor import Monitor
-from server.recordings.keys.recipients import RecipientCache
+from server.recordings.keys.session_keys import RecipientCache
 from server.routes import ROUTES
 from server.store import downtime
 from server.store.composition import build_core, utc_now

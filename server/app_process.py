@@ -16,9 +16,9 @@ from server.meeting.live.service import session_service
 from signaling.shared.connection_limits import (
     LimitedConnection,
     ProxiedConnection,
+    SocketProtocol,
     raise_file_limit,
 )
-from signaling.shared.socket_protocol import SocketProtocol
 from signaling.tls_reload import ReloadingServer
 
 MAX_FRAME = 64 * 1024  # bytes; nothing a member's client sends on the live socket is larger

@@ -403,7 +403,7 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
     """Replaces the key that decrypts this installation's recordings."""
     from contextlib import closing
 
-    from server.recordings.keys.rotation import rotate
+    from server.recordings.keys.session_keys import rotate
     from server.store.composition import build_core
     from server.store.database import Database
     from server.store.installation_keys import require_keys
@@ -423,7 +423,7 @@ def replace_lost_keys(_options: argparse.Namespace) -> int:
     """Creates new keys when the key files are lost for good."""
     from datetime import UTC, datetime
 
-    from server.ops.lost_keys import replace_lost_keys as replace
+    from server.ops.key_rotation import replace_lost_keys as replace
 
     print(replace(settings(at_work=False), datetime.now(UTC)))
     return 0

@@ -5,19 +5,23 @@ import re
 import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
 from server.base.confined.paths import keep_private
-from server.base.settings.messages import BadGateway, BadMailServer, Gateway, MailServer
+from server.base.settings.messages import (
+    BadGateway,
+    BadMailServer,
+    Gateway,
+    MailServer,
+    PushSettings,
+)
 from server.base.settings.operations import OperationsSettings
-from server.base.settings.push import PushSettings
-from server.base.settings.reader import NOT_A_NUMBER, NOT_A_PORT, settings_reader
 from server.base.settings.signatures import SigningSettings
 from server.base.settings.single_sign_on import SingleSignOnSettings
-from server.base.settings.transcription import TranscriptionSettings
-from server.base.settings.voice import VoiceSettings
+from server.base.settings.transcription import TranscriptionSettings, VoiceSettings
 from server.base.texts import say
 from signaling.client.localhost import reachable
 from signaling.shared.settings import PORTS, SettingsReader
@@ -32,6 +36,8 @@ _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X2
 _AT_IN_PASSWORD = re.compile(
     r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@"
 )  # the text after the first @ would be read as the host
+NOT_A_PORT = partial(say, "config.port")
+NOT_A_NUMBER = partial(say, "config.number")
 
 
 class ConfigError(Exception):
@@ -322,3 +328,7 @@ def names_own_engine(env: Mapping[str, str]) -> bool:
     """
     built_in = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
     return bool(built_in) or not env.get("LIVEKIT_URL")
+
+
+def settings_reader(env: Mapping[str, str]) -> SettingsReader:
+    return SettingsReader(env, unreadable=partial(say, "config.secret_file"))

@@ -24,10 +24,10 @@ from signaling.connection import Connection
 from signaling.engine import Engine
 from signaling.errors import Denied, MalformedMessage
 from signaling.messages import join_parameters
-from signaling.metrics_access import may_read_metrics
 from signaling.send_queue import SendQueue
 from signaling.shared import overload
 from signaling.shared.sockets import reporting_failure
+from signaling.tokens import may_read_metrics
 
 SEND_TIMEOUT = 10.0  # seconds a client may take to read before its socket is given up
 

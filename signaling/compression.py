@@ -15,7 +15,7 @@ from websockets.frames import Frame
 from websockets.server import ServerProtocol
 from websockets.typing import ExtensionParameter
 
-from signaling.shared.socket_protocol import SocketProtocol
+from signaling.shared.connection_limits import SocketProtocol
 
 MIN_COMPRESSED = 600  # bytes of a message; most are smaller, and all of them fit into one packet
 WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away

@@ -25,11 +25,11 @@ from signaling.participant import Participant
 from signaling.published_tracks import PublishedTracks, PublisherRoom
 from signaling.rate_limit import RateLimiter
 from signaling.send_queue import MAX_QUEUE, SendQueue
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.feed import MAX_QUEUED_BATCHES, Feed
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
-from signaling.sfu.preferences import VideoPreference
 from signaling.shared.tasks import spawn
 from signaling.wire import rtcp
 from signaling.work_queue import WorkQueue

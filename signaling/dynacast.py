@@ -14,7 +14,7 @@ from livekit.protocol.rtc import (
 )
 
 from signaling.load_shedding import ShedLevel
-from signaling.sfu.preferences import OFF
+from signaling.sfu.allocator import OFF
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
 FIRST_REPEAT, MAX_REPEAT = 1.0, 16.0  # seconds until an announcement is repeated: first, longest

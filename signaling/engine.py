@@ -29,9 +29,8 @@ from signaling.errors import CallFailed, Denied, LocalError, MalformedMessage
 from signaling.load_shedding import LoadShedder, ShedLevel
 from signaling.messages import JoinParameters, leave, new_id
 from signaling.participant import Participant
-from signaling.permissions import Permissions, Revocations
+from signaling.permissions import Permissions, Revocations, RoomSnapshot
 from signaling.room import Room
-from signaling.room_snapshot import RoomSnapshot
 from signaling.runtime import RoomRuntime
 from signaling.send_queue import SendQueue
 from signaling.sfu import addresses

@@ -1,4 +1,4 @@
-"""LiveKit's signalling messages: parsing, leave messages, ids, and a socket's send queue."""
+"""LiveKit's signalling messages: parsing of join parameters and requests, leave messages, ids."""
 
 from __future__ import annotations
 

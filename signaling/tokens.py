@@ -1,7 +1,9 @@
-"""The engine's credentials: LiveKit access tokens (HS256 JWTs), TURN logins and metrics keys."""
+"""The engine's credentials: LiveKit access tokens (HS256 JWTs) and metrics keys."""
 
 from __future__ import annotations
 
+import hashlib
+import hmac
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
@@ -9,7 +11,9 @@ from typing import Any, cast
 import jwt
 from livekit.protocol.models import ParticipantPermission, TrackSource
 
+from signaling.config import MediaConfig
 from signaling.errors import Denied
+from signaling.shared.metrics_auth import has_token, may_scrape
 
 LEEWAY = 10.0  # seconds of clock difference forgiven for `nbf` and `exp`
 REFRESH_TTL = 600  # seconds a refreshed token lives: LiveKit's default
@@ -145,3 +149,14 @@ def refresh(grants: Grants, api_key: str, api_secret: str, now: float) -> str:
         "video": dict(grants.video),
     }
     return jwt.encode(claims, api_secret, algorithm="HS256")
+
+
+def worker_key(config: MediaConfig) -> str:
+    """Derives the bearer token with which the control process reads its workers' metrics."""
+    return hmac.new(config.api_secret.encode(), b"worker-metrics", hashlib.sha256).hexdigest()
+
+
+def may_read_metrics(config: MediaConfig, headers: Mapping[str, str], address: str) -> bool:
+    """Returns whether a request is from an allowed scraper or this engine's control process."""
+    from_control = has_token(worker_key(config), headers)
+    return from_control or may_scrape(config.metrics_token, headers, address)

@@ -26,8 +26,7 @@ from server.base.times import VIETNAM, date_vi
 from server.base.user_text import one_line
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
-from server.http.download_names import session_file_stem
-from server.http.files import ZipResponse
+from server.http.files import ZipResponse, session_file_stem
 from server.oversight.desk.sheets import SHEET_FORMATS, Value, as_xlsx
 from server.oversight.exports.downloads import record_download, wants_recording
 from server.recordings.keys.session_keys import is_cell

@@ -1,20 +1,31 @@
 """Periodic fixity checks of sessions and the file store, to find damage while a backup exists."""
 
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from datetime import datetime, timedelta
 
 from server.archive import queries
-from server.archive.fixity_inventory import check_store_fixity
 from server.base.texts import say
+from server.base.threads import in_long_task_pool
 from server.base.times import VIETNAM
 from server.documents.reports import queries as reports_queries
 from server.store import key_values
 from server.store.accounts.rulings import rules_on
 from server.store.archive import stored_files
+from server.store.blob_inventory import stream_sha256
+from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import dispatches, peers
+from server.store.federation.dispatch_envelopes import has_valid_signature
 
 CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
 DAY, MAX_LISTED = timedelta(days=1), 20
+BATCH_SIZE = 100  # files
+# What versions without a ledger wrote. Only these: the bucket may hold others' files too.
+LEGACY_PREFIXES = (
+    "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
+)  # fmt: skip
 
 
 async def run_due_fixity_checks(services: CoreServices) -> None:
@@ -83,3 +94,55 @@ def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
 
 def _period(conn: Connection, now: datetime) -> timedelta:
     return min(rules_on(conn, now.astimezone(VIETNAM).date()).number(CHECK_PERIOD_RULE), 3650) * DAY
+
+
+async def check_store_fixity(
+    services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
+) -> list[str] | None:
+    """Check the store and return its faults; None if it paused, to resume later.
+
+    Files found intact since `before` are skipped. Raises Unavailable.
+    """
+    database, after = services.database, ""
+    for kind in LEGACY_PREFIXES:
+        await _adopt(services, await services.blobs.list_folder(kind))
+    while rows := await database.read(stored_files.due_for_fixity_check, before, after, BATCH_SIZE):
+        if not await goes_on():
+            return None
+        checked = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
+        await database.write(stored_files.record_fixity_checks, checked, services.clock())
+        after = rows[-1].name
+    faults = await database.read(stored_files.faults)
+    for peer in await database.read(peers.peers):
+        if not await _dispatches_hold(services, peer.id):
+            faults[say("archive.part.dispatches", name=peer.name)] = "damaged"
+    return [say(f"archive.fault.{fault}", name=name) for name, fault in faults.items()]
+
+
+async def _adopt(services: CoreServices, names: list[str]) -> None:
+    """Register files that have no recorded hash yet, with their current hash."""
+    database, blobs = services.database, services.blobs
+    for begin in range(0, len(names), BATCH_SIZE):
+        some = set(names[begin : begin + BATCH_SIZE])
+        for name in some - await database.read(stored_files.known, some):
+            with suppress(BlobMissing):
+                sha256 = await stream_sha256(await blobs.read(name))
+                await database.write(stored_files.add, name, sha256)
+                if await _fault(services, name, sha256):  # deleted or replaced meanwhile
+                    await database.write(stored_files.forget, name)
+
+
+async def _fault(services: CoreServices, name: str, sha256: str) -> str:
+    try:
+        actual = await stream_sha256(await services.blobs.read(name))
+    except BlobMissing:
+        return "lost"
+    return "" if actual == sha256 else "damaged"
+
+
+async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:
+    try:
+        stored = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
+    except ValueError:
+        return False
+    return await in_long_task_pool(lambda: all(map(has_valid_signature, stored)))

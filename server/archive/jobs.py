@@ -1,24 +1,46 @@
-"""Background jobs of the archive: fixity checks, disposals and the destruction of old ballots."""
+"""Background jobs of the archive: fixity checks, disposals and the destruction of old ballots.
 
+In a disposal, one transaction removes the rows and records which files to delete. Whatever a crash
+leaves behind is no longer served, and the next run deletes it.
+"""
+
+from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
+from typing import Any
 
-from server.archive.disposal_job import dispose_due, require_no_committee_hold
+from server.archive.disposal import load_disposal_state, subject_of
 from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
-from server.base.errors import Conflict
-from server.base.times import VIETNAM
-from server.federation.protocol.client import PeerClient, PeerUnavailable
+from server.base.errors import Conflict, Refused
+from server.base.texts import say
+from server.base.times import VIETNAM, to_text
+from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.documents.issuing.queries import issuing
+from server.documents.issuing.record import Record, sha256_of
+from server.documents.issuing.search_passages import drop_from_index
+from server.documents.issuing.signature_status import update_signature_summary
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.models import Holdings
+from server.federation.queries import attachments
 from server.jobs.scheduler import Job
+from server.meeting.convening.queries import drafts
+from server.recordings.keys.session_keys import is_cell
 from server.secret_ballots.queries import ballots, secrets
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_session
-from server.store.archive import disposals
+from server.store.archive import disposals, retention
+from server.store.attachment_blobs import attachment_folder
+from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import routing
+from server.store.meeting import convening
+from server.store.tables.ops import DisposalKind
 from server.verify.recording.destruction import months_after
 
 TERM_RULE = "archive.ballots_months"
 LEFTOVER_AGE = timedelta(days=2)  # of key parts and ballots of a vote that never came to an end
+RETRY_DELAY = timedelta(seconds=30)
 
 
 async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> None:
@@ -46,6 +68,123 @@ def _past_their_term(conn: Connection, now: datetime) -> list[str]:
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
     if not disposals.is_held(conn, session_id) and ballots.drop_session(conn, session_id):
         people.write_audit(conn, now, None, "disposal.ballots", session_id)
+
+
+async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
+    """Carries out the approved disposals. Returns when to retry those that have to wait."""
+    database, retry_at = services.database, None
+    for row in await database.read(disposals.pending):
+        if not row.approved:
+            continue
+        key, done = (row.session_id, row.kind), row.destroyed
+        try:
+            if not done:
+                await require_no_committee_hold(services, client, row.session_id)
+                done = await database.write(_mark_destroyed, *key, services.clock())
+            await _wipe(services, row.session_id, done)
+        except (Refused, PeerUnavailable) as error:
+            reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
+            await database.write(disposals.change, *key, {"waits": reason})
+            retry_at = services.clock() + RETRY_DELAY
+        else:
+            await database.write(disposals.change, *key, {"wiped_at": services.clock()})
+    return retry_at
+
+
+async def require_no_committee_hold(
+    services: CoreServices, client: PeerClient, session_id: str
+) -> None:
+    """Raises Conflict if the committee has a hold on the session, or PeerUnavailable."""
+    today = services.clock().astimezone(VIETNAM).date()
+    committee = await services.database.read(routing.committee_of_session, session_id, today)
+    if committee is None or not is_cell(services):
+        return
+    try:
+        holdings = await client.get(
+            PeerAddress(committee.id, committee.url), "/api/peer/holdings", Holdings
+        )
+    except PeerRefused as refusal:
+        if refusal.status == 404:
+            return  # a version that knows no holds
+        raise PeerUnavailable(refusal.code) from None
+    if session_id in holdings.on_hold:
+        raise Conflict("disposal_held_above")
+
+
+def _mark_destroyed(
+    conn: Connection, session_id: str, kind: DisposalKind, at: datetime
+) -> dict[str, Any]:
+    """Rechecks the rules and approvals, then records the destruction. Raises Conflict."""
+    retention.lock_row(conn, session_id)
+    today = at.astimezone(VIETNAM).date()
+    state, row = load_disposal_state(conn, session_id, kind, today)
+    if obstacle := state.destruction_blocker(today):
+        raise obstacle
+    if not (state.asked and state.approved) or state.destroyed:
+        raise Conflict("keeping_changed")
+    names = {"asked": state.asked["name"], "approved": state.approved["name"]}
+    rule = say("archive.disposal.rule", source=state.kept.source, words=state.kept.words, **names)
+    decision = {"time": to_text(at), "rule": rule, "until": str(state.kept.until)}
+    done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
+    people.write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
+    return done
+
+
+def mark_disposed(
+    conn: Connection, sender: str, session_id: str, kind: DisposalKind, decision: dict[str, Any]
+) -> dict[str, Any]:
+    """Deletes the rows, and returns the decision with the files that the job must delete."""
+    drop = _drop_attachments if kind == "papers" else _drop_documents
+    done = decision | drop(conn, sender, session_id)
+    disposals.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
+    return done
+
+
+def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    blobs = list(attachments.received(conn, peer_id, session_id).values())
+    folders = []
+    for document in () if peer_id else convening.documents(conn, session_id, None):
+        folders.append(attachment_folder(document.id))
+        convening.delete_document(conn, document.id)
+    if not peer_id:
+        drafts.delete_comments(conn, session_id)
+    return {"blobs": blobs, "folders": folders, "documents": {}}
+
+
+def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    rows = issuing.versions(conn, peer_id, session_id)
+    records = [
+        Record.from_signed_json(row.sealed) for row in rows if row.name in DISPOSABLE_DOCUMENTS
+    ]
+    issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
+    drop_from_index(conn, session_id, DISPOSABLE_DOCUMENTS)
+    update_signature_summary(conn, peer_id, session_id)
+    return {
+        "blobs": [record.blob_name(form) for record in records for form in ("pdf", "html", "docx")],
+        "documents": {
+            doc.file_name("pdf"): [doc.unsigned_size, doc.unsigned_sha256] for doc in records
+        },
+    }
+
+
+async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
+    """Delete the files, including each document's copies from before each signature.
+
+    Those copies are recognised by starting with the unsigned document's bytes.
+    """
+    blobs, to_delete = services.blobs, set(done["blobs"])
+    for folder in done.get("folders", ()):
+        await blobs.clear(folder)
+    for name in await blobs.list_folder("issued") if done["documents"] else ():
+        if name.startswith(f"issued/{session_id}-"):
+            with suppress(BlobMissing):
+                data = await blobs.get(name)
+                if any(sha256_of(data[:size]) == sha for size, sha in done["documents"].values()):
+                    to_delete.add(name)
+    rows = await services.database.read(issuing.session_versions, session_id)
+    # What a sender claimed about one document's bytes must not delete another document.
+    for name in to_delete - {Record.from_signed_json(row.sealed).blob_name() for row in rows}:
+        await blobs.delete(name)
 
 
 def jobs(services: CoreServices, client: PeerClient) -> list[Job]:

@@ -9,8 +9,7 @@ from sqlalchemy import ColumnElement, Connection, delete, func, insert, literal,
 from server.archive.tables import ArchiveCheckRow, FilingRow, archive_check, filing
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import scope_filter
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first, fetch_one
+from server.store.rows import fetch_all, fetch_first, fetch_one, insert_if_absent
 from server.store.tables.documents import report
 from server.store.tables.meeting import session
 from server.store.tables.oversight import FollowedHeaderRow, followed, followed_header, inbox

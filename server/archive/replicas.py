@@ -8,7 +8,7 @@ its records back and destroys again. Neither side's record destroys the other's 
 import json
 from typing import Any, get_args
 
-from server.archive.disposal_job import mark_disposed
+from server.archive.jobs import mark_disposed
 from server.base.errors import BadInput, NotFound
 from server.base.keys import KeysUnusable
 from server.base.model import Done

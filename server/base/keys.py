@@ -187,3 +187,14 @@ def ensure_secret(path: Path) -> str:
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_secret(path, secrets.token_urlsafe(32).encode())
     return path.read_text("ascii").strip()
+
+
+def fingerprint(spki: bytes) -> str:
+    """Returns 32 hex digits of a key's SHA-256, in groups of four for reading aloud."""
+    digits = hashlib.sha256(spki).hexdigest()[:32].upper()
+    return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4))
+
+
+def normalise_typed_code(text: str) -> str:
+    """Normalises a typed fingerprint or code, ignoring case, spaces and hyphens."""
+    return "".join(c for c in text.upper() if c.isalnum())

@@ -13,7 +13,10 @@ locale, and user input is never query syntax.
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
 from functools import lru_cache
+from typing import Literal
 
 from server.base.names import canonical_spelling, normalized
 
@@ -32,6 +35,9 @@ _EITHER_I = re.compile(r"^([hklmstv]|qu)y(?![a-z])")  # tay and tai, thúy and t
 _QUOTES = re.compile('["“”]')
 
 Phrase = tuple[str, ...]  # terms that stand one after the other
+Kind = Literal[
+    "minutes", "resolution", "motion", "opinion", "task", "conclusion", "petition", "document"
+]
 
 
 def strip_diacritics(text: str) -> str:
@@ -120,3 +126,12 @@ def excerpt(text: str, phrases: Sequence[Phrase], limit: int = 320) -> list[str]
     pieces[0] = ("… " if begin else "") + pieces[0]
     pieces[-1] += " …" if end < len(text) else ""
     return pieces
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    kind: Kind
+    text: str
+    at: datetime
+    name: str = ""  # the speaker or assignee, or a document's kind
+    told: bool = True  # known to the whole cell; a note only once it was read in the minutes

@@ -6,7 +6,7 @@ release or an earlier one, must pass through them unchanged.
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import groupby
 from typing import Annotated
 
@@ -50,6 +50,7 @@ _JOINED_OR_STRAY = re.compile(
     f"|[{_JOINERS_AND_TAGS}]"
 )
 _BLANK_LINES = re.compile(r"\n{3,}")
+MARK = "…"
 
 
 def one_line(text: str) -> str:
@@ -138,3 +139,39 @@ def _validator(tidy: Callable[[str], str]) -> WrapValidator:
 OneLine = Annotated[str, _validator(one_line)]
 Paragraphs = Annotated[str, _validator(paragraphs)]
 ScreenText = Annotated[str, _validator(screen_text)]
+
+
+def shorten(text: str, limit: int, keep_end: int = 0) -> str:
+    """Truncates text with an ellipsis, keeping up to `keep_end` of its final characters.
+
+    The cut falls between words, unless that would lose more than half of a side.
+    """
+    if len(text) <= limit:
+        return text
+    room, start = limit - len(MARK) - keep_end, len(text) - keep_end
+    if (space := text.rfind(" ", room // 2, room + 1)) > 0:
+        room = space
+    while room > 0 and unicodedata.combining(text[room]):
+        room -= 1
+    if (space := text.find(" ", start - 1, start + keep_end // 2)) > 0:
+        start = space
+    while start < len(text) and unicodedata.combining(text[start]):
+        start += 1
+    head, end = text[:room].rstrip(" ,;"), text[start:]
+    if len(head + MARK + end) > limit:
+        end = end[1:]  # the space before its first word
+    return head + MARK + end
+
+
+def shorten_name(name: str, limit: int) -> str:
+    """Shortens a name in the middle, because names of related files differ at the end."""
+    return shorten(name, limit, keep_end=limit // 3)
+
+
+def distinct_name(name: str, taken: Iterable[str], limit: int) -> str:
+    """Shortens a name and appends (2), (3) and so on while it is taken, ignoring case."""
+    others, unique, number = {other.casefold() for other in taken}, shorten_name(name, limit), 1
+    while unique.casefold() in others:
+        number += 1
+        unique = shorten_name(f"{name} ({number})", limit)
+    return unique

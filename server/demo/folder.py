@@ -1,12 +1,18 @@
 """The demo's data folder, locked by one demo at a time, and the log file of all its processes."""
 
 import fcntl
+import json
+import logging
+import os
 import shutil
+import sys
+import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager, suppress
+from logging.handlers import RotatingFileHandler
 from pathlib import Path
+from typing import TextIO
 
-from server.demo import log_file
 from server.ops.launch import CannotStart
 
 MARK = "demo"  # marks a folder whose data is fictional and may be wiped
@@ -14,6 +20,9 @@ UNSEEDED = "unseeded"  # exists from the beginning of the first start until its 
 INSTALLATIONS = ("cell", "committee")
 ONCE = "once"  # the subfolder of `chibo demo --once`
 RESULTS = "sample-session"  # the files that it saves
+NAME = "chibo.log"
+MAX_BYTES = 10_000_000  # then it becomes chibo.log.1, which replaces the one before
+DRAIN_SECONDS = 1.0  # an orphaned subprocess can hold the pipe open for ever
 
 
 @contextmanager
@@ -43,6 +52,37 @@ def mark_seeded(root: Path) -> None:
 
 
 def _wipe(root: Path) -> None:
-    for name in (*INSTALLATIONS, "lan", RESULTS, log_file.NAME, f"{log_file.NAME}.1", UNSEEDED):
+    for name in (*INSTALLATIONS, "lan", RESULTS, NAME, f"{NAME}.1", UNSEEDED):
         path = root / name
         shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
+
+
+@contextmanager
+def logging_to(path: Path, max_bytes: int = MAX_BYTES) -> Iterator[TextIO]:
+    """Yields a pipe for all processes' logs, which one thread copies to a rotating file."""
+    file = RotatingFileHandler(path, maxBytes=max_bytes, backupCount=1, encoding="utf-8")
+    read_end, write_end = os.pipe()
+    reader = threading.Thread(target=_copy, args=(read_end, file), name="log", daemon=True)
+    reader.start()
+    try:
+        with open(write_end, "w", encoding="utf-8") as pipe:
+            yield pipe
+    finally:
+        reader.join(DRAIN_SECONDS)
+
+
+def _copy(read_end: int, file: logging.Handler) -> None:
+    with closing(file), open(read_end, encoding="utf-8", errors="replace") as pipe:
+        for line in pipe:
+            file.handle(logging.makeLogRecord({"msg": line.rstrip("\n")}))
+            if not _is_routine(line):
+                with suppress(OSError):  # with the terminal gone, the pipe must still be read
+                    print(line, end="", file=sys.stderr, flush=True)
+
+
+def _is_routine(line: str) -> bool:
+    """Returns whether a line is a JSON log entry of level debug or info."""
+    try:
+        return json.loads(line)["level"] in ("debug", "info")
+    except (ValueError, KeyError, TypeError):
+        return False

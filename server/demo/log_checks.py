@@ -1,4 +1,4 @@
-"""Log verification for headless members: hash chain, signed heads, acks and key rotations.
+"""Log verification for headless members: hash chain, signed heads and signed acks.
 
 These are the same checks as a browser makes, with the keys received at sign-in.
 """
@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from server.base.fingerprints import fingerprint, normalise_typed_code
 from server.base.key_succession import KeyDescription, follow_key_changes
+from server.base.keys import fingerprint, normalise_typed_code
 from server.base.times import to_text
 from voting.signing import PublicKey, statement_hash
 

@@ -14,11 +14,10 @@ from typing import BinaryIO
 from server.base.logs import configure
 from server.base.settings.transcription import fetched_model_folder
 from server.base.texts import say
-from server.demo import folder, log_file, once, seed, terminal
+from server.demo import folder, once, seed, terminal
 from server.demo.director import Director, directing
 from server.demo.follow_up import accept_dossiers
-from server.demo.history import seed_history
-from server.demo.history_signatures import sign_documents
+from server.demo.history import seed_history, sign_documents
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.year import past_sessions
 from server.ops.launch import (
@@ -92,8 +91,8 @@ def run_demo(options: Options) -> int:
     check_settings(env, fresh)
     stored_here = not any(env.get(per_installation_setting(name, "cell")) for name in OF_EACH)
     with folder.claimed(root, fresh=fresh, stored_here=stored_here):
-        terminal.say(f"Starting the demo. Its log is {root / log_file.NAME}")
-        with log_file.logging_to(root / log_file.NAME) as pipe:
+        terminal.say(f"Starting the demo. Its log is {root / folder.NAME}")
+        with folder.logging_to(root / folder.NAME) as pipe:
             configure("supervisor", pipe)
             try:
                 return asyncio.run(_run(root, env, pipe.buffer, options))

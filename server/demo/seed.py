@@ -16,15 +16,14 @@ from server.base.keys import Keyring, new_id
 from server.base.times import VIETNAM
 from server.config import Config
 from server.demo.client import acting_as, poll
-from server.demo.election import ELECTION, enter_ruling
 from server.demo.headless import Account, ServerRefused
 from server.demo.people import BY_SLUG, OFFICER, PEOPLE, FictionalPerson
-from server.demo.permit import issue_permit
-from server.demo.resolution import COMMENTS, typed_resolution
 from server.demo.year import PLACE, seed_replies, seed_year
+from server.federation.cell.dispatches import accept_dispatch
 from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
-from server.store.federation import peers
+from server.store.federation import dispatches, peers
+from server.store.federation.dispatch_envelopes import sign_dispatch
 
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}
 LEAD = timedelta(minutes=3)  # a session is convened for the future, and may open this early
@@ -58,6 +57,25 @@ _Tài liệu hư cấu, chỉ để chạy thử._
 + Đào và lấp rãnh: 40 ngày công.
 """,
 }
+# Elections and the yearly classification. Discipline stays barred online.
+RULING = {
+    "online.secret_ballot_allowed": "true",
+    "online.barred_contents": "congress,discipline,personnel",
+    "online.paper_only": "",
+}
+TITLE = "Bầu đại biểu dự hội nghị đảng bộ xã"
+ELECTION: dict[str, Any] = {
+    "kind": "vote",
+    "title": TITLE,
+    "minutes": 15,
+    "motion": f"{TITLE}.",
+    "decision": "elect_committee",
+}
+# Author, index of the resolution's part, and text.
+COMMENTS = (
+    ("tam", 3, "Nhiều hộ còn khó khăn. Đề nghị cho góp 2 ngày công thay tiền."),
+    ("mai", 5, "Còn hai hộ neo đơn ở cuối bản, đề nghị thăm cả 8 hộ."),
+)
 
 
 def items(month: date) -> list[dict[str, Any]]:
@@ -276,3 +294,60 @@ def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hash
     accounts.mark_notices_seen(conn, account_id, notice_ids, now)
     secret = codes.new_secret()
     add_factor(conn, keys, account_id, new_id(), "totp", secret, now, confirmed=True)
+
+
+async def enter_ruling(administrator: Account, issuer: str) -> None:
+    """Enters the ruling that allows online secret ballots; both installations need it."""
+    today = datetime.now(VIETNAM).date()
+    since = (today - timedelta(days=1)).isoformat()
+    await administrator.post(
+        "/api/admin/rulings",
+        settings=[{"key": key, "value": value} for key, value in RULING.items()],
+        effective_from=since,
+        issuer=issuer,
+        number=f"{today.year % 100}-QĐ/ĐU",
+        date=since,
+    )
+
+
+def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) -> None:
+    """Stores the authorisation to meet online at both installations, to save waiting for it."""
+    committee_keys, cell_keys = Keyring.open(committee.keys_dir), Keyring.open(cell.keys_dir)
+    now = datetime.now(UTC)
+    today = now.astimezone(VIETNAM).date()
+    envelope = sign_dispatch(
+        committee_keys,
+        now,
+        kind="permit",
+        receiver=cell_keys.installation_id,
+        cell_id=cell_id,
+        issuer=committee.name,
+        by=officer,
+        title="Cho phép chi bộ họp trực tuyến",
+        number=f"{today.year % 100}-CV/ĐU",
+        until=today + timedelta(days=335),
+    )
+    with closing(Database(committee.database_url)) as database:
+        database.write_blocking(dispatches.put, cell_keys.installation_id, envelope, now)
+    with closing(Database(cell.database_url)) as database:
+        database.write_blocking(accept_dispatch, cell_keys, envelope, now)
+
+
+def typed_resolution(day: date) -> str:
+    """Returns the text of the demo's draft resolution for a session on that day."""
+    soon, later = day + timedelta(days=14), day + timedelta(days=45)
+    return f"""
+NGHỊ QUYẾT
+Lãnh đạo thực hiện nhiệm vụ tháng {day.month}
+Sau khi nghe báo cáo và thảo luận, chi bộ quyết nghị:
+I. Nhiệm vụ
+1. Lắp xong 400 m ống nước cho khu Nà Lúa trên trước ngày {later:%d/%m/%Y}.
+2. Mỗi đảng viên góp 500.000 đồng làm đường ống.
+3. Sửa xong mương đầu bản, bảo đảm nước tưới cho vụ tới.
+4. Thăm hỏi, giúp đỡ 6 hộ khó khăn trong bản.
+II. Tổ chức thực hiện
+Các đồng chí được phân công báo cáo kết quả tại kỳ sinh hoạt sau.
+| Nội dung | Người thực hiện | Thời hạn |
+| Lắp đường ống nước khu Nà Lúa trên | Hà Thị Mến | {later:%d/%m/%Y} |
+| Sửa mương đầu bản | Cà Văn Bình | {soon:%d/%m/%Y} |
+"""

@@ -23,8 +23,7 @@ from server.federation.outbox import (
     has_failed,
     row_id,
 )
-from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import M, PeerClient
+from server.federation.protocol.client import M, PeerClient, upload_resumable
 from server.federation.queries.holdings import EVERYTHING, Held
 from server.session.log.events import Event
 from server.store import comparisons

@@ -2,19 +2,27 @@
 
 import hmac
 from datetime import datetime, timedelta
+from urllib.parse import urlsplit
 
 from starlette.requests import HTTPConnection
 
+from server.base.errors import Forbidden
 from server.base.keys import Keyring, token_hash
+from server.base.times import VIETNAM
 from server.config import Config
+from server.http.routing import PEERS, Route, Who
 from server.store.accounts import permissions, sign_ins
 from server.store.accounts.permissions import ActiveSignIn
+from server.store.accounts.rulings import rules_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
 ANONYMOUS = Principal("anonymous")
+SAFE = ("GET", "HEAD", "OPTIONS")
+WITHOUT_COOKIE = (Who.RECORDER, Who.WORKER, *PEERS, Who.METRICS)
+BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)  # there is no Me yet to take the token from
 
 
 def cookie_name(config: Config) -> str:
@@ -90,3 +98,58 @@ def _principal(
         sso_issuer=row.sso_issuer,
         provider_factor=row.provider_factor,
     )
+
+
+def csrf_token(keys: Keyring, sign_in_id: str) -> str:
+    return keys.mac("csrf", sign_in_id.encode())
+
+
+def check_origin(
+    config: Config, keys: Keyring, route: Route, request: HTTPConnection, principal: Principal
+) -> None:
+    """Raises Forbidden if a write or WebSocket has a foreign origin or a wrong CSRF token."""
+    if route.method in SAFE or route.who in WITHOUT_COOKIE or route.path.startswith("/api/peer/"):
+        return
+    if not same_origin(config, request, required=True):
+        raise Forbidden("wrong_origin")
+    if route.method == "WS" or route.who in BEFORE_SIGN_IN or principal.sign_in_id is None:
+        return
+    token = request.headers.get("x-csrf", "")
+    if not hmac.compare_digest(token.encode(), csrf_token(keys, principal.sign_in_id).encode()):
+        raise Forbidden("wrong_csrf")
+
+
+def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool:
+    """Returns whether Origin and Sec-Fetch-Site show that our own pages sent the request."""
+    site, origin = request.headers.get("sec-fetch-site"), request.headers.get("origin")
+    if site not in (None, "same-origin", "none"):
+        return False
+    if origin is None:
+        return site is not None or not required
+    if origin == config.public_url:
+        return True
+    # A local installation answers under any loopback name, and the demo has one for each person.
+    parts = urlsplit(origin)
+    host = parts.hostname or ""
+    local = host in ("localhost", "127.0.0.1") or (config.demo and host.endswith(".localhost"))
+    here = config.hostname in ("localhost", "127.0.0.1")
+    return local and here and parts.netloc == request.headers.get("host")
+
+
+def factor_lifetime(conn: Connection, now: datetime) -> timedelta:
+    """Returns how long a second factor counts for sign-in and roll call on its device."""
+    return _minutes(conn, "factor.fresh_minutes", now)
+
+
+def step_up_lifetime(conn: Connection, now: datetime) -> timedelta:
+    """Returns how long a step-up allows opening recordings and managing others' credentials."""
+    return _minutes(conn, "factor.step_up_minutes", now)
+
+
+def playback_lifetime(conn: Connection, now: datetime) -> timedelta:
+    """Returns how long an opened recording stays playable, since sessions outlast a step-up."""
+    return _minutes(conn, "recording.watching_minutes", now)
+
+
+def _minutes(conn: Connection, key: str, now: datetime) -> timedelta:
+    return timedelta(minutes=rules_on(conn, now.astimezone(VIETNAM).date()).number(key))

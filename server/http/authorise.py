@@ -12,8 +12,8 @@ from server.base.access_scope import AccessScope, Cell
 from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.times import VIETNAM
 from server.http import administrators
+from server.http.authenticate import playback_lifetime, step_up_lifetime
 from server.http.routing import Route, StepUp, Who
-from server.http.step_up import playback_lifetime, step_up_lifetime
 from server.store.accounts import assignments, permissions, scopes
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import tree_on

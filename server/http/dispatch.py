@@ -22,15 +22,13 @@ from server.base.errors import BadInput, Refused, TooLarge, TooSlow
 from server.base.model import Model
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
-from server.http.authenticate import authenticate
+from server.http.authenticate import SAFE, authenticate, check_origin
 from server.http.authorise import authorise
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.http.origin import SAFE, check_origin
-from server.http.peer_overload import require_capacity
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
-from server.http.rate_limits import ANONYMOUS_RATE
+from server.http.rate_limits import ANONYMOUS_RATE, require_capacity
 from server.http.route_index import RouteIndex
 from server.http.routing import PEERS, Route, Who
 from server.http.services import Services

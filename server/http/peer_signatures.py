@@ -15,7 +15,7 @@ from server.base.keys import Keyring
 from server.http.rate_limits import RateLimit, RateLimiter
 from server.store.caller import Principal
 from server.store.core import CoreServices
-from server.store.federation import nonces, peers
+from server.store.federation import peer_keys, peers
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -73,7 +73,7 @@ async def authenticate_peer(
     if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
         raise NotSignedIn("peer_time")
     rates.require(row.id, rate)  # before anything is written
-    first = await core.database.write(nonces.remember_nonce, row.id, nonce, now)
+    first = await core.database.write(peer_keys.remember_nonce, row.id, nonce, now)
     if not first:
         raise NotSignedIn("peer_replayed")
     return Principal("peer", peer_id=row.id, peer_kind=row.kind)
@@ -81,7 +81,7 @@ async def authenticate_peer(
 
 async def forget_old_nonces(core: CoreServices) -> None:
     """Deletes nonces so old that a replayed request would fail the time check anyway."""
-    await core.database.write(nonces.forget_nonces, core.clock() - 3 * SKEW)
+    await core.database.write(peer_keys.forget_nonces, core.clock() - 3 * SKEW)
 
 
 async def require_signed_body(request: Request) -> None:

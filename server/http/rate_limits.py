@@ -1,8 +1,12 @@
 """Rate limiting: a token bucket for each caller and kind of route.
 
-A caller is a sign-in, another installation or, if anonymous, an IP address. Buckets are
-not shared: one caller's traffic never slows another's, and ballots and check-ins are
-limited only by those of the same sign-in.
+A caller is a sign-in, another installation or, if anonymous, an IP address. Buckets are not shared:
+one caller's traffic never slows another's, and ballots and check-ins are limited only by those of
+the same sign-in.
+
+A peer's request that would only wait behind the database's queue is refused before any work is done
+on it, and its sender is told when to come back. Without this the queue would outgrow the senders'
+timeout, and the server would work only on requests that nobody waits for any more.
 """
 
 import math
@@ -17,6 +21,9 @@ from server.base.errors import TooMany
 MAX_BUCKETS = 20_000  # an idle bucket is full again, so evicting it changes nothing
 MAX_LARGE_BODIES = 2  # requests over a megabyte that one sender may have in flight
 SWEPT = 2  # buckets checked for expiry per request
+# Transactions that wait or run: about half a second and a second of a process's work.
+MAX_BACKLOG, MAX_BACKLOG_IF_URGENT = 50, 100
+RETRY_SECONDS = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,3 +133,12 @@ class RateLimiter:
             if len(self._buckets) == 1:
                 return
             del self._buckets[oldest]
+
+
+def require_capacity(backlog: int, urgent: bool) -> None:
+    """Sheds a peer's request by raising TooMany while the database's queue is too long.
+
+    Otherwise the queue would outgrow the senders' timeout, and all work on it would be wasted.
+    """
+    if backlog >= (MAX_BACKLOG_IF_URGENT if urgent else MAX_BACKLOG):
+        raise TooMany("overloaded", retry_after=RETRY_SECONDS)

@@ -1,4 +1,4 @@
-"""Runs each background job when a change wakes it or when it is due, in the elected worker."""
+"""Job scheduler: runs each named job when a change wakes it or when it is due."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence

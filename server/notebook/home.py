@@ -7,8 +7,11 @@ from server.base.model import Model
 from server.documents.issuing.models import OpenSignatures
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
-from server.meeting.convening.latest_resolution import SESSIONS_BACK, latest_signed_resolution
-from server.meeting.convening.views import session_list_item
+from server.meeting.convening.views import (
+    SESSIONS_BACK,
+    latest_signed_resolution,
+    session_list_item,
+)
 from server.notebook.tasks.listing import own_open_tasks
 from server.notebook.tasks.models import TaskShown
 from server.store.accounts import permissions

@@ -1,21 +1,23 @@
 """Handlers for operators and monitoring: health, readiness, metrics, alarms and jobs."""
 
+from collections.abc import Sequence
 from contextlib import suppress
+from datetime import datetime
 
 from starlette.responses import JSONResponse, Response
 
 from server.accounts.identity.throttling import is_any_address_throttled
 from server.base.errors import Unavailable
+from server.base.texts import catalogue, say
 from server.http.call import Call
 from server.jobs import queries as queries_jobs
 from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
-from server.ops.condition import evaluate_alarms
-from server.ops.models import Alarms, BackgroundJobs
-from server.ops.monitoring.gauges import gauges
+from server.ops.condition import HealthStatus, evaluate_alarms
+from server.ops.models import Alarms, BackgroundJob, BackgroundJobs
 from server.ops.monitoring.health_checks import are_processes_well, check_health
-from server.ops.monitoring.job_status import describe_job, job_gauges
 from server.ops.queries import counts
+from server.store.tables.ops import JobStatus
 
 COUNTED = {
     "sign_ins": "Sign-ins that have not ended.",
@@ -23,6 +25,8 @@ COUNTED = {
     "events": "Events in all logs.",
     "outbox_waiting": "Deliveries to other installations that are not acknowledged yet.",
 }
+GaugeValues = dict[str, tuple[str, float]]
+_ERROR_TEXTS = {"AppUnavailable": "app", "BlobMissing": "file"}  # else the code is the text's key
 
 
 async def healthz(_call: Call) -> Response:
@@ -95,3 +99,87 @@ async def _sign_in(call: Call) -> str:
     except Exception:
         return "unknown"
     return "slowed" if slowed else "ok"
+
+
+def gauges(health: HealthStatus, now: datetime) -> GaugeValues:
+    """The health status as gauges: help text and value by metric name. Pure.
+
+    An unknown value is omitted.
+    """
+    alarms = {alarm.code: alarm for alarm in evaluate_alarms(health, now)}
+    values: GaugeValues = {
+        "ready": ("1 while a session could be held.", not any(a.urgent for a in alarms.values())),
+        "alarms": ("Alarms that stand, as /readyz names them.", len(alarms)),
+        "database_writable": ("1 while the database takes writes.", health.database == "ok"),
+        "media_up": ("1 while the media engine answers.", health.media == "ok"),
+        "recorder_up": ("1 while the recorder answers and can write.", health.recorder == "ok"),
+        "worker_up": ("1 while a worker works.", health.worker == "ok"),
+        "storage_writable": ("1 while papers and reports can be stored.", health.storage == "ok"),
+        "clock_jump_seconds": (
+            "By how much the clock stepped last.",
+            health.clock_jumped[1] if health.clock_jumped else 0,
+        ),
+        "delivery_waiting_seconds": (
+            "Age of the oldest delivery that another installation has not taken.",
+            _age(health.waiting_since, now),
+        ),
+    }
+    for place, free in health.disks.items():
+        values[f"{place}_disk_free_bytes"] = (f"Room left on the disk of the {place}.", free)
+    if health.certificate_ends:
+        left = (health.certificate_ends - now).total_seconds()
+        values["certificate_seconds_left"] = ("Until the first certificate ends.", left)
+    if health.backups:
+        good = not (alarms.keys() & {"backup_none", "backup_bad", "backup_late"})
+        values["backup_good"] = ("1 while a backup of late could be read again.", good)
+        if health.backups.good_at:
+            age = _age(health.backups.good_at, now)
+            values["backup_age_seconds"] = ("Since the last good backup.", age)
+    return values
+
+
+def _age(since: datetime | None, now: datetime) -> float:
+    return (now - since).total_seconds() if since else 0
+
+
+def describe_job(status: JobStatus) -> BackgroundJob:
+    return BackgroundJob(
+        name=status.name,
+        title=catalogue().get(f"jobs.{status.name}", status.name),  # a job of another release
+        due_at=status.due_at,
+        last_success_at=status.last_success_at,
+        last_error_at=status.last_error_at,
+        last_error=_describe_error(status.last_error) if status.last_error else "",
+        failures=status.failures,
+    )
+
+
+def _describe_error(code: str) -> str:
+    known = catalogue().get(f"job_error.{_ERROR_TEXTS.get(code, code)}")
+    return known or say("job_error.other", code=code)
+
+
+def job_gauges(statuses: Sequence[JobStatus]) -> dict[str, tuple[str, dict[str, float]]]:
+    """Returns the jobs' Prometheus gauges as help text and value by job. A missing time is 0."""
+    return {
+        "job_due_timestamp_seconds": (
+            "When the job runs next, unless a change wakes it earlier.",
+            {job.name: _seconds(job.due_at) for job in statuses},
+        ),
+        "job_last_success_timestamp_seconds": (
+            "When the job last ran without an error.",
+            {job.name: _seconds(job.last_success_at) for job in statuses},
+        ),
+        "job_last_error_timestamp_seconds": (
+            "When the job last failed.",
+            {job.name: _seconds(job.last_error_at) for job in statuses},
+        ),
+        "job_failures": (
+            "Failures of the job since its last success.",
+            {job.name: job.failures for job in statuses},
+        ),
+    }
+
+
+def _seconds(time: datetime | None) -> float:
+    return time.timestamp() if time else 0

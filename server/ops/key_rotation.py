@@ -3,11 +3,21 @@
 from contextlib import closing
 from datetime import datetime
 
-from server.base.fingerprints import fingerprint
-from server.base.keys import rotate
+from server.base.keys import (
+    FILES,
+    ROTATIONS,
+    Keyring,
+    KeysUnusable,
+    create_key_files,
+    fingerprint,
+    rotate,
+)
+from server.base.texts import say
 from server.base.times import to_text
 from server.config import Config
 from server.ops.queries import heartbeats
+from server.recordings.keys import age_key
+from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
 from server.store.meeting import sessions
 from server.store.schema import require_current
@@ -46,3 +56,55 @@ def _require_idle(conn: Connection, now: datetime) -> None:
             f"Nhật ký của {names} đã nêu khóa hiện nay. Đổi khóa khi không còn buổi nào đã triệu "
             "tập mà chưa kết thúc."
         )
+
+
+def replace_lost_keys(config: Config, now: datetime) -> str:
+    """Creates new keys and returns the operator's next steps. Raises RotationRefused.
+
+    The installation keeps its id, people and records. Whatever only the old keys could decrypt is
+    lost, including every second factor, and a password alone must not be enough to set a new one.
+    So the administrator starts again from the link that `chibo serve` prints, and invites the rest.
+    """
+    database = Database(config.database_url)
+    try:
+        installation, unfinished = database.write_blocking(_forget, config, now)
+    finally:
+        database.close()
+    age_key.preserve_derived_key(config.keys_dir)
+    for name in (*FILES, ROTATIONS):
+        (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
+    create_key_files(config.keys_dir, installation)
+    print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
+    again = (
+        f"Triệu tập lại: {', '.join(unfinished)}; nhật ký đã mở nêu khóa cũ. " if unfinished else ""
+    )
+    return (
+        f"Đã làm khóa mới. Mã đối chiếu: {print_}. Mật khẩu và mã đăng nhập cũ không dùng được "
+        "nữa: khởi động lại chibo, người quản trị mở đường dẫn được in ra rồi mời lại từng người. "
+        "Ghép lại với cấp trên: bên đó gõ mã đối chiếu nghe đọc. "
+        f"{say('vault.lost_keys')} "
+        f"{again}Máy đã từng vào họp sẽ báo chữ ký sai cho đến khi xóa dữ liệu của trang này."
+    )
+
+
+def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
+    """Erases account secrets. Returns the installation id and the unfinished sessions' titles."""
+    require_stopped(conn, now)
+    row = accounts.installation_row(conn)
+    if row is None:
+        raise RotationRefused("Cơ sở dữ liệu còn trống: chỉ cần chạy chibo serve.")
+    if _key_owner(config) == row.id:
+        raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
+    accounts.forget_secrets(conn, now)
+    people.write_audit(conn, now, None, "keys.replace", "")
+    return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
+
+
+def _key_owner(config: Config) -> str:
+    """Returns the installation id of the keys on disk, or '' if they are missing or unusable."""
+    if not any((config.keys_dir / name).exists() for name in FILES):
+        return ""
+    try:
+        return Keyring.open(config.keys_dir).installation_id
+    except (KeysUnusable, ValueError):
+        return ""

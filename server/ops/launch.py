@@ -27,9 +27,8 @@ from server.base import machine
 from server.base.child_processes import die_with_parent
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
-from server.base.settings.reader import settings_reader
 from server.base.texts import say
-from server.config import Config, is_here, names_own_engine
+from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
 from server.ops.supervisor import (
     CHIBO,

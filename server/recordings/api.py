@@ -2,6 +2,8 @@
 
 import asyncio
 import json
+import re
+from collections.abc import Collection, Mapping
 from datetime import datetime
 
 from starlette.requests import Request
@@ -14,9 +16,7 @@ from server.http.call import Call
 from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.media import recorder_token
 from server.meeting.live.service import session_service
-from server.recordings import assignment
 from server.recordings import models as m
-from server.recordings.cameras import large_cameras
 from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.queries import status as store
@@ -24,13 +24,20 @@ from server.recordings.queries import transcripts
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import recogniser_api
+from server.session.law.case import ROOM
 from server.session.law.checkpoint import Checkpoint
 from server.session.log import events as e
+from server.session.log.state import State
+from server.store import leases
 from server.store.archive import retention
-from server.store.database import Connection
+from server.store.database import Connection, Database
 from server.store.federation import restores
 from server.store.meeting import sessions
 from server.store.rows import Values
+
+LEASE_SECONDS = 10  # seconds; a dead recorder's sessions wait so long
+RENEW_MARGIN = 5  # seconds before the end
+NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -44,7 +51,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     services, jobs = call.services, []
     query = call.request.query_params
     recorder = query.get("recorder", "")
-    if recorder and not assignment.NAME.fullmatch(recorder):
+    if recorder and not NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
 
     def record_status() -> None:
@@ -56,11 +63,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     services.probes.record_overload(query.get("overloaded", ""), call.now)
     await hold_while_idle(call, record_status)
     running = frozenset(await services.database.read(sessions.to_record))
-    assigned = (
-        await assignment.assign_sessions(services.database, running, recorder)
-        if recorder
-        else running
-    )
+    assigned = await assign_sessions(services.database, running, recorder) if recorder else running
     may_caption = assigned and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     services.recipients.evict_except(running)
@@ -164,3 +167,69 @@ async def _verified_body(call: Call[Checkpoint | m.RecordingFinished]) -> Signed
     if stage in (None, "draft"):
         raise Conflict("not_being_recorded")
     return posted
+
+
+async def assign_sessions(
+    database: Database, running: Collection[str], recorder: str
+) -> frozenset[str]:
+    """Returns the sessions that this recorder must record, taking leases only when needed.
+
+    A recording never moves while its recorder is alive. When one stops polling, the others take
+    over its sessions and continue in the same folder, which all of them must be able to reach.
+    """
+    settled = await database.read(_current_assignment, running, recorder)
+    return await database.write(_acquire_leases, running, recorder) if settled is None else settled
+
+
+def fair_share(
+    running: Collection[str], holders: Mapping[str, str], living: Collection[str], recorder: str
+) -> list[str]:
+    """Return the sessions that a recorder should record.
+
+    They are its own, its dead predecessor's, and its share of the unassigned ones.
+    """
+    own = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
+    free = [s for s in running if s not in holders]
+    recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}
+    fair = -(-len(running) // len(recorders))
+    return own + free[: max(0, fair - len(own))]
+
+
+def _current_assignment(
+    conn: Connection, running: Collection[str], recorder: str
+) -> frozenset[str] | None:
+    """The recorder's sessions, if no lease has to be acquired or renewed."""
+    lasting = leases.holders(conn, "record/", RENEW_MARGIN)
+    known = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
+    if known and all(f"record/{session}" in lasting for session in running):
+        return frozenset(s for s in running if lasting[f"record/{s}"] == recorder)
+    return None
+
+
+def _acquire_leases(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str]:
+    seat, _, instance = recorder.rpartition("/")
+    leases.acquire(conn, f"recorder/{instance}", recorder, LEASE_SECONDS)
+    held = {
+        name.removeprefix("record/"): holder
+        for name, holder in leases.holders(conn, "record/").items()
+    }
+    active = leases.holders(conn, "recorder/").values()
+    wanted = fair_share(sorted(running), held, list(active), recorder)
+    return frozenset(
+        s for s in wanted if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
+    )
+
+
+def _same_seat(holder: str, recorder: str) -> bool:
+    seat = recorder.rpartition("/")[0]
+    return holder == recorder or (bool(seat) and holder.startswith(f"{seat}/"))
+
+
+def large_cameras(state: State) -> list[str] | None:
+    """Returns whose cameras are recorded at full size, or None for everybody's.
+
+    The recorder adds active speakers. The room's camera is included, as it shows many people.
+    """
+    if not state.rules.flag("recording.listeners_small") or state.pending:
+        return None
+    return sorted({state.chair, ROOM, *([state.floor.person] if state.floor else [])})

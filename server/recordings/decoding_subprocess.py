@@ -7,7 +7,7 @@ results. A file that cannot be decoded ends it with an error.
 import json
 import sys
 
-from recording import audio, late_audio
+from recording import audio
 from server.base.confined.frames import pack, unpack
 
 
@@ -22,6 +22,6 @@ def main() -> None:
 
         results = [thumbnail(files[0], **args)]
     else:
-        samples = late_audio.read_samples(files[0], args["form"], args["duration_ms"])
-        results = [late_audio.to_webm(samples, args["silenced"]) if task == "late_webm" else b""]
+        samples = audio.read_samples(files[0], args["form"], args["duration_ms"])
+        results = [audio.to_webm(samples, args["silenced"]) if task == "late_webm" else b""]
     sys.stdout.buffer.write(pack(results))

@@ -16,7 +16,7 @@ from server.meeting.live.writer import SessionLog
 from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
 from server.secret_ballots.cell.current_box import CurrentBox
 from server.secret_ballots.cell.trustee import CellTrustee
-from server.secret_ballots.committee.erasure import erase_abandoned_parts
+from server.secret_ballots.committee.api import erase_abandoned_parts
 from server.secret_ballots.queries import ballots, secrets
 from server.session.log.box_state import BoxStage
 from server.store.core import CoreServices

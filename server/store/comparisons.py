@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import Connection, Insert, Select, bindparam, delete, literal, select, true
 
 from server.store import changes, key_values
-from server.store.inserting import dialect_insert
+from server.store.rows import dialect_insert
 from server.store.tables.federation import changed_subject, outbox, peer
 from server.store.tables.oversight import inbox
 

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 from sqlalchemy import Connection, bindparam, delete, select, update
 
-from server.store.inserting import insert_if_absent
 from server.store.meeting.presence import database_now
+from server.store.rows import insert_if_absent
 from server.store.tables.ops import job_lease
 
 # Built once: these run every few seconds for as long as the installation does.

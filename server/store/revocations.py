@@ -10,8 +10,7 @@ from sqlalchemy import Connection, Select, Subquery, select
 
 from server.base.keys import new_id
 from server.store import comparisons
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.federation import (
     RevocationKind,
     RevocationRow,

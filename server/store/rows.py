@@ -1,13 +1,28 @@
-"""Turns query results into frozen dataclasses: a table's row type, or the shape of one query."""
+"""Helpers for queries on both databases: typed results, conditions and inserts."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import fields
 from functools import cache
 from operator import itemgetter
 from typing import Any, TypeVar
 
-from sqlalchemy import BindParameter, Connection, Executable, bindparam
+from sqlalchemy import (
+    BindParameter,
+    ColumnElement,
+    Connection,
+    Executable,
+    Insert,
+    String,
+    Table,
+    bindparam,
+    exists,
+    false,
+    select,
+)
+from sqlalchemy.dialects import postgresql, sqlite
+
+from server.store.columns import whole_schema
 
 R = TypeVar("R")
 Values = Mapping[str, object]  # by name: the columns to write, or the parameters of a query
@@ -55,3 +70,48 @@ def _field_order(row_type: Any, columns: tuple[str, ...]) -> Callable[[Any], Any
     if sorted(names) != sorted(columns):
         raise TypeError(f"{row_type.__name__} has the fields {names}, the query {columns}")
     return itemgetter(*map(columns.index, names))
+
+
+def is_referenced(
+    conn: Connection, table: Table, row_id: str, ignoring: Collection[Table] = ()
+) -> bool:
+    """Returns whether a foreign key of any table but those in `ignoring` points to the row."""
+    columns = (
+        key.parent
+        for other in whole_schema().tables.values()
+        if other not in ignoring
+        for key in other.foreign_keys
+        if key.references(table)
+    )
+    return any(conn.scalar(select(exists().where(column == row_id))) for column in columns)
+
+
+def one_of(column: ColumnElement[str], values: Collection[str]) -> ColumnElement[bool]:
+    """Returns an SQL `IN` condition that works for any number of values.
+
+    SQLAlchemy quotes the values into the statement. As parameters they could exceed SQLite's
+    limit, and PostgreSQL would reuse the plan of one list for another.
+    """
+    if not values:
+        return false()
+    listed = bindparam(None, sorted(values), String(), expanding=True, literal_execute=True)
+    return column.in_(listed)
+
+
+def insert_if_absent(conn: Connection, table: Table, *rows: Values) -> bool:
+    """Inserts the rows, skipping those whose key exists. Returns True if any was inserted."""
+    if not rows:
+        return False
+    statement = _statement(conn.dialect.name, table)
+    return conn.execute(statement, [dict(row) for row in rows]).rowcount > 0
+
+
+def dialect_insert(dialect: str, table: Table) -> sqlite.Insert | postgresql.Insert:
+    """Returns an INSERT that can take ON CONFLICT."""
+    return sqlite.insert(table) if dialect == "sqlite" else postgresql.insert(table)
+
+
+@cache
+def _statement(dialect: str, table: Table) -> Insert:
+    insert = dialect_insert(dialect, table).on_conflict_do_nothing()
+    return insert.execution_options(preserve_rowcount=True).inline()

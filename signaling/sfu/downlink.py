@@ -7,12 +7,11 @@ from collections.abc import Callable, Set
 
 from signaling.load_shedding import ShedLevel
 from signaling.sfu import media_path, twcc
-from signaling.sfu.allocator import LayerState, Option, allocate, rate
+from signaling.sfu.allocator import OFF, LayerState, Option, VideoPreference, allocate, rate
 from signaling.sfu.compact_audio import VOICE_RATE, WIDE, CompactAudio
 from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.preferences import OFF, VideoPreference
 from signaling.sfu.red import LOSSY, RedPolicy
 from signaling.sfu.remb import RembEstimator
 from signaling.sfu.send_history import SendHistory

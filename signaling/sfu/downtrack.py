@@ -6,11 +6,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from signaling.sfu import media_path
+from signaling.sfu.allocator import OFF
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.compact_audio import CompactAudio, CompactStream
 from signaling.sfu.fanout import HEAD, PADDING
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.preferences import OFF
 from signaling.sfu.retransmission import DUPLICATE_AFTER, KEYFRAME_AFTER, RetransmissionLimiter
 from signaling.sfu.send_history import OVERHEAD, SendHistory
 from signaling.sfu.tracks import RING, STALE, Layer, SenderClock, UpTrack

@@ -4,9 +4,16 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from signaling.sfu.allocator import Demand, LayerState, Option, options, usable_layers
+from signaling.sfu.allocator import (
+    OFF,
+    Demand,
+    LayerState,
+    Option,
+    VideoPreference,
+    options,
+    usable_layers,
+)
 from signaling.sfu.downtrack import DownTrack
-from signaling.sfu.preferences import OFF, VideoPreference
 from signaling.sfu.send_history import OVERHEAD
 from signaling.sfu.temporal import ALL
 

@@ -11,10 +11,11 @@ import contextlib
 import ipaddress
 import resource
 from collections import defaultdict
-from typing import ClassVar
+from typing import Any, ClassVar
 
 import h11
 from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
+from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
 HEADER_TIMEOUT = 30.0  # seconds from connecting, or from a first byte, to the last of the headers
 MAX_PER_ADDRESS = 600  # WebSockets not counted: a hundred browsers that open a page at once
@@ -108,3 +109,15 @@ def raise_file_limit() -> None:
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     with contextlib.suppress(ValueError, OSError):
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
+
+
+class SocketProtocol(WebSocketsSansIOProtocol):
+    """Counts a refusal with an HTTP response as the end of the handshake.
+
+    uvicorn 0.54 does not, and logs an error for each refused socket.
+    """
+
+    async def send(self, message: Any) -> None:
+        await super().send(message)
+        if message["type"] == "websocket.http.response.body" and not message.get("more_body"):
+            self.handshake_complete = True

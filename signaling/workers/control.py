@@ -13,15 +13,15 @@ import signal
 import socket
 import ssl
 import time
+from collections.abc import Mapping
 
 from signaling import tokens
 from signaling.config import MediaConfig
 from signaling.errors import Denied, LocalError
-from signaling.metrics_access import may_read_metrics, worker_key
 from signaling.shared import overload
 from signaling.shared.tasks import spawn
 from signaling.tls_reload import CertificateReloader
-from signaling.workers import metrics
+from signaling.tokens import may_read_metrics, worker_key
 from signaling.workers.acceptor import Acceptor, linger
 from signaling.workers.fork_server import ForkServer
 from signaling.workers.http import BadRequest, HttpConnection, Request, Response
@@ -189,7 +189,7 @@ class Control:
             ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._pool.placement)),
             ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
-        return metrics.merged(pages) + "".join(metrics.gauge(*sample) for sample in own)
+        return merged(pages) + "".join(gauge(*sample) for sample in own)
 
 
 def _address(connection: socket.socket) -> str:
@@ -199,3 +199,27 @@ def _address(connection: socket.socket) -> str:
     except OSError:
         return ""
     return str(name[0]) if isinstance(name, tuple) else ""
+
+
+def merged(pages: Mapping[int, str]) -> str:
+    """Merges the workers' Prometheus pages, adding a `worker` label to each sample."""
+    comments: dict[str, list[str]] = {}
+    samples: dict[str, list[str]] = {}
+    for index, page in sorted(pages.items()):
+        for line in page.splitlines():
+            if line.startswith("#"):
+                name = line.split(" ", 3)[2]
+                known = comments.setdefault(name, [])
+                if line not in known:
+                    known.append(line)
+            elif line:
+                name, _, value = line.rpartition(" ")
+                bare, _, labels = name.partition("{")
+                labelled = f'{bare}{{worker="{index}"' + (f",{labels}" if labels else "}")
+                samples.setdefault(bare, []).append(f"{labelled} {value}")
+    lines = [line for name, rows in samples.items() for line in [*comments.get(name, ()), *rows]]
+    return "\n".join(lines) + "\n"
+
+
+def gauge(name: str, text: str, value: float) -> str:
+    return f"# HELP {name} {text}\n# TYPE {name} gauge\n{name} {value}\n"

@@ -1,4 +1,4 @@
-"""The control process's acceptor and minimal HTTP/1.1 server and client, with limits.
+"""A minimal HTTP/1.1 server and client for the control process, with size and time limits.
 
 h11 does all parsing. A WebSocket request's raw bytes are kept, because a worker rereads them.
 """

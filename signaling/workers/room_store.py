@@ -8,8 +8,7 @@ from collections.abc import Iterator
 from livekit.protocol.models import Room as RoomInfo
 from livekit.protocol.room import CreateRoomRequest
 
-from signaling.permissions import Permissions, Revocations
-from signaling.room_snapshot import RoomSnapshot
+from signaling.permissions import Permissions, Revocations, RoomSnapshot
 
 PERMISSIONS_PER_MESSAGE = 200  # keeps a snapshot far below the channel's message size
 

@@ -21,7 +21,7 @@ from starlette.routing import Route
 from signaling.app import create_app
 from signaling.config import MediaConfig
 from signaling.engine import Engine
-from signaling.room_snapshot import RoomSnapshot
+from signaling.permissions import RoomSnapshot
 from signaling.shared.tasks import spawn
 from signaling.single_process import Server, uvicorn_config
 from signaling.workers import channel

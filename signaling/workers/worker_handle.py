@@ -11,7 +11,7 @@ import socket
 import time
 from collections.abc import Callable, Iterable
 
-from signaling.room_snapshot import RoomSnapshot
+from signaling.permissions import RoomSnapshot
 from signaling.workers import channel
 from signaling.workers.http import Response, send_request
 

@@ -13,8 +13,8 @@ from typing import Any
 from playwright.async_api import Browser, Page, expect
 
 from server.demo.box_phone import BoxPhone, agreed_marks, box_motion
-from server.demo.election import ELECTION
 from server.demo.headless import HeadlessMember
+from server.demo.seed import ELECTION
 from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
 from tests.bench.slow_browser import computing_time, slowed
 from tests.e2e.screens import PHONE, chromium, without_media

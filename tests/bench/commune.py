@@ -19,7 +19,7 @@ from typing import Any
 from server.app import build_services
 from server.base.child_processes import die_with_parent
 from server.config import Config
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.ops.launch import prepare_database, with_secrets
 from tests.bench.processes import tree
 from tests.bench.results import ROOT

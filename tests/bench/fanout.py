@@ -26,10 +26,10 @@ from pylibsrtp import Policy
 
 from signaling.native import build, library
 from signaling.sfu import stun
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.media_path import SETTING
 from signaling.sfu.mux import Mux
-from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtp

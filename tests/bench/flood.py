@@ -17,7 +17,7 @@ from typing import Any
 
 import httpx
 
-from recording.signing import Signer
+from recording.app_client import Signer
 from server.app import build_services
 from server.config import Config
 from server.session.log.fold import fold

@@ -12,7 +12,7 @@ from typing import Any
 
 from sqlalchemy import Table, func, select
 
-from server.base.search_passage import Passage
+from server.base.search_terms import Passage
 from server.base.tree import ALWAYS
 from server.demo.seed import DOCUMENTS
 from server.documents.search import queries as search_queries

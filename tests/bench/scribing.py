@@ -14,8 +14,7 @@ from typing import Any
 from server.base.priority import use_idle_scheduling
 from server.base.settings.transcription import TranscriptionSettings
 from server.recordings.recogniser.model_cache import ModelLoader
-from server.recordings.recogniser.service import TranscriptionService
-from server.recordings.recogniser.throttle import CpuLoad
+from server.recordings.recogniser.service import CpuLoad, TranscriptionService
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import ROOT
 from tests.server.recordings.transcription.notebook import Notebook

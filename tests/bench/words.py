@@ -18,8 +18,8 @@ import numpy as np
 
 from recording.audio import RATE, Decoder, decoded
 from recording.disk import SessionDisk
-from server.base.settings.reader import settings_reader
 from server.base.settings.transcription import TranscriptionSettings
+from server.config import settings_reader
 from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.interface import Samples, rms_level, samples_of
 from server.recordings.recogniser.model_cache import ModelLoader

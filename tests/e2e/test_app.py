@@ -20,7 +20,7 @@ from playwright.async_api import Browser, Page, expect
 from server.accounts.messages.sender import send_due
 from server.app import build_services
 from server.config import Config
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.http.services import Services
 from tests.e2e.screens import chromium, without_media
 from tests.interop.firefox import firefox

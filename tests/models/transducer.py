@@ -12,8 +12,7 @@ import onnx
 from onnx import compose, helper, numpy_helper, parser
 
 from server.base.settings.transcription import embedded_library
-from server.recordings.recogniser.elf import read_exported_array
-from server.recordings.recogniser.embedded import VOCABULARY_SIZE
+from server.recordings.recogniser.embedded import VOCABULARY_SIZE, read_exported_array
 
 HEAD = '<ir_version: 8, opset_import: ["": 17]>'
 # A window at a time, as `Stream` does. A piece that lasts two frames must come only once.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from recording.cameras import HOLD_NS, CameraChoice
+from recording.speech import HOLD_NS, CameraChoice
 from signaling.client.interface import RemoteTrack
 from tests.bench import storage
 from tests.bench.engines import ENGINES

@@ -4,9 +4,9 @@ import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from recording.app_client import Signer, spki, verify
 from recording.config import RecorderConfig
 from recording.errors import BadConfig
-from recording.signing import Signer, spki, verify
 
 
 def test_all_configuration_errors_are_reported_together() -> None:

@@ -8,9 +8,9 @@ import pytest
 
 from signaling.client import assets
 from signaling.client.client import HeadlessClient
-from signaling.client.feed_lag import FeedLag
 from signaling.client.interface import QuietHandler, rtp
 from signaling.client.member import SyntheticMember
+from signaling.client.subscriber import FeedLag
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.feed import Feed
 from signaling.sfu.send_history import SendHistory

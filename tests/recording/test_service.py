@@ -7,13 +7,12 @@ from pathlib import Path
 import pytest
 
 from recording import journal, manifest, service
-from recording.app_client import AppClient
+from recording.app_client import AppClient, Signer
 from recording.config import RecorderConfig
 from recording.disk import SessionDisk
 from recording.job import RecordingJob
 from recording.journal import SegmentHead, Unit
 from recording.playback import timeline
-from recording.signing import Signer
 from recording.track import Append, Begin
 from signaling.client import assets
 from signaling.client.interface import RemoteTrack

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from signaling.sfu.preferences import VideoPreference
+from signaling.sfu.allocator import VideoPreference
 from tests.support.link_simulator import SIZES, Call, timeline
 
 

@@ -10,8 +10,8 @@ import numpy as np
 import pytest
 
 from signaling.sfu import red
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.downlink import Downlink
-from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import opus, rtp
 from tests.support.link_simulator import IDS, Call, Microphone, frame_numbers

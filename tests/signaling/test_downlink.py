@@ -8,9 +8,8 @@ from typing import Any
 import pytest
 
 from signaling.sfu import downlink
-from signaling.sfu.allocator import allocate
+from signaling.sfu.allocator import OFF, VideoPreference, allocate
 from signaling.sfu.downlink import Downlink
-from signaling.sfu.preferences import OFF, VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtcp, rtp
 

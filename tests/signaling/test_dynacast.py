@@ -6,7 +6,7 @@ from livekit.protocol.models import VideoQuality
 
 from signaling.dynacast import PAUSE_DELAY, Dynacast, announcement
 from signaling.load_shedding import ShedLevel
-from signaling.sfu.preferences import OFF
+from signaling.sfu.allocator import OFF
 
 
 class Publisher:

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from signaling.sfu import media_path
 from signaling.sfu.link_stats import FeedbackSummary, summarize
+from signaling.sfu.media_path import NativeFeedback
 from signaling.sfu.native import NativeTransport
-from signaling.sfu.native_feedback import NativeFeedback
 from signaling.sfu.send_history import SIZE, SendHistory
 from signaling.sfu.twcc import Arrivals, decode
 from signaling.wire import rtcp

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from signaling.load_shedding import LoadShedder, ShedLevel
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.link_stats import FeedbackSummary
-from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtcp, rtp
 

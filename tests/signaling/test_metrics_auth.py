@@ -7,7 +7,7 @@ import pytest
 
 from signaling.app import create_app
 from signaling.config import MediaConfig
-from signaling.metrics_access import may_read_metrics, worker_key
+from signaling.tokens import may_read_metrics, worker_key
 from tests.interop.engine_rig import running_engine
 
 SECRET = "a-secret-for-tests-of-32-bytes-or-more"

@@ -6,8 +6,8 @@ import random
 
 import pytest
 
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.downlink import Downlink
-from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtcp, rtp
 

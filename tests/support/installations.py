@@ -33,8 +33,8 @@ from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers as store
-from server.store.inserting import insert_if_absent
 from server.store.meeting import events as event_store
+from server.store.rows import insert_if_absent
 from server.store.tables.accounts import account
 from server.store.tables.federation import changed_subject
 from server.store.tables.federation import peer as peer_table

@@ -14,11 +14,11 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from signaling.sfu import media_path, red
+from signaling.sfu.allocator import VideoPreference
 from signaling.sfu.codecs import parse_vp8
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.nack import NackTracker
 from signaling.sfu.native import NativeTransport
-from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import Layer, UpTrack
 from signaling.sfu.twcc import Arrivals
 from signaling.wire import rtcp, rtp

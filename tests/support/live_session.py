@@ -16,7 +16,7 @@ from server.app import build_services, create_app
 from server.app_process import uvicorn_config
 from server.base.times import to_text
 from server.config import Config
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.http.services import Services
 from server.session.law.checkpoint import Checkpoint
 from server.store.tables.accounts import account

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import httpx
 
+from recording.app_client import Signer
 from recording.disk import SessionDisk
 from recording.encryption import encryptor
-from recording.signing import Signer
 from server.base.times import to_text
 from server.federation.protocol.client import PeerClient
 from server.recordings.keys import session_keys

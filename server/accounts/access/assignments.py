@@ -26,8 +26,8 @@ from server.base.model import Done
 from server.base.names import name_order, title_order
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
+from server.http.authenticate import playback_lifetime
 from server.http.call import Call
-from server.http.step_up import playback_lifetime
 from server.store.accounts import assignments as store
 from server.store.accounts.assignments import NamedGrant
 from server.store.accounts.rulings import rules_on

@@ -10,8 +10,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.accounts.access.tables import AccessLineRow, access_head, access_line, held_access_head
 from server.store import comparisons
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.accounts import account
 from server.store.tables.oversight import inbox
 

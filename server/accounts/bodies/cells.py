@@ -8,10 +8,9 @@ from server.accounts.bodies.rules import Decision
 from server.accounts.identity.access_grants import notify_accounts
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import title_order
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Body, Cell, Tree
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten
 from server.store.accounts import accounts, people
 from server.store.bodies.administration import STAFF, Managed, staff_of
 from server.store.bodies.tree import place_cell

@@ -18,9 +18,9 @@ from server.accounts.identity import access_grants, second_person
 from server.accounts.identity.queries import approvals
 from server.base.errors import BadInput, Conflict
 from server.base.model import Model
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Cell, Tree
+from server.base.user_text import shorten
 from server.store.accounts import people
 from server.store.bodies import administration
 from server.store.bodies import tree as store

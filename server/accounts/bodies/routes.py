@@ -1,6 +1,6 @@
 """Routes for the tree of Party bodies and their staff."""
 
-from server.accounts.bodies import api, staff_api
+from server.accounts.bodies import api
 from server.accounts.bodies.reorganising import (
     MAX_BYTES,
     EndBody,
@@ -22,10 +22,10 @@ ROUTES = [
     Route("POST", "/api/admin/bodies/{body_id}/merge", Who.ADMINISTRATOR_OF_BODY, api.reorganise, StepUp.RECENT, body=MergeBody),
     Route("POST", "/api/admin/bodies/{body_id}/split", Who.ADMINISTRATOR_OF_BODY, api.reorganise, StepUp.RECENT, body=SplitBody, max_body=MAX_BYTES),
     Route("POST", "/api/admin/bodies/{body_id}/end", Who.ADMINISTRATOR_OF_BODY, api.reorganise, StepUp.RECENT, body=EndBody),
-    Route("GET", "/api/admin/staff", Who.ANY_ADMINISTRATOR, staff_api.list_staff),
-    Route("POST", "/api/admin/bodies/{body_id}/staff", Who.ADMINISTRATOR_OF_BODY, staff_api.add_staff, StepUp.RECENT),
-    Route("PUT", "/api/admin/staff/{account_id}", Who.ADMINISTRATOR_OF_STAFF, staff_api.change_person, StepUp.RECENT),
-    Route("DELETE", "/api/admin/staff/{account_id}/roles/{role_id}", Who.ADMINISTRATOR_OF_STAFF, staff_api.end_role, StepUp.RECENT),
-    Route("POST", "/api/admin/staff/{account_id}/invitation", Who.ADMINISTRATOR_OF_STAFF, staff_api.invite, StepUp.RECENT),
-    Route("POST", "/api/admin/staff/{account_id}/reset", Who.ADMINISTRATOR_OF_STAFF, staff_api.request_reset, StepUp.RECENT),
+    Route("GET", "/api/admin/staff", Who.ANY_ADMINISTRATOR, api.list_staff),
+    Route("POST", "/api/admin/bodies/{body_id}/staff", Who.ADMINISTRATOR_OF_BODY, api.add_staff, StepUp.RECENT),
+    Route("PUT", "/api/admin/staff/{account_id}", Who.ADMINISTRATOR_OF_STAFF, api.change_person, StepUp.RECENT),
+    Route("DELETE", "/api/admin/staff/{account_id}/roles/{role_id}", Who.ADMINISTRATOR_OF_STAFF, api.end_role, StepUp.RECENT),
+    Route("POST", "/api/admin/staff/{account_id}/invitation", Who.ADMINISTRATOR_OF_STAFF, api.invite, StepUp.RECENT),
+    Route("POST", "/api/admin/staff/{account_id}/reset", Who.ADMINISTRATOR_OF_STAFF, api.request_reset, StepUp.RECENT),
 ]  # fmt: skip

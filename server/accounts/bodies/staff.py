@@ -8,9 +8,9 @@ from server.accounts.identity.queries import control
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import normalise_name, normalise_phone, same_name
 from server.base.revisions import require_revision, revision_of
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body
+from server.base.user_text import shorten
 from server.store.accounts import accounts, people
 from server.store.bodies import administration as store
 from server.store.bodies.administration import Managed

@@ -17,7 +17,7 @@ from server.base.errors import Forbidden
 from server.base.keys import new_id
 from server.base.texts import say
 from server.base.times import vietnam_day
-from server.http.step_up import step_up_lifetime
+from server.http.authenticate import step_up_lifetime
 from server.store.accounts import accounts, sign_ins
 from server.store.database import Connection
 

@@ -1,4 +1,4 @@
-"""Steps shared by the sign-in handlers: throttling, completion and revoking device keys."""
+"""Steps common to all second factors: the account, throttling and completion."""
 
 from dataclasses import replace
 

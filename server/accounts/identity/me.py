@@ -12,11 +12,9 @@ from server.accounts.identity.sign_in import factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
 from server.base.times import vietnam_day
-from server.http.authenticate import cookie_name
+from server.http.authenticate import cookie_name, csrf_token, factor_lifetime, step_up_lifetime
 from server.http.call import Call
-from server.http.origin import csrf_token
 from server.http.services import Services
-from server.http.step_up import factor_lifetime, step_up_lifetime
 from server.store.accounts import accounts
 from server.store.accounts.sign_ins import LONGEST
 from server.store.bodies import administration

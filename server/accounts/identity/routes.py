@@ -1,6 +1,6 @@
 """Routes for sign-in, second factors and account recovery."""
 
-from server.accounts.identity import api, own_factors, passkeys, recovery, single_sign_on
+from server.accounts.identity import api, passkeys, recovery, single_sign_on
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
@@ -19,9 +19,9 @@ ROUTES = [
     Route("GET", "/api/me", Who.SIGNED_IN, api.me),
     Route("POST", "/api/me/factor", Who.SIGNED_IN, api.prove_factor),
     Route("POST", "/api/me/passkey", Who.SIGNED_IN, passkeys.prove),
-    Route("GET", "/api/me/factors", Who.SIGNED_IN, own_factors.list_factors),
-    Route("PUT", "/api/me/factors/{factor_id}", Who.SIGNED_IN, own_factors.rename_factor),
-    Route("DELETE", "/api/me/factors/{factor_id}", Who.SIGNED_IN, own_factors.remove_factor),
+    Route("GET", "/api/me/factors", Who.SIGNED_IN, api.list_factors),
+    Route("PUT", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.rename_factor),
+    Route("DELETE", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.remove_factor),
     Route("GET", "/api/me/sso", Who.SIGNED_IN, single_sign_on.show_link),
     Route("POST", "/api/me/sso", Who.SIGNED_IN, single_sign_on.begin_link),
     Route("POST", "/api/me/sso/callback", Who.SIGNED_IN, single_sign_on.finish_link),

@@ -11,8 +11,7 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from server.accounts.messages import direct, health, invitations, news, sms, wording
-from server.accounts.messages.calendar import Appointment, calendar
+from server.accounts.messages import direct, failures, invitations, news, sms, wording
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.invitations import InvitationMessage
 from server.accounts.messages.mail import Mail, SmtpConnection
@@ -20,6 +19,7 @@ from server.accounts.messages.push import PAGES, PushConnections
 from server.accounts.messages.queries import messages as store
 from server.accounts.messages.queries.messages import AddressedMessage, NewsMessage
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
+from server.accounts.messages.wording import Appointment, calendar
 from server.base.names import is_generated_number
 from server.base.texts import say
 from server.config import Config
@@ -226,13 +226,13 @@ def address(message: MessageRow) -> str:
 
 def record_success(conn: Connection, message: MessageRow, now: datetime) -> None:
     store.change(conn, message.id, {"state": "sent", "sent_at": now, "error": ""})
-    health.note_success(conn, message.way)
+    failures.note_success(conn, message.way)
 
 
 def record_failure(conn: Connection, message: MessageRow, error: NotSent, now: datetime) -> None:
     retry_at = now + (retry_backoff(message.due_at, now) if error.personal else REST)
     if error.concerns_administrator:
-        health.note_failure(conn, message.way, error, now)
+        failures.note_failure(conn, message.way, error, now)
     if error.code == "mail_relay":
         retry_at = min(retry_at, now + AFTER_FAULT)
     state = "unknown" if isinstance(error, Unconfirmed) else "failed" if error.final else "waiting"

@@ -9,10 +9,10 @@ from server.accounts.bodies.rules import locked_tree
 from server.accounts.identity import consent
 from server.accounts.people import members
 from server.accounts.people import models as m
+from server.accounts.people.approvals import write_or_ask
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.member_import import import_members
 from server.accounts.people.party_dates import probation_ends
-from server.accounts.people.returning import write_or_ask
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done

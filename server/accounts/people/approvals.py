@@ -1,23 +1,27 @@
 """A second person's approval or refusal of a role, of access or of a former member's return."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
+from typing import Any, TypeVar
 
 from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
 from server.accounts.bodies.staff import apply_reset_request, apply_staff_role
-from server.accounts.identity import access_grants, consent
+from server.accounts.identity import access_grants, consent, second_person
 from server.accounts.identity.queries import approvals as store
 from server.accounts.identity.second_person import WAITS, deciders
+from server.accounts.people import members
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
 from server.accounts.people.members import apply_role
+from server.accounts.people.models import MemberBody
 from server.accounts.people.offices import OfficeChange, apply_change
-from server.accounts.people.returning import apply_return
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.model import Model
+from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http.call import Call
-from server.store.accounts import accounts
+from server.store.accounts import accounts, permissions
 from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import body_of_cell
 from server.store.caller import Actor
@@ -25,6 +29,7 @@ from server.store.database import Connection
 from server.store.tables.accounts import ApprovalRow, ApprovalState
 
 MOST_OWN = 100  # shown of the caller's own requests; an imported list may make thousands
+T = TypeVar("T")
 
 
 class Approval(Model):
@@ -132,3 +137,37 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
     recipients = {row.asked_by} - {actor.account_id}
     access_grants.notify_accounts(conn, f"approval_{state}", recipients, words, actor.now)
+
+
+async def write_or_ask(
+    call: Call[MemberBody], write: Callable[[Connection, Actor, str, MemberBody], T], target: str
+) -> T:
+    """Writes the member. If their cell must agree first, asks it and raises Conflict."""
+    database = call.services.database
+    try:
+        return await database.write(write, call.actor, target, call.body)
+    except members.ReturnNeedsApproval as needed:
+        person = call.body.model_dump(mode="json", exclude_unset=True, exclude={"revision"})
+        change = {"member_id": call.path.get("member_id", ""), "person": person}
+        await database.write(_ask, call.actor, needed.account_id, needed.cell_id, change)
+        raise Conflict("return_waits", **needed.params) from None
+
+
+def _ask(
+    conn: Connection, actor: Actor, account_id: str, cell_id: str, change: dict[str, Any]
+) -> None:
+    access_grants.require_recent_factor(conn, actor)
+    name, cell = accounts.name_of(conn, account_id), accounts.cell_name(conn, cell_id)
+    subject = say("approval.return", name=name, cell=cell or "")
+    second_person.ask(conn, actor, "return", account_id, cell_id, change, subject)
+
+
+def apply_return(conn: Connection, actor: Actor, row: ApprovalRow) -> None:
+    """Readmits a former member after approval, unless already back. Raises Refused."""
+    if permissions.member_in(conn, row.account_id, row.cell_id):
+        return
+    person = MemberBody.model_validate(row.change["person"])
+    if member_id := row.change["member_id"]:
+        members.change_member(conn, actor, member_id, person, approved=True)
+    else:
+        members.create_member(conn, actor, row.cell_id, person, approved=True)

@@ -5,7 +5,7 @@ from typing import Any, Literal
 from server.accounts.identity.queries import approvals
 from server.accounts.people import members
 from server.accounts.people.models import MemberBody
-from server.accounts.people.record_fields import RECORD_FIELDS
+from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.errors import Conflict
 from server.base.model import Model
 from server.store.accounts import accounts, people

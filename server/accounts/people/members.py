@@ -12,7 +12,7 @@ from server.accounts.identity.queries import approvals, control
 from server.accounts.messages.queries import invitations
 from server.accounts.messages.queue import resend_to_new_address
 from server.accounts.people.models import MemberBody
-from server.accounts.people.record_fields import RECORD_FIELDS, record_values
+from server.accounts.people.party_dates import RECORD_FIELDS, record_values
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import (
     is_generated_number,
@@ -23,9 +23,8 @@ from server.base.names import (
 )
 from server.base.revisions import require_revision, revision_of
 from server.base.settings.messages import mail_address
-from server.base.shortening import shorten
 from server.base.texts import say
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten
 from server.store.accounts import accounts
 from server.store.accounts import people as store
 from server.store.accounts.people import CountedCell

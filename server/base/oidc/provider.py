@@ -7,17 +7,20 @@ import asyncio
 import json
 import re
 import ssl
-from datetime import datetime, timedelta
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import httpx
 from authlib.oauth2 import ClientAuth
 from authlib.oauth2.rfc6749.parameters import prepare_grant_uri, prepare_token_request
 from authlib.oauth2.rfc7636 import create_s256_code_challenge
-from joserfc.jwk import KeySet
+from authlib.oidc.core import CodeIDToken
+from joserfc import errors, jwt
+from joserfc.jwk import KeySet, import_key
+from joserfc.jws import JWSRegistry
 
 from server.base.connection_failures import certificate_error
-from server.base.oidc import id_token
 from server.base.oidc.flow import (
     CLOCK_SKEW,
     FACTOR_MAX_AGE,
@@ -36,6 +39,12 @@ KEYS_LAST = timedelta(minutes=10)  # a key that the provider withdrew is accepte
 REFETCH_EVERY = timedelta(seconds=10)  # at most, for tokens that no known key has signed
 _ERROR_CODE = re.compile(r"[a-z_]{1,40}")
 _ENDPOINT_FIELDS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
+# Neither `none` nor HMAC, whose key is no secret of the provider's alone.
+ALGORITHMS = [f"{kind}{bits}" for kind in ("RS", "PS", "ES") for bits in (256, 384, 512)]
+LONGEST_SUBJECT = 255  # section 2
+_MALFORMED = (errors.JoseError, ValueError, TypeError, KeyError, RecursionError)
+_CLAIM_REASONS = {"iss": "issuer", "aud": "audience", "azp": "audience", "nonce": "nonce"}
+_TIME_CLAIMS = ("exp", "iat", "nbf")
 
 
 class Provider:
@@ -83,10 +92,10 @@ class Provider:
         """Redeems the code, and verifies the ID token that it yields."""
         token = await self.redeem(code, attempt.redirect_uri, attempt.verifier)
         try:
-            return id_token.verify(token, await self.keys(now), self.settings, attempt.nonce, now)
-        except id_token.UnknownKey:
+            return verify(token, await self.keys(now), self.settings, attempt.nonce, now)
+        except UnknownKey:
             keys = await self.keys(now, refetch=self._may_refetch(now))
-            return id_token.verify(token, keys, self.settings, attempt.nonce, now)
+            return verify(token, keys, self.settings, attempt.nonce, now)
 
     async def reach(self) -> Endpoints:
         """Checks that the provider answers, and returns its configured or discovered endpoints."""
@@ -107,7 +116,7 @@ class Provider:
         url = (self._endpoints or await self.reach()).keys
         stale = refetch or url in self._fetching
         if stale or self._keys is None or now - self._keys[1] > KEYS_LAST:
-            self._keys = id_token.signing_keys(await self._document(url)), now
+            self._keys = signing_keys(await self._document(url)), now
         return self._keys[0]
 
     async def redeem(self, code: str, redirect_uri: str, verifier: str) -> str:
@@ -184,3 +193,65 @@ class Provider:
         except (ValueError, RecursionError):
             answer = None
         return response.status_code, answer if isinstance(answer, dict) else {}
+
+
+class UnknownKey(ProviderError):
+    """No known key signed the ID token. The provider may have a newer key."""
+
+
+def signing_keys(document: dict[str, Any]) -> KeySet:
+    """Imports a JWK set's signing keys. Raises ProviderError if none is usable."""
+    listed, keys = document.get("keys"), []
+    for jwk in listed if isinstance(listed, list) else ():
+        with suppress(*_MALFORMED):
+            if jwk["kty"] in ("RSA", "EC") and jwk.get("use", "sig") == "sig":
+                keys.append(import_key(jwk))
+    if not keys:
+        raise ProviderError("no_keys")
+    return KeySet(keys)
+
+
+def verify(
+    token: str, keys: KeySet, settings: SingleSignOnSettings, nonce: str, now: datetime
+) -> Identity:
+    """Verifies an ID token and returns its identity. Raises ProviderError or UnknownKey."""
+    registry = JWSRegistry(algorithms=ALGORITHMS, strict_check_header=False)
+    try:
+        signed = jwt.decode(token, keys, registry=registry)
+        claims = CodeIDToken(
+            signed.claims,
+            signed.header,
+            {"iss": {"essential": True, "value": settings.issuer}},
+            {"client_id": settings.client_id, "nonce": nonce},
+        )
+        claims.validate(int(now.timestamp()), int(CLOCK_SKEW.total_seconds()))
+    except (errors.InvalidKeyIdError, errors.BadSignatureError):
+        raise UnknownKey("signature") from None
+    except errors.UnsupportedAlgorithmError:
+        raise ProviderError("algorithm") from None
+    except errors.ClaimError as error:
+        reason = "time" if error.claim in _TIME_CLAIMS else _CLAIM_REASONS.get(error.claim, "claim")
+        raise ProviderError(reason, error.claim) from None
+    except _MALFORMED:
+        raise ProviderError("malformed") from None
+    return Identity(
+        _subject(claims, settings.subject_claim),
+        _authenticated_at(claims.get("auth_time"), now),
+        str(claims.get("acr", "")),
+        tuple(map(str, claims.get("amr") or ())),
+    )
+
+
+def _subject(claims: dict[str, Any], name: str) -> str:
+    value = claims.get(name)
+    subject = str(value) if type(value) in (str, int) else ""
+    if not subject.strip() or len(subject) > LONGEST_SUBJECT or not subject.isprintable():
+        raise ProviderError("claim", name)
+    return subject
+
+
+def _authenticated_at(seconds: object, now: datetime) -> datetime | None:
+    """Converts `auth_time`, capped at now; returns None if it is invalid or in the future."""
+    if isinstance(seconds, int | float) and 0 < seconds <= (now + CLOCK_SKEW).timestamp():
+        return min(now, datetime.fromtimestamp(seconds, UTC))
+    return None

@@ -1,4 +1,4 @@
-"""Settings for operations (alerts, certificates, backups) and for signing documents."""
+"""Settings for operations: alerts, certificates and backups."""
 
 import re
 from collections.abc import Iterator

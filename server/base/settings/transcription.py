@@ -26,6 +26,7 @@ _PRIVATE_NETWORKS = (
     "::1/128",
     "fc00::/7",
 )
+VOICES_FOLDER = "voices"  # in the data folder
 
 
 class ModelUnavailable(Exception):
@@ -162,3 +163,30 @@ def _model_folder_problems(folder: Path) -> list[str]:
     except ModelUnavailable as lacking:
         return [say("words.setting.folder", folder=folder, file=lacking)]
     return [] if has_sherpa() else [say("words.setting.sherpa")]
+
+
+@dataclass(frozen=True, slots=True)
+class VoiceSettings:
+    folder: Path  # need not exist
+
+    @classmethod
+    def read(cls, read: SettingsReader) -> Self:
+        """Reads the voice folder's setting; adds to `read.problems` if it holds no voice."""
+        path = read.text("CHIBO_VOICE_DIR")
+        if not path:
+            return cls(fetched_voice_folder(read.path("CHIBO_DATA", Path("data"))))
+        folder = Path(os.path.abspath(path))
+        if voice_in(folder) is None:
+            read.problems.append(say("voice.setting", folder=folder))
+        return cls(folder)
+
+
+def fetched_voice_folder(data_dir: Path) -> Path:
+    """Returns the path of the symlink to the voice that `chibo voice fetch` downloads."""
+    return data_dir.absolute() / VOICES_FOLDER / "current"
+
+
+def voice_in(folder: Path) -> Path | None:
+    """Finds a Piper voice model in a folder: NAME.onnx beside NAME.onnx.json."""
+    paths = sorted(folder.glob("*.onnx"))
+    return next((path for path in paths if path.with_suffix(".onnx.json").is_file()), None)

@@ -8,7 +8,7 @@ from typing import Literal
 
 from server.documents.issuing.kinds import SessionHistory, passed_votes, title_of
 from server.documents.issuing.passages import approval_share, text
-from server.session.log.adopted import AdoptedText, adopted_texts
+from server.session.log.decided import AdoptedText, adopted_texts
 from server.session.log.resolution import labels
 from server.session.minutes.document import (
     Block,
@@ -19,8 +19,8 @@ from server.session.minutes.document import (
     paragraph,
     sentence,
 )
-from server.session.minutes.draft_places import places
 from server.session.minutes.facts import SessionFacts
+from server.session.minutes.phrases import places
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 

@@ -27,7 +27,7 @@ from server.documents.issuing.record import Record
 from server.documents.reports.addendum import addendum_document, correction_facts
 from server.documents.reports.report import report_document, session_blocks, vote_blocks
 from server.documents.signatures.messages import Signer
-from server.session.log.adopted import adopted_texts
+from server.session.log.decided import adopted_texts
 from server.session.minutes.course import on_behalf, review_table, score_blocks
 from server.session.minutes.document import (
     Aside,
@@ -47,8 +47,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import group_hex_digits, manner_of, minutes_document
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_table
-from server.session.minutes.phrases import quoted
-from server.session.minutes.titles import within_sentence
+from server.session.minutes.phrases import quoted, within_sentence
 from server.session.minutes.vote_wording import vote_paragraphs
 from voting.decision import DecisionKind
 

@@ -14,7 +14,7 @@ from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
 from server.documents.reports.addendum import addendum_document, correction_facts
 from server.documents.reports.report import report_document
-from server.http.download_names import file_stem
+from server.http.files import file_stem
 from server.session.minutes.minutes import minutes_document
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices

@@ -7,7 +7,6 @@ from typing import Any
 
 from server.base.texts import template
 from server.documents.issuing.corrections import Correction
-from server.documents.issuing.decided_check import declared_corrections
 from server.documents.issuing.drafting import later_texts, sets_apart
 from server.documents.issuing.kinds import (
     REQUIRED_DOCUMENTS,
@@ -18,6 +17,7 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.later_text import label_of
+from server.documents.issuing.log_check import declared_corrections
 from server.documents.issuing.models import (
     ChangedWords,
     IssuedCorrection,

@@ -6,8 +6,8 @@ The pages keep the names that the log gives. The document's record says who sign
 from dataclasses import asdict, replace
 
 from server.base.errors import Conflict
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 from server.documents.issuing.files import read_issued_blob
 from server.documents.issuing.kinds import OFFICES, needs_cell_leader, signers_of
 from server.documents.issuing.models import MAX_REASON, ImpededSigner, IssueBody

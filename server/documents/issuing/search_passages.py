@@ -1,9 +1,9 @@
 """Indexes a session's documents as their pages show them."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 
-from server.base.search_passage import Passage
+from server.base.search_terms import Passage
 from server.base.texts import in_wording
 from server.documents.issuing.drafting import document_of, sealed_document
 from server.documents.issuing.kinds import (
@@ -18,7 +18,7 @@ from server.documents.issuing.kinds import (
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.search import queries as search_queries
-from server.documents.search.document_passages import lines_of
+from server.session.minutes.document import Aside, Document, Heading, Paragraph, Table, plain
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.database import Connection
 
@@ -84,3 +84,28 @@ def _lines(record: Record, course: SessionHistory | None) -> list[str]:
     kind, number = kind_of(record.name), record.number
     numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""
     return [numbered, *"\n".join(record.texts.values()).splitlines()]
+
+
+def lines_of(document: Document) -> Iterator[str]:
+    """Yields a document's searchable lines: heading, paragraphs, table rows and signers."""
+    doc = document
+    yield _joined((doc.title, doc.number, doc.subject, doc.place_date, doc.issuer, doc.superior))
+    yield doc.addressee
+    for block in doc.blocks:
+        match block:
+            case Heading():
+                yield block.text
+            case Paragraph():
+                yield plain(block)
+            case Aside():
+                yield from (f"{block.heading}: {plain(line)}" for line in block.paragraphs)
+            case Table():
+                yield from map(_joined, (block.head, *block.rows))
+    signers = (" ".join((*signer.lines, signer.name)) for signer in (doc.left, doc.right) if signer)
+    yield _joined((*signers, *doc.recipients))
+    yield doc.footer
+
+
+def _joined(parts: Iterable[str]) -> str:
+    """Joins the parts with a dot, so that adjacent numbers are not read as one."""
+    return " · ".join(filter(None, parts))

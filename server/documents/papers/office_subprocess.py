@@ -3,23 +3,29 @@
 `recognise FILE` and `clean FILE` write a `Findings` to `findings.json`.
 """
 
+import io
+import re
 import sys
+import zipfile
 from pathlib import Path
 
 from lxml import etree
 from pydantic import Field
 
 from server.base.model import Model
-from server.documents.papers.odf import find
+from server.documents.papers.odf import convert_fonts, find
 from server.documents.papers.odf_cleaning import Omission, clean
-from server.documents.papers.odf_fonts import convert_fonts
 from server.documents.papers.odf_sheets import prepare_sheets, shrink_numbers, style_cells
 from server.documents.papers.odf_text import sheet_blocks, slide_blocks
 from server.documents.papers.office_formats import RejectedOffice, recognise
-from server.documents.papers.slide_media import without_media
 from server.documents.papers.text import PaperText, within_limits
 
 FINDINGS = "findings.json"
+_MEDIA = re.compile(
+    rb"<(a:(?:video|audio|wavAudio|quickTime)File|p14:media|p:sndAc|draw:plugin)\b"
+    rb"(?:[^>]*/>|.*?</\1>)",
+    re.DOTALL,
+)
 
 
 class Findings(Model):
@@ -71,3 +77,15 @@ def main() -> None:
     except MemoryError:
         findings = Findings(refusal="office_too_large")
     Path(FINDINGS).write_text(findings.model_dump_json(), "utf-8")
+
+
+def without_media(data: bytes) -> bytes | None:
+    """Strips video and audio, which break LibreOffice, from slides; None if there are none."""
+    with zipfile.ZipFile(io.BytesIO(data)) as old:
+        xml = {name: old.read(name) for name in old.namelist() if name.endswith(".xml")}
+        if not any(map(_MEDIA.search, xml.values())):
+            return None
+        with zipfile.ZipFile(file := io.BytesIO(), "w") as new:
+            for name in old.namelist():
+                new.writestr(name, _MEDIA.sub(b"", xml[name]) if name in xml else old.read(name))
+    return file.getvalue()

@@ -10,9 +10,8 @@ import pypdfium2
 from server.base.user_text import one_line
 from server.documents.papers.docx import docx_text
 from server.documents.papers.layout import blocks_of
-from server.documents.papers.page_words import Page
+from server.documents.papers.page_words import Page, recognised_page
 from server.documents.papers.pdf_pages import read_page
-from server.documents.papers.recognised_page import recognised_page
 from server.documents.papers.text import PaperText, UnreadableText, within_limits
 
 MAX_PAGES = 200

@@ -23,8 +23,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import footer, group_hex_digits, sentence
-from server.session.minutes.phrases import comrade
-from server.session.minutes.titles import within_sentence
+from server.session.minutes.phrases import comrade, within_sentence
 
 
 @dataclass(frozen=True, slots=True)

@@ -35,9 +35,8 @@ from server.session.minutes.minutes import (
 )
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
-from server.session.minutes.phrases import comrade, names
+from server.session.minutes.phrases import comrade, names, within_sentence
 from server.session.minutes.secret_ballots import box_text
-from server.session.minutes.titles import within_sentence
 from server.session.minutes.vote_wording import (
     override_paragraphs,
     paper_vote_paragraph,

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from server.base.search_passage import Kind, Passage
+from server.base.search_terms import Kind, Passage
 from server.base.texts import say
 from server.base.user_text import one_line
 from server.session.log import events as e
-from server.session.log.adopted import adopted_texts
+from server.session.log.decided import adopted_texts
 from server.session.log.state import State
 from voting.decision import DecisionKind
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from pydantic import Field
 
 from server.base.model import Model
-from server.base.search_passage import Kind
+from server.base.search_terms import Kind
 from server.base.user_text import OneLine
 
 

@@ -18,8 +18,7 @@ from sqlalchemy import (
 )
 
 from server.base.access_scope import AccessScope
-from server.base.search_passage import Passage
-from server.base.search_terms import Phrase, index_terms
+from server.base.search_terms import Passage, Phrase, index_terms
 from server.documents.search.tables import PassageRow, passage
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all

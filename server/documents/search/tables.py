@@ -6,7 +6,7 @@ from typing import Annotated
 
 from sqlalchemy import Index
 
-from server.base.search_passage import Kind
+from server.base.search_terms import Kind
 from server.store.columns import Sql, table
 
 FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin

@@ -1,4 +1,4 @@
-"""The installation's certificate authority (CA), its time-stamping key and people's keys.
+"""The installation's own certificate authority (CA) and time-stamping key.
 
 It serves people without a token and sites without a time-stamping service. Its keys are
 derived from the master key, so there is nothing more to back up.

@@ -3,8 +3,7 @@
 from sqlalchemy import Connection, delete, select
 
 from server.documents.signatures.tables import SigningKeyRow, signing_key
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_first
+from server.store.rows import fetch_first, insert_if_absent
 
 
 def key_of(conn: Connection, account_id: str) -> SigningKeyRow | None:

@@ -12,8 +12,12 @@ import structlog
 from server.base.times import to_text, vietnam_day
 from server.documents.reports import queries as reports_queries
 from server.federation.cell.app_client import AppClient, AppUnavailable
-from server.federation.cell.binding import committee_for
-from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.cell.progress import (
+    build_live_status,
+    committee_for,
+    event_payloads,
+    header_of,
+)
 from server.federation.cell.tree import claim_first
 from server.federation.protocol import statements
 from server.federation.protocol.client import (

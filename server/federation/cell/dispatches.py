@@ -6,18 +6,21 @@ from datetime import date, datetime, timedelta
 from functools import partial
 from typing import get_args
 
+from server.accounts.access import queries as access_queries
 from server.accounts.messages import member_notices
 from server.accounts.messages.queries import notices
+from server.base.errors import BadInput, NotFound
 from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM, vietnam_day
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address
-from server.federation.peers.dispatch_digest import dispatch_digest
+from server.federation.peers.dispatch_digest import dispatch_digest, require_reply_quota
 from server.federation.protocol.client import PeerClient
 from server.federation.queries import holdings
 from server.federation.queries.holdings import PRESENT
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
+from server.http.call import Call
 from server.store import comparisons
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
@@ -27,11 +30,13 @@ from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES, InvalidDispatch
 from server.store.federation.dispatch_models import (
     Dispatch,
+    DispatchAnswerBody,
     DispatchesHere,
     DispatchesThere,
     Envelope,
     OnDossier,
     OnNotice,
+    Threads,
 )
 from server.store.meeting import convening
 from server.store.tables.messages import CellNoticeRow
@@ -213,3 +218,32 @@ def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> Non
 
 
 DISPATCHES = dispatch_replica("dispatch", _accept_and_notify, peers.committees)
+
+
+async def list_dispatches(call: Call) -> Threads:
+    return await call.services.database.read(_threads, call.path["cell_id"])
+
+
+def _threads(conn: Connection, cell_id: str) -> Threads:
+    return Threads(threads=dispatch_envelopes.build_threads(store.find(conn, cell_id=cell_id)))
+
+
+async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
+    """Sign and store an answer; the worker sends it once the committee is reachable."""
+    cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
+    if not call.body.text:
+        raise BadInput("dispatch_empty")
+
+    def write(conn: Connection) -> Threads:
+        rows = store.find(conn, id=about, cell_id=cell_id, kind="finding")
+        cell = people.cell_by_id(conn, cell_id)
+        if not rows or cell is None:
+            raise NotFound
+        require_reply_quota(conn, about, "answer")
+        by = access_queries.name_of(conn, call.principal.account_id or "")
+        fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
+        reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
+        store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)
+        return _threads(conn, cell_id)
+
+    return await call.services.database.write(write)

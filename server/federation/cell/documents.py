@@ -1,4 +1,4 @@
-"""Replicates signed documents and attachments, which follow a report and never delay it."""
+"""The replica of signed documents, which follow their session's report."""
 
 from server.base.model import Done
 from server.base.texts import say

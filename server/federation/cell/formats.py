@@ -12,8 +12,7 @@ from server.documents.issuing.record import Record
 from server.documents.reports.bundle import LOG, unpack_report
 from server.federation.outbox import Kind, Peer, RetryLater, address, poll
 from server.federation.peers.formats import remember_formats
-from server.federation.protocol.chunked_upload import has_chunked_upload
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.client import PeerClient, PeerRefused, has_chunked_upload
 from server.federation.protocol.formats import (
     PASSED_SIGNATURES,
     RELEASE_0_1_0,

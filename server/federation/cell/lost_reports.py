@@ -1,4 +1,4 @@
-"""Delivers signed reports and schedules, and resends those that a restored committee has lost.
+"""Replicas of the reports and schedules that a restored committee has lost.
 
 A resent report includes the receipt and the review that the committee once signed, so that the time
 of receipt and the officer's decision are restored too.

@@ -7,10 +7,14 @@ import json
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from server.base.times import vietnam_day
 from server.federation.protocol.models import EVENTS_WITH_PAYLOAD, KeyPayload, RunningBody
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.chain import Entry
 from server.session.log.state import MotionStage, State
+from server.store.core import CoreServices
+from server.store.federation import routing
+from server.store.tables.federation import PeerRow
 
 BATCH = 1500  # headers in one message; about 600 kB
 MAX_MESSAGE_BYTES = (
@@ -88,3 +92,13 @@ def build_live_status(
         headers=batch,
         keys=[key for key in keys if after < key.seq <= last["seq"]],
     )
+
+
+async def committee_for(services: CoreServices, session_id: str) -> PeerRow | None:
+    """Returns the session's committee, binding it on first use. None if unpaired or ambiguous."""
+    database, today = services.database, vietnam_day(services.clock())
+    if bound := await database.read(routing.bound_committee, session_id):
+        return bound
+    if await database.read(routing.committee_of_session, session_id, today) is None:
+        return None
+    return await database.write(routing.bind_session, session_id, today)

@@ -17,9 +17,11 @@ from server.federation.cell.tree import claim_first, sync_tree
 from server.federation.outbox import Kind, Message, Peer, address, poll
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.formats import OFFICES, REGISTER, Formats
-from server.federation.protocol.offices import CellOffices, OfficeHolder, OfficesHeld
 from server.federation.protocol.register import (
+    CellOffices,
     CellRoster,
+    OfficeHolder,
+    OfficesHeld,
     RosterBody,
     RosterHeld,
     RosterMember,

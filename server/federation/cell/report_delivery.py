@@ -16,8 +16,12 @@ from server.federation.outbox import (
     explain_error,
 )
 from server.federation.protocol import statements
-from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import (
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+    upload_resumable,
+)
 from server.federation.protocol.models import ReportReceipt
 from server.store.core import CoreServices
 from server.store.database import Connection

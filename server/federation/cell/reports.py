@@ -24,7 +24,7 @@ from server.documents.reports.bundle import (
     unpack_report,
 )
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.binding import committee_for
+from server.federation.cell.progress import committee_for
 from server.federation.protocol.models import ReportReceipt
 from server.session.log.chain import Entry
 from server.session.log.events import DocumentsNumbered, ReportReceived, ReportSealed

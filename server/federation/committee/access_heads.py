@@ -7,7 +7,7 @@ from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import ReadingRecord
 from server.base.keys import Keyring
 from server.base.times import from_text, to_text
-from server.federation.committee.own_faults import record_fault
+from server.federation.committee.decisions import record_fault
 from server.federation.protocol.recovery_models import AccessHead, HeldAccessHeads, NewAccessHeads
 from server.federation.queries import own_records as store
 from server.http.call import Call

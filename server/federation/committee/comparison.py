@@ -6,11 +6,12 @@ from dataclasses import replace
 from functools import cache
 
 from server.federation.protocol.comparison import PAGE, ComparisonAnswer, ComparisonRequest
+from server.federation.protocol.reviews import ReviewListed, ReviewsAsked, ReviewsListed
 from server.federation.replication import Replica, Scope, inventory
 from server.http.call import Call
 from server.store import comparisons as store
 from server.store.database import Connection
-from server.store.federation import peer_keys, subjects
+from server.store.federation import peer_keys, peers, subjects
 
 
 async def answer_comparison(
@@ -58,3 +59,9 @@ async def answer_comparison(
     await database.write(store.put_progress, peer_id, progress, call.now)
     held = await database.read(list_held, wanted)
     return ComparisonAnswer(sequence=sequence + 1, changed=changed, page=page, held=held)
+
+
+async def list_reviews(call: Call[ReviewsAsked]) -> ReviewsListed:
+    sender = call.principal.peer_id or ""
+    rows = await call.services.database.read(peers.inbox_rows, sender, call.body.sessions)
+    return ReviewsListed(reports=[ReviewListed.from_row(row) for row in rows])

@@ -8,13 +8,13 @@ from typing import TypeVar
 from server.accounts.access import queries as access_queries
 from server.base.keys import Keyring
 from server.base.times import from_text, to_millisecond, to_text
-from server.federation.committee.own_faults import record_fault
 from server.federation.queries import holdings
 from server.federation.queries import own_records as store
 from server.federation.tables import SignedDecision
+from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peers
+from server.store.federation import peers, verdicts
 from server.store.tables.oversight import InboxRow, ReviewState
 from voting.errors import VotingError
 
@@ -100,3 +100,16 @@ def repair_decision(
         holdings.restore(conn, row, signed.columns())
         record_fault(conn, row, "decision", now)
     return signed
+
+
+def record_fault(conn: Connection, row: InboxRow, part: store.Part, now: datetime) -> None:
+    """Permanently notes a database inconsistency in the dossier, and notifies administrators."""
+    if not store.add_fault(conn, row.session_id, part, now):
+        return
+    verdicts.mark_stale(conn, row.peer_id, row.session_id)
+    if part != "access_restored":
+        followed = peers.followed_row(conn, row.peer_id, row.session_id)
+        params = {"session": followed.title if followed else row.session_id}
+        accounts.replace_notices(
+            conn, "database_fault", accounts.administrator_ids(conn), params, now
+        )

@@ -12,10 +12,9 @@ from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.committee.chunks import read_upload
-from server.federation.peers.dispatch_digest import dispatch_digest
+from server.federation.peers.dispatch_digest import dispatch_digest, require_reply_quota
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES, REVOCATION
-from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
 from server.http.files import file_response
 from server.store.blobs import BlobMissing

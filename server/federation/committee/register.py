@@ -4,11 +4,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from server.accounts.people import queries as people_queries
+from server.accounts.people.tables import RegisteredOfficesRow
 from server.base.errors import Conflict
+from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.committee.register_history import RegisterEntry, Step
-from server.federation.protocol.register import MAX_CELLS, RosterBody, RosterHeld, RostersHeld
+from server.federation.protocol.register import (
+    MAX_CELLS,
+    CellOffices,
+    OfficesHeld,
+    RosterBody,
+    RosterHeld,
+    RostersHeld,
+)
 from server.federation.protocol.revocations import Departures
 from server.federation.queries import register as store
 from server.federation.tables import RegisteredCell, RegisteredMember
@@ -102,3 +112,32 @@ def _update_members(
     for row in rows.values():
         if row.left_at is None and row.person_id not in members:
             store.put_member(conn, replace(row, left_at=cell.changed_at))
+
+
+async def list_offices(call: Call) -> OfficesHeld:
+    peer_id = call.principal.peer_id or ""
+    rows = await call.services.database.read(people_queries.reported_offices, peer_id=peer_id)
+    latest = {row.cell_id: row.body for row in rows}
+    return OfficesHeld(
+        cells={cell: CellOffices.model_validate_json(body).digest for cell, body in latest.items()}
+    )
+
+
+async def receive_offices(call: Call[CellOffices]) -> Done:
+    """Records a cell's leaders if they changed. Its roster must have arrived first."""
+    where = {"peer_id": call.principal.peer_id or "", "cell_id": call.body.cell_id}
+    body = call.body.model_dump_json()
+
+    def write(conn: Connection) -> None:
+        if store.cell(conn, **where) is None:
+            raise Conflict("offices_before_roster")
+        rows = people_queries.reported_offices(conn, **where)
+        if rows and rows[-1].body == body:
+            return
+        if sum(call.now - row.received_at < timedelta(days=1) for row in rows) >= MAX_DAILY_ENTRIES:
+            raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
+        row = RegisteredOfficesRow(**where, n=len(rows) + 1, body=body, received_at=call.now)
+        people_queries.add_reported_offices(conn, row)
+
+    await call.services.database.write(write)
+    return Done()

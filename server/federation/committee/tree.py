@@ -1,7 +1,7 @@
 """Places the cells that a peer claims, and signs the bodies and rulings above them."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
 from server.accounts.identity.access_grants import notify_accounts
@@ -9,11 +9,11 @@ from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.tree import ALWAYS, Tree
-from server.federation.committee import unmatched_cells
-from server.federation.committee.binding_rulings import binding_rulings, bound_by
+from server.federation.committee import tree_matching
 from server.federation.committee.tree_matching import Matches, match_bodies
 from server.federation.protocol import tree as m
 from server.federation.protocol.register import MAX_CELLS
+from server.federation.protocol.tree import BindingRuling
 from server.http.call import Call
 from server.store.accounts import rulings
 from server.store.bodies import received
@@ -58,7 +58,7 @@ def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: 
         sorted(tree.bodies.items()),
         sorted(tree.parents.items()),
         sorted(_placed(conn, tree, peer_id, today).items()),
-        unmatched_cells.stored(conn, peer_id),
+        tree_matching.stored(conn, peer_id),
         rulings.standing_ids(conn),
         [(received.links(conn, upper), received.rulings(conn, upper)) for upper in above],
     )
@@ -100,7 +100,7 @@ def _answer(
         for cell_id, at in placed.items()
         if cell_id in claim.cells
     }
-    unmatched_cells.remember(conn, peer_id, claim, matches, actor.now)
+    tree_matching.remember(conn, peer_id, claim, matches, actor.now)
     shown = _shown(tree, {paired, *(at.body for at in cells.values())}, claim, matches)
     bodies = _describe(conn, tree, shown, today)
     return m.TreeAbove(
@@ -167,3 +167,42 @@ def _describe(conn: Connection, tree: Tree, shown: set[str], today: date) -> lis
             )
         )
     return described
+
+
+def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
+    """Returns the bodies whose rulings bind the first of the chain, the highest first."""
+    above = book.binding_of(chain)
+    return [*(above.bound_by if above else ()), *reversed(chain)]
+
+
+def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
+    """Returns these bodies' binding rulings, own and received, including withdrawn ones."""
+    passed_on = [
+        BindingRuling.from_row(row, body=row.remote_id)
+        for above in peers.committees_above(conn)
+        for row in received.rulings(conn, above.id)
+        if row.remote_id in bodies
+    ]
+    return passed_on + _own(conn, tree, bodies)
+
+
+def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
+    """Returns our own binding rulings. Any later ruling on the rule ends the previous one."""
+    reasons, binding = rulings.withdrawal_reasons(conn), []
+    following: dict[tuple[str, str], date] = {}
+    in_order = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)
+    for row in reversed(in_order):
+        if row.binding:
+            binding.append(
+                BindingRuling.from_row(
+                    row,
+                    body=row.body_id,
+                    body_name=tree.bodies[row.body_id].name,
+                    until=following.get((row.body_id, row.key)),
+                    source=rulings.cited(row),
+                    withdrawn=reasons.get(row.id),
+                )
+            )
+        if row.id not in reasons:
+            following[row.body_id, row.key] = row.effective_from
+    return binding

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from server.base.errors import BadInput, NotFound
-from server.base.fingerprints import fingerprint
+from server.base.keys import fingerprint
 from server.base.model import Done
 from server.base.names import normalise_phone
 from server.base.revisions import require_revision, revision_of

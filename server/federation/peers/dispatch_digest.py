@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 
+from server.base.errors import Conflict
 from server.store import key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -9,6 +10,7 @@ from server.store.federation import dispatch_envelopes, dispatches
 
 PREFIX = "dispatch_digest/"  # of a key in the key-value store; the peer's id follows
 STORED_FROM = 1000  # dispatches; the digest of fewer is computed each time
+MAX_REPLIES = 20  # of one kind to one dispatch
 
 
 async def dispatch_digest(
@@ -34,3 +36,8 @@ async def dispatch_digest(
     if new:
         await services.database.write(key_values.put, key, new, services.clock())
     return digest
+
+
+def require_reply_quota(conn: Connection, about: str, kind: str) -> None:
+    if len(dispatches.find(conn, about=about, kind=kind)) >= MAX_REPLIES:
+        raise Conflict("dispatch_answers", most=MAX_REPLIES)

@@ -13,8 +13,7 @@ import structlog
 from server.accounts.identity import access_grants
 from server.accounts.identity.models import KeyAcceptance, KeyRotation
 from server.base.errors import BadInput, Conflict, NotFound, NotSignedIn
-from server.base.fingerprints import fingerprint, normalise_typed_code
-from server.base.keys import Keyring
+from server.base.keys import Keyring, fingerprint, normalise_typed_code
 from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerClient

@@ -19,8 +19,7 @@ import structlog
 
 from server.accounts.identity import access_grants
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
-from server.base.fingerprints import fingerprint, normalise_typed_code
-from server.base.keys import Keyring
+from server.base.keys import Keyring, fingerprint, normalise_typed_code
 from server.base.model import Model
 from server.config import Config, is_here
 from server.federation.peers import hierarchy, key_rotation

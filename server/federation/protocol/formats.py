@@ -1,4 +1,4 @@
-"""The formats that a release supports and a log needs, and a peer's health report. Pure."""
+"""The formats that a release can judge and that a session's log needs. Pure."""
 
 import json
 from typing import Annotated

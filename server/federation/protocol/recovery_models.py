@@ -1,4 +1,4 @@
-"""Messages with which peers compare their data and recover after a restore."""
+"""Messages for the recovery of a restored cell, and for the heads of access logs."""
 
 from typing import Annotated, Any
 

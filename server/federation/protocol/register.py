@@ -1,4 +1,4 @@
-"""Messages about a cell's roster and leaders, and about revocations of access."""
+"""The messages with which a cell keeps the committee's register up to date."""
 
 import hashlib
 from typing import Annotated, Literal
@@ -79,3 +79,29 @@ class RostersHeld(Model):
     """What the register holds of the caller's cells, by cell id."""
 
     cells: dict[str, RosterHeld]
+
+
+class OfficeHolder(Model):
+    id: RowId  # as in the roster
+    name: OneLine = Field(max_length=200)
+    role: Literal["secretary", "deputy"]
+    document: OneLine = Field(max_length=400)  # the approving one; empty if the cell cited none
+
+
+class CellOffices(Model):
+    cell_id: RowId
+    holders: list[OfficeHolder] = Field(max_length=50)
+
+    @property
+    def is_empty(self) -> bool:
+        return not self.holders
+
+    @property
+    def digest(self) -> str:
+        return hashlib.sha256(self.model_dump_json().encode()).hexdigest()
+
+
+class OfficesHeld(Model):
+    """The digest of the offices that the register holds, by the caller's cell id."""
+
+    cells: dict[str, str]

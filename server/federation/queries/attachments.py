@@ -7,9 +7,7 @@ from sqlalchemy import Connection, exists, select
 
 from server.federation.tables import received_paper
 from server.session.log.events_convened import Declared
-from server.store.conditions import one_of
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.meeting import DocumentRow, agenda_item, document, session
 from server.store.tables.ops import stored_file
 

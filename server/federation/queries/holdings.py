@@ -13,8 +13,7 @@ from recording.manifest import NAME as MANIFEST
 from server.accounts.access.tables import access_line, held_access_head
 from server.federation.queries.attachments import INTACT
 from server.federation.tables import received_paper
-from server.store.conditions import one_of
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, one_of
 from server.store.tables.documents import issued_document
 from server.store.tables.federation import (
     SentReport,

@@ -9,8 +9,7 @@ from sqlalchemy import Connection, delete, insert, select
 
 from server.documents.search.tables import PassageRow, passage
 from server.federation.tables import SignedDecision, database_fault, signed_decision
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.oversight import InboxRow, SummaryRow, inbox, summary
 
 # `access_restored`: entries that this installation's own restore lost, which is no fault.

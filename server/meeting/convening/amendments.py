@@ -17,8 +17,8 @@ from server.meeting.convening.preparation import (
     with_noted_standings,
 )
 from server.meeting.convening.queries import summonses
-from server.session.law.amendments import amend_summons
 from server.session.law.case import Events
+from server.session.law.convened import amend_summons
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State, standing

@@ -17,7 +17,6 @@ from server.meeting.convening import attachments
 from server.meeting.convening import models as m
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.kinds import validate_participants
-from server.meeting.convening.latest_resolution import latest_signed_resolution
 from server.meeting.convening.notifications import queue_schedule
 from server.meeting.convening.preparation import (
     Preparation,
@@ -31,8 +30,13 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.replies import record_reply
 from server.meeting.convening.resolution.agenda_tie import follow_agenda
 from server.meeting.convening.resolution.circulation import drop_circulated_rows, first_versions
-from server.meeting.convening.revision import require_session_revision
-from server.meeting.convening.views import attachment_views, session_detail, session_list_item
+from server.meeting.convening.views import (
+    attachment_views,
+    latest_signed_resolution,
+    require_session_revision,
+    session_detail,
+    session_list_item,
+)
 from server.session.log.events import CONVENER
 from server.session.log.stages import RUNNING, Stage
 from server.session.log.state import State

@@ -17,12 +17,11 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.shortening import distinct_name
 from server.base.threads import in_thread_pool
-from server.base.user_text import one_line
+from server.base.user_text import distinct_name, one_line
 from server.documents.papers.stored_text import store_text
 from server.http.call import Call
-from server.http.ranges import blob_response
+from server.http.files import blob_response
 from server.http.services import Services
 from server.meeting.convening import previews
 from server.meeting.convening.models import DocumentOptions

@@ -4,8 +4,10 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 
+from server.accounts.messages.queries import messages
 from server.accounts.messages.queue import News, enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done, Model
 from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
@@ -32,8 +34,7 @@ from server.meeting.convening.preparation import (
     with_noted_standings,
 )
 from server.meeting.convening.queries import summonses
-from server.meeting.convening.revision import require_session_revision
-from server.meeting.convening.views import session_detail
+from server.meeting.convening.views import require_session_revision, session_detail
 from server.session.law import convened as law
 from server.session.law.case import Events
 from server.session.log import events as e
@@ -217,3 +218,15 @@ async def _change(
     member_id = call.principal.member_id
     state = await services.session.change_convened(session_id, member_id, call.now, decided, beside)
     return await session_detail(call, session_id, state)
+
+
+class ResendBody(Model):
+    member_ids: list[str]
+
+
+async def resend(call: Call[ResendBody]) -> Done:
+    """Requeues the members' e-mails and SMS whose delivery is unknown. Safe to repeat."""
+    await call.services.database.write(
+        messages.requeue_unknown, call.path["session_id"], set(call.body.member_ids), call.now
+    )
+    return Done()

@@ -12,10 +12,11 @@ from starlette.responses import Response
 from server.base.errors import NotFound, Unavailable
 from server.base.model import Model
 from server.base.scratch import scratch_folder
-from server.base.settings.voice import voice_in
+from server.base.settings.transcription import voice_in
 from server.base.threads import in_thread_pool
 from server.documents.papers.spoken_form import Passage, passages
 from server.documents.papers.stored_text import paper_text
+from server.documents.papers.text import PaperText
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise
 from server.http.call import Call
 from server.meeting.convening.attachments import find_attachment
@@ -89,3 +90,8 @@ async def _make(call: Call, voice: tuple[str, Path], words: str, blob: str) -> b
         await blobs.delete(blob)
         raise
     return sound
+
+
+async def show_text(call: Call) -> PaperText:
+    document = await find_attachment(call)
+    return await paper_text(call.services, document.id)

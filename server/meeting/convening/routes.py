@@ -9,9 +9,7 @@ from server.meeting.convening import (
     copying,
     member_effects,
     previews,
-    reading,
     reading_aloud,
-    resend,
 )
 from server.meeting.convening.page_images import MAX_PDF
 from server.meeting.convening.resolution import api as resolution_api
@@ -32,13 +30,13 @@ ROUTES = [
     Route("DELETE", "/api/previews/{preview_id}", Who.SIGNED_IN, previews.discard),
     Route("DELETE", "/api/sessions/{session_id}/documents/{document_id}", Who.SESSION_LEADER, api.delete_document),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/pages/{page}", Who.PARTICIPANT, api.show_page),
-    Route("GET", "/api/sessions/{session_id}/documents/{document_id}/text", Who.PARTICIPANT, reading.show_text),
+    Route("GET", "/api/sessions/{session_id}/documents/{document_id}/text", Who.PARTICIPANT, reading_aloud.show_text),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/speech", Who.PARTICIPANT, reading_aloud.list_passages),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/speech/{number}", Who.PARTICIPANT, reading_aloud.passage_sound),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/file", Who.PARTICIPANT, api.download_document),
     Route("POST", "/api/sessions/{session_id}/documents/{document_id}/read", Who.PARTICIPANT, api.mark_read),
     Route("POST", "/api/sessions/{session_id}/convene", Who.SESSION_LEADER, api.convene),
-    Route("POST", "/api/sessions/{session_id}/resend", Who.SESSION_LEADER, resend.resend),
+    Route("POST", "/api/sessions/{session_id}/resend", Who.SESSION_LEADER, changes.resend),
     Route("POST", "/api/sessions/{session_id}/reschedule", Who.SESSION_LEADER, changes.reschedule),
     Route("POST", "/api/sessions/{session_id}/amend", Who.SESSION_LEADER, changes.amend),
     Route("POST", "/api/sessions/{session_id}/cancel", Who.SESSION_LEADER, changes.cancel),

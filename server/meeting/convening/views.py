@@ -1,18 +1,22 @@
 """Builds the API responses for the session list and the preparation page."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import astuple
 from datetime import datetime
 
 from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import is_too_late
 from server.base.errors import NotFound
+from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
+from server.documents.issuing.queries import issuing
+from server.documents.issuing.record import Record
 from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening import models as m
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
-from server.meeting.convening.ballot_size import size_warnings
+from server.meeting.convening.models import SessionListed
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
@@ -20,7 +24,6 @@ from server.meeting.convening.preparation import (
     members_changed_since,
     with_open_work,
 )
-from server.meeting.convening.revision import session_revision
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
@@ -29,9 +32,15 @@ from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting.convening import ListedSession, NamedSummons, ReadDocument
-from server.store.tables.meeting import AgendaItemRow, CellSession
+from server.store.tables.meeting import AgendaItemRow, CellSession, SessionRow
 from server.store.tables.messages import MessageRow
+from voting.box_limits import most_voters
+from voting.decision import DecisionKind
 from voting.electorate import Exclusion, barred_from_attending
+from voting.matter import ON_PAPER
+from voting.paper import Slip
+
+SESSIONS_BACK = 6
 
 
 async def session_detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
@@ -186,3 +195,52 @@ def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> m.
         reached_at=max(sent, default=None),
         not_reached="" if sent else " ".join(errors),
     )
+
+
+def size_warnings(prepared: Preparation) -> Iterator[str]:
+    """Warns of secret votes too large for devices. No obstacle: a list may be voted in parts."""
+    rules = prepared.rules
+    if prepared.one_room or not rules.flag("online.secret_ballot_allowed"):
+        return
+    voters = sum(row.kind == "official" and not row.exempt for row in prepared.summoned)
+    for item in prepared.items:
+        if item.decision not in ON_PAPER:
+            continue
+        slip = _likely_slip(prepared, item.decision)
+        if voters > (most := most_voters(slip, rules)):
+            sizes = {"names": slip.rows, "most": most, "voters": voters}
+            yield say("boxes.too_large", number=item.number, **sizes)
+
+
+def _likely_slip(prepared: Preparation, decision: str) -> Slip:
+    """Estimates a secret vote's ballot: all members, or the most committee seats plus one."""
+    if decision == DecisionKind.CLASSIFY_MEMBER:
+        return Slip("classes", tuple(row.id for row in prepared.members if not row.exempt))
+    if decision == DecisionKind.ELECT_COMMITTEE:
+        seats = prepared.rules.number("election.committee_most")
+        return Slip("election", tuple(map(str, range(seats + 1))), seats)
+    return Slip("question")
+
+
+def latest_signed_resolution(conn: Connection, ended: Sequence[SessionListed]) -> str | None:
+    """The id of the first of these sessions whose resolution everybody has signed."""
+    for session in [listed for listed in ended if not listed.cancelled][:SESSIONS_BACK]:
+        for row in issuing.versions(conn, issuing.OURS, session.id):
+            if row.name == "resolution" and Record.from_signed_json(row.sealed).next_signer is None:
+                return session.id
+    return None
+
+
+def session_revision(session: SessionRow, agenda: Sequence[AgendaItemRow]) -> str:
+    """Returns a hash of the session's editable fields, to detect concurrent edits."""
+    heading = (session.title, session.starts_at.timestamp(), session.place, session.mode)
+    return revision_of(heading, session.kind, session.participants, list(map(astuple, agenda)))
+
+
+def require_session_revision(conn: Connection, session_id: str, read: str | None) -> None:
+    """Locks the session. Raises Conflict if it has changed since revision `read`."""
+    store.lock_session(conn, session_id)
+    session = store.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound()
+    require_revision(read, session_revision(session, store.agenda(conn, session_id)))

@@ -1,5 +1,8 @@
 """HTTP and WebSocket handlers of a running session."""
 
+import base64
+
+from starlette.responses import Response
 from starlette.websockets import WebSocket
 
 from server.base.errors import BadInput, NotFound
@@ -15,13 +18,17 @@ from server.session.law.case import CommandContext, RequiredRole, check_role, me
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
+from server.session.log.events import SheetPhotographed
 from server.session.log.stages import ENDED, Stage
 from server.session.view import models as m
 from server.session.view.draft_models import DraftTextShown
 from server.session.view.drafts import version_view
 from server.session.view.motions import still_to_vote
+from server.session.view.paper_ballots import matter_offers, may_see_count
+from server.session.view.paper_models import KindProposed, MatterOffers, MotionWords
 from server.session.view.signed import header_of
 from server.store.meeting import presence
+from voting.wording import read
 
 MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
 
@@ -143,3 +150,27 @@ async def receive_worker_event(call: Call[WorkerNote]) -> Done:
     except (ValueError, KeyError):
         raise BadInput("bad_fields", fields="data") from None
     return Done()
+
+
+async def list_matters(call: Call) -> MatterOffers:
+    state = await call.services.session.state(call.path["session_id"])
+    return MatterOffers(offers=list(matter_offers(state)))
+
+
+async def propose_kind(call: Call[MotionWords]) -> KindProposed:
+    body = call.body
+    guess = read(body.text)
+    return KindProposed(decision=guess.kind, words=guess.words)
+
+
+async def show_sheet(call: Call) -> Response:
+    """Returns the photograph of a tally sheet, if the caller may see its count."""
+    session, session_id = session_service(call.services), call.path["session_id"]
+    me = await session.person(session_id, call.principal)
+    for motion in (await session.state(session_id)).motions.values():
+        if motion.counting.photo == call.path["file"] and may_see_count(motion, me):
+            lines = await session.log.entries(session_id, motion.counting.photo_seq - 1)
+            event = lines[0].logged().event
+            assert isinstance(event, SheetPhotographed)
+            return Response(base64.b64decode(event.jpeg), media_type="image/jpeg")
+    raise NotFound

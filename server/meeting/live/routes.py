@@ -4,7 +4,7 @@ from itertools import starmap
 
 from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
 from server.http.routing import Route, Who
-from server.meeting.live import api, ballots, projector
+from server.meeting.live import api, projector
 from server.meeting.live.api import MAX_BALLOT_BODY
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
@@ -36,9 +36,9 @@ ROUTES = [
     Route("GET", "/api/sessions/{session_id}/room-devices", Who.PARTICIPANT, api.list_rooms),
     Route("DELETE", "/api/sessions/{session_id}/room-devices/{device_id}", Who.PARTICIPANT, api.end_room),
     Route("POST", "/api/sessions/{session_id}/reminders", Who.PARTICIPANT, api.remind, rate=COMMAND_RATE, rehearsed=True),
-    Route("GET", "/api/sessions/{session_id}/matters", Who.PARTICIPANT, ballots.list_matters, rehearsed=True),
-    Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", Who.PARTICIPANT, ballots.show_sheet),
-    Route("POST", "/api/decision-kind", Who.SIGNED_IN, ballots.propose_kind),
+    Route("GET", "/api/sessions/{session_id}/matters", Who.PARTICIPANT, api.list_matters, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", Who.PARTICIPANT, api.show_sheet),
+    Route("POST", "/api/decision-kind", Who.SIGNED_IN, api.propose_kind),
     Route("POST", "/api/room-device", Who.ANYONE, api.join_as_room),
     Route("POST", "/api/room-device/screen", Who.ANYONE, api.show_room),
     Route("POST", "/api/room-device/projection", Who.ANYONE, projector.show_hall_projection),

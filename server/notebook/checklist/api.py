@@ -1,12 +1,17 @@
 """Builds and serves the secretary's checklist, with the alerts from every source."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
+from datetime import date, datetime, timedelta
+from typing import Any
 
-from server.base.times import from_text
+from server.base.texts import say
+from server.base.times import VIETNAM, from_text, hour_vi
+from server.base.user_text import shorten
 from server.http.call import Call
+from server.notebook.attention import Attention, Source
 from server.notebook.checklist import models as m
-from server.notebook.checklist import notes, schedule
+from server.notebook.checklist import schedule
 from server.notebook.checklist.progress import (
     is_fully_signed,
     load_progress,
@@ -15,16 +20,32 @@ from server.notebook.checklist.progress import (
 )
 from server.notebook.checklist.queries import cell_sessions
 from server.notebook.checklist.replies import reply_counts
-from server.notebook.checklist.sources import needs_attention
-from server.notebook.checklist.tasks import Signatures, Upcoming, month_tasks, next_step
+from server.notebook.checklist.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
 from server.notebook.dues.ledger import month_of, paid_count
+from server.notebook.opinions.exchange import unanswered_opinions
+from server.notebook.record.reading import waiting_requests
+from server.notebook.review.assessments import assessments_missing
+from server.notebook.roster.reminders import roster_attention
+from server.notebook.tasks.listing import tasks_in_trouble
 from server.session.log.stages import GATHERING
 from server.store.accounts.rulings import rules_of_cell
+from server.store.database import Connection
+from server.store.federation import dispatches
+from server.store.federation.dispatch_envelopes import build_threads
 from server.store.meeting import convening
 from server.store.tables.meeting import SessionRow
 
 SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
 MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow
+NEWS_LASTS = timedelta(days=31)  # until the next session has heard it
+MAX_DETAIL = 90  # characters
+SOURCES: list[Source] = [
+    unanswered_opinions,
+    waiting_requests,
+    tasks_in_trouble,
+    roster_attention,
+    assessments_missing,
+]
 
 
 async def show_month(call: Call) -> m.MonthView:
@@ -52,10 +73,10 @@ async def show_month(call: Call) -> m.MonthView:
 
     others = [row for row in schedule.ahead(sessions, now) if row is not current]
     attention = [
-        *notes.held_sessions([row for row in held if row is not current], owed, returned),
-        *notes.skipped_month(sessions, month, now),
-        *[notes.other_session(await load_progress(call, row, None), now) for row in others],
-        *await read(notes.from_committee, cell_id, call.actor.today),
+        *held_sessions([row for row in held if row is not current], owed, returned),
+        *skipped_month(sessions, month, now),
+        *[other_session(await load_progress(call, row, None), now) for row in others],
+        *await read(from_committee, cell_id, call.actor.today),
         *await read(needs_attention, cell_id, call.actor.today),
     ]
     attention.sort(key=lambda line: not line.urgent)
@@ -94,3 +115,70 @@ async def _session_card(call: Call, session: SessionRow) -> m.MonthSession:
         if session.starts_at <= call.now:
             counts = counts.model_copy(update={"to_remind": 0})
     return m.MonthSession.from_row(session, replies=counts)
+
+
+def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Attention:
+    title, detail = (say(f"month.note.{code}.{part}", **words) for part in ("title", "detail"))
+    return Attention(title, shorten(detail, MAX_DETAIL), link, urgent)
+
+
+def other_session(progress: Progress, now: datetime) -> Attention:
+    """Returns the alert for an unopened session other than the one on the checklist."""
+    session = progress.session
+    page = f"/phien/{session.id}"
+    words: dict[str, Any] = {"session": session.title, "when": hour_vi(session.starts_at)}
+    if progress.to_amend:
+        return _note("amend", page, urgent=True, **words)
+    if session.stage != "draft" and session.starts_at < now:
+        return _note("missed", page, urgent=True, **words)
+    if progress.waiting:
+        return _note("absences", f"{page}/xin-vang", urgent=True, n=len(progress.waiting), **words)
+    return _note("draft" if session.stage == "draft" else "convened", page, **words)
+
+
+def held_sessions(
+    held: Sequence[SessionRow], owed: Mapping[str, Signatures], returned: Mapping[str, str]
+) -> Iterator[Attention]:
+    for session in held:
+        page, day = f"/phien/{session.id}", f"{session.starts_at.astimezone(VIETNAM):%d/%m}"
+        if session.id in returned:
+            yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
+        if (signatures := owed.get(session.id)) and signatures.impeded:
+            yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=signatures.impeded)
+        elif signatures and signatures.titles:
+            titles = ", ".join(signatures.titles).capitalize()
+            yield _note("unsigned", f"{page}/ky", urgent=True, day=day, titles=titles)
+
+
+def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> list[Attention]:
+    """Warns if the checklist shows a later month although this month has no session.
+
+    Applies only to a cell that has closed a session on this installation.
+    """
+    month = schedule.month_number(now)
+    met_here = any(session.stage == "closed" for session in sessions)
+    if not met_here or shown <= month or schedule.monthly_session(sessions, month):
+        return []
+    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(month):%m/%Y}")]
+
+
+def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    """Returns alerts for the committee's open findings and its recent conclusions and answers."""
+    alerts: list[Attention] = []
+    link = "/thong-bao/cap-tren"
+    for thread in build_threads(dispatches.find(conn, cell_id=cell_id)):
+        dispatch = thread.dispatch
+        is_recent = today - dispatch.at.astimezone(VIETNAM).date() <= NEWS_LASTS
+        if dispatch.kind == "finding" and not (thread.answers or thread.concluded):
+            alerts.append(
+                _note("finding", link, urgent=True, about=dispatch.text or dispatch.title)
+            )
+        elif dispatch.kind in ("conclusion", "petition_answer") and is_recent:
+            alerts.append(_note(dispatch.kind, link, about=dispatch.title))
+    return alerts
+
+
+def needs_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:
+    """Returns the cell's alerts from all sources, urgent ones first."""
+    alerts = [line for source in SOURCES for line in source(conn, cell_id, today)]
+    return sorted(alerts, key=lambda line: not line.urgent)

@@ -12,8 +12,7 @@ from server.base.access_scope import AccessScope
 from server.notebook.notices.tables import NoticeReportRow, notice_report
 from server.store import comparisons
 from server.store.accounts.scopes import cell_filter
-from server.store.conditions import one_of
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, one_of
 from server.store.tables.federation import dispatch
 from server.store.tables.messages import CellNoticeRow, cell_notice, notice_recipient
 from server.store.tables.people import member

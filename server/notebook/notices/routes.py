@@ -2,14 +2,14 @@
 
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE
 from server.http.routing import Route, Who
-from server.notebook.notices import cell_api, committee_api, own_api
+from server.notebook.notices import cell_api, committee_api
 from server.notebook.notices.models import MAX_REPORT_BYTES
 
 ROUTES = [
-    Route("GET", "/api/me/notices", Who.SIGNED_IN, own_api.list_unread),
-    Route("GET", "/api/me/notices/all", Who.SIGNED_IN, own_api.list_all),
-    Route("POST", "/api/me/notices/seen", Who.SIGNED_IN, own_api.mark_seen),
-    Route("POST", "/api/me/notices/{notice_id}/open", Who.SIGNED_IN, own_api.open_notice),
+    Route("GET", "/api/me/notices", Who.SIGNED_IN, cell_api.list_unread),
+    Route("GET", "/api/me/notices/all", Who.SIGNED_IN, cell_api.list_all),
+    Route("POST", "/api/me/notices/seen", Who.SIGNED_IN, cell_api.mark_seen),
+    Route("POST", "/api/me/notices/{notice_id}/open", Who.SIGNED_IN, cell_api.open_notice),
     Route("GET", "/api/cells/{cell_id}/notices", Who.CELL_LEADER, cell_api.list_sent),
     Route("POST", "/api/cells/{cell_id}/notices", Who.CELL_LEADER, cell_api.send, rate=HEAVY_RATE),
     Route("POST", "/api/cells/{cell_id}/notices/{notice_id}/remind", Who.CELL_LEADER, cell_api.remind),

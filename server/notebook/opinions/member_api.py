@@ -14,7 +14,7 @@ from server.base.settings.messages import mail_address
 from server.base.user_text import paragraphs
 from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, links, queries
+from server.notebook.opinions import exchange, queries
 from server.notebook.opinions import models as m
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.confirmations.member_api import require_challenge
@@ -33,7 +33,7 @@ class Writer:
 async def _writer(call: Call[m.OpinionCaller], purpose: str, **signed: str) -> Writer:
     body, database, device_id = call.body, call.services.database, None
     if body.token:
-        member_id = await database.read(links.linked_member, body.token, call.now)
+        member_id = await database.read(exchange.linked_member, body.token, call.now)
     else:
         require_challenge(call, body.challenge)
         statement = {"challenge": body.challenge, **signed}
@@ -107,7 +107,7 @@ async def ask_for_link(call: Call[m.OpinionLinkBody]) -> Done:
                 queries.links_since(conn, member_id, call.now - timedelta(days=1))
                 < MAX_LINKS_PER_DAY
             ):
-                links.send_link(conn, call.services, member_id, "write", call.now)
+                exchange.send_link(conn, call.services, member_id, "write", call.now)
 
     await call.services.database.write(write)
     return Done()

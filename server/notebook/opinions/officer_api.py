@@ -4,7 +4,7 @@ from server.accounts.access.audit_log import log_cross_session_access
 from server.base.errors import NotFound
 from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, links, queries
+from server.notebook.opinions import exchange, queries
 from server.notebook.opinions import models as m
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.enrolment.devices import independent_devices
@@ -61,7 +61,7 @@ async def answer(call: Call[m.OpinionAnswerBody]) -> m.OpenedOpinion:
     def write(conn: Connection) -> None:
         row = _find(conn, call)
         if exchange.record_answer(conn, call, row):
-            links.send_link(conn, call.services, row.member_id, "answered", call.now)
+            exchange.send_link(conn, call.services, row.member_id, "answered", call.now)
 
     await call.services.database.write(write)
     return await open_opinion(call)

@@ -1,4 +1,4 @@
-"""Members' self-assessments: who owes one, until when, and how a member submits it."""
+"""Decides who must submit a self-assessment, by when, and whether it may be submitted online."""
 
 from datetime import date, timedelta
 

@@ -1,4 +1,4 @@
-"""Computes the statistics of a cell's year and drafts its yearly summary from them."""
+"""Drafts a cell's yearly summary from the year's statistics. Pure."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping

@@ -17,7 +17,10 @@ from collections.abc import Iterator, Mapping
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
+from unicodedata import normalize
 from urllib.parse import unquote, urlsplit
+
+import pyrage
 
 from server.base.command_errors import explain_error
 from server.base.keys import FILES
@@ -28,14 +31,15 @@ from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
-from server.ops.backup.hashing import HashingReader, file_sha256
-from server.ops.backup.passphrase import decrypt_keys, encrypt_keys
-from server.ops.backup.pool import BackupPool
+from server.ops.backup.pool import BackupPool, HashingReader, file_sha256
 from server.ops.backup.reader import (
     FORMAT,
     KEYS,
     LIST,
+    OF_THE_DISK,
     BackupFailed,
+    RestoreWriter,
+    is_empty,
     member,
     open_archive,
     require_digest,
@@ -43,12 +47,14 @@ from server.ops.backup.reader import (
 )
 from server.ops.backup.restored_copy import mark_copy
 from server.ops.backup.schedule import record_outcome
-from server.ops.backup.unpacking import OF_THE_DISK, RestoreWriter, is_empty
+from server.ops.settings_file import BadSettings, decode_text
 from server.store.database import Database
 from server.store.federation import restores
 from server.store.schema import head
 
 TRUST = "trust"
+MIN_LENGTH = 12  # characters
+MARK = "\ufeff"
 
 
 def make_backup(
@@ -268,3 +274,33 @@ def _restore_keys(config: Config, packed: bytes, unpacking: RestoreWriter) -> No
 def _sync(path: Path) -> None:
     with path.open("rb") as file:
         os.fsync(file.fileno())
+
+
+def encrypt_keys(file: Path, keys: bytes) -> bytes:
+    encrypted: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
+    return encrypted
+
+
+def decrypt_keys(sealed: bytes, file: Path) -> bytes:
+    for spelling in _spellings(file):
+        with suppress(pyrage.DecryptError):
+            keys: bytes = pyrage.passphrase.decrypt(sealed, spelling)
+            return keys
+    raise BackupFailed("mật khẩu của khóa không đúng.")
+
+
+def _spellings(file: Path) -> list[str]:
+    """Returns the passphrase variants to try: normalised first, then those of older releases.
+
+    It is kept on paper and retyped years later in another editor, so its encoding must not matter.
+    """
+    try:
+        text = decode_text(file.read_bytes(), file)
+    except BadSettings as error:
+        raise BackupFailed(str(error)) from None
+    typed = text.strip()
+    if len(typed) < MIN_LENGTH:
+        raise BackupFailed(f"mật khẩu của khóa cần ít nhất {MIN_LENGTH} ký tự.")
+    plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
+    marked = [MARK + spelling for spelling in (text.rstrip(), *plain)]
+    return list(dict.fromkeys(plain + marked))

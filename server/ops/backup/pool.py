@@ -4,12 +4,14 @@ Each content is stored once, named by its SHA-256. Recordings and signed reports
 change, so years of them are copied once and not every night.
 """
 
+import hashlib
 import os
 import secrets
 from collections.abc import Collection, Mapping
 from pathlib import Path
+from typing import IO
 
-from server.ops.backup.hashing import CHUNK, HashingReader
+CHUNK = 1 << 20  # bytes
 
 
 class BackupPool:
@@ -60,3 +62,21 @@ class BackupPool:
         for path in self.folder.rglob("*"):
             if path.is_file() and path.name not in used:
                 path.unlink()
+
+
+class HashingReader:
+    def __init__(self, file: IO[bytes]) -> None:
+        self._file = file
+        self.hash = hashlib.sha256()
+
+    def read(self, size: int = -1) -> bytes:
+        data = self._file.read(size)
+        self.hash.update(data)
+        return data
+
+
+def file_sha256(file: IO[bytes]) -> str:
+    reader = HashingReader(file)
+    while reader.read(CHUNK):
+        pass
+    return reader.hash.hexdigest()

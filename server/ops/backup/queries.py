@@ -1,6 +1,6 @@
-"""Queries for backups.
+"""Queries that check a restored database, and end its sign-ins, links and codes.
 
-Any of them may have been used or withdrawn after the backup.
+Any of those credentials may have been used or withdrawn after the backup.
 """
 
 from datetime import datetime

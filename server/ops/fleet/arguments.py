@@ -1,4 +1,4 @@
-"""Arguments of `chibo pair`, `import-list` and `invite`. Always loaded, so free of imports."""
+"""The arguments of `chibo pair`. Every command loads this, so it imports nothing of ours."""
 
 import argparse
 from pathlib import Path

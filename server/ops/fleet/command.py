@@ -12,7 +12,7 @@ from typing import Any
 from server.accounts.identity.installation import register_installation
 from server.accounts.people.lists.places import body_key
 from server.base.errors import BadInput
-from server.base.fingerprints import fingerprint, normalise_typed_code
+from server.base.keys import fingerprint, normalise_typed_code
 from server.base.machine import format_size
 from server.base.names import title_order
 from server.base.texts import say

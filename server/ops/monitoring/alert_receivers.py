@@ -4,7 +4,7 @@ Alerts are sent nowhere else.
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, Protocol
 
@@ -17,6 +17,8 @@ from server.config import Config
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import Alarm
 from server.ops.monitoring.alerting import AlertNotification
+from server.store import key_values
+from server.store.database import Connection
 
 TIMEOUT = 10.0  # seconds
 
@@ -134,3 +136,16 @@ def _alert_payload(alert: AlertNotification) -> dict[str, Any]:
     urgent = alert.alarm.urgent if alert.alarm else False
     since = alert.since.isoformat()
     return {"code": alert.code, "state": alert.what, "urgent": urgent, "since": since, **words}
+
+
+def record_failed_receivers(
+    conn: Connection, unsent: Mapping[str, datetime], now: datetime
+) -> None:
+    stored_times = {receiver: since.isoformat() for receiver, since in unsent.items()}
+    key_values.put(conn, "unsent", stored_times, now)
+
+
+def failed_receivers(conn: Connection) -> dict[str, datetime]:
+    stored = key_values.get(conn, "unsent")
+    stored_times = stored[0] if stored else {}
+    return {receiver: datetime.fromisoformat(since) for receiver, since in stored_times.items()}

@@ -12,7 +12,7 @@ from pathlib import Path
 import aiohttp
 import structlog
 
-from server.accounts.messages.health import failing_channels
+from server.accounts.messages.failures import failing_channels
 from server.archive import queries as archive_queries
 from server.base.errors import Unavailable
 from server.base.machine import free_bytes
@@ -22,7 +22,7 @@ from server.config import Config
 from server.federation.peers.formats import FormatMismatches, format_mismatches
 from server.ops.backup.schedule import backup_status
 from server.ops.condition import PEER_SILENT, BackupStatus, HealthStatus
-from server.ops.monitoring import unsent_alerts
+from server.ops.monitoring import alert_receivers
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.queries import health, heartbeats
 from server.ops.tls.certificates import CertificateReport, inspect_certificate, served_certificates
@@ -168,7 +168,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,
         backups=backup_status(conn),
-        unsent=unsent_alerts.failed_receivers(conn),
+        unsent=alert_receivers.failed_receivers(conn),
     )
 
 

@@ -18,7 +18,7 @@ from server.accounts.messages.failures import Unconfirmed
 from server.base.errors import Unavailable
 from server.base.probe_state import ProbeState
 from server.ops.condition import Alarm, HealthStatus, evaluate_alarms
-from server.ops.monitoring import unsent_alerts
+from server.ops.monitoring import alert_receivers
 from server.ops.monitoring.alert_receivers import AlertReceiver, receivers
 from server.ops.monitoring.alerting import (
     AlertNotification,
@@ -159,7 +159,7 @@ class Monitor:
         self, conn: Connection, states: dict[str, dict[str, AlertState]], now: datetime
     ) -> None:
         key_values.put(conn, "alarms", _as_json(states), now)
-        unsent_alerts.record_failed_receivers(conn, self._unsent, now)
+        alert_receivers.record_failed_receivers(conn, self._unsent, now)
 
     async def _try_send(
         self, receiver: AlertReceiver, alerts: list[AlertNotification], alarms: list[Alarm]
@@ -178,7 +178,7 @@ class Monitor:
         if self._told is None:
             try:
                 stored = await self.services.database.read(key_values.get, "alarms")
-                self._unsent = await self.services.database.read(unsent_alerts.failed_receivers)
+                self._unsent = await self.services.database.read(alert_receivers.failed_receivers)
             except Unavailable:
                 self._told = {}  # better to notify twice than not at all
                 return self._told

@@ -8,12 +8,11 @@ from starlette.responses import Response
 
 from server.accounts.messages.queries import invitations
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.threads import in_long_task_pool, in_thread_pool
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten
 from server.http.call import Call
-from server.http.download_names import file_stem
+from server.http.files import file_stem
 from server.ops.onboarding import cards, inviting, sheets, stored_lists
 from server.ops.onboarding import models as m
 from server.ops.onboarding.queries import list_imports as store

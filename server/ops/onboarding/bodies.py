@@ -9,9 +9,9 @@ from server.accounts.people.lists.organisation import Organisation, Person, Sour
 from server.accounts.people.lists.places import Place, Unit, body_key
 from server.base.errors import Refused
 from server.base.names import fold_for_matching, same_name
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import Body, Level
+from server.base.user_text import shorten
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.queries import rosters
 from server.store.accounts import people

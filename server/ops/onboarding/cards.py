@@ -10,11 +10,11 @@ from server.accounts.messages.invitations import link_of
 from server.accounts.messages.queries import invitations as store
 from server.accounts.messages.queries.invitations import Invitee
 from server.base.errors import NotFound
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.threads import in_long_task_pool
 from server.base.times import date_vi
 from server.base.tree import Tree
+from server.base.user_text import shorten
 from server.documents.render.glyphs import printable
 from server.documents.render.pdf import typeset
 from server.ops.onboarding.sheets import by_cell, spaced_number

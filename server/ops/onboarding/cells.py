@@ -9,9 +9,9 @@ from server.accounts.people.lists.organisation import Organisation
 from server.accounts.people.lists.party_cells import key_of
 from server.accounts.people.lists.places import Place, body_key, normalise_code
 from server.base.names import fold_for_matching, is_generated_number
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.tree import ALWAYS, Placements
+from server.base.user_text import shorten
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.queries.rosters import Rosters, RosterWrites
 from server.store.caller import Actor

@@ -14,8 +14,8 @@ from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.errors import Conflict
 from server.base.keys import Keyring, token_hash
 from server.base.names import title_order
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 from server.config import Config
 from server.ops.onboarding import models as m
 from server.store.accounts import accounts

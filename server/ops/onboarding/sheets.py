@@ -1,4 +1,4 @@
-"""Onboarding downloads: the template, import findings, pending invitees and printed cards."""
+"""The spreadsheets of onboarding: the template, import findings and pending invitees."""
 
 from collections.abc import Iterable
 

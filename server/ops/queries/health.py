@@ -8,8 +8,7 @@ from typing import Any
 from sqlalchemy import Connection, exists, func, select, update
 
 from server.ops.tables import peer_health
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.federation import peer, told_cell
 
 _BELOW = (peer.c.kind != "committee") & peer.c.confirmed_at.is_not(None)

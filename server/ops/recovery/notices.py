@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from server.accounts.identity.access_grants import notify_accounts
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import hour_vi
+from server.base.user_text import shorten
 from server.documents.issuing.queries import register
 from server.ops.recovery.queries import Outcome
 from server.store.accounts import accounts, assignments

@@ -10,9 +10,9 @@ from typing import Any
 import structlog
 
 from server.base.keys import Keyring
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import to_text, vietnam_day
+from server.base.user_text import shorten
 from server.documents.issuing.queries import issuing
 from server.federation.cell.lost_reports import HOLDINGS_PATH
 from server.federation.outbox import Kind, Message, Peer, PeerError, RetryLater, address

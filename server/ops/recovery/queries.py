@@ -1,7 +1,7 @@
-"""Queries for recovery after a restore.
+"""Queries that put back lost sessions and apply revocations again after a restore.
 
-A revocation only ever withdraws access, so their order does not matter. One may arrive after
-people have signed in. It then also ends what they have added with the revoked credential.
+A revocation only ever withdraws access, so their order does not matter. One may arrive after people
+have signed in. It then also ends what they have added with the revoked credential.
 """
 
 from collections.abc import Callable, Sequence

@@ -1,4 +1,4 @@
-"""Fetches a restored cell's lost recordings and attachments back from its committee.
+"""The replica with which a restored cell gets back the recordings that its committee holds.
 
 A manifest is accepted only if our recorder signed its end, and a segment only if it lists its hash.
 """
@@ -27,7 +27,7 @@ from server.ops.recovery import queries
 from server.recordings.cell.key_escrow import deposit
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import lines_of
-from server.recordings.committee.lost_recordings import HeldRecording
+from server.recordings.committee.handover import HeldRecording
 from server.recordings.queries import status
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.statements import enrolled_key

@@ -4,31 +4,42 @@ Each gives one sentence, and a fault includes the next step.
 """
 
 import asyncio
+import grp
+import os
+import shlex
 import ssl
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
 from urllib.parse import urlsplit
 
 from cryptography import x509
 
 from server.base import machine
+from server.base.confined.runner import isolation_fault
 from server.base.machine import format_size
+from server.base.settings.signatures import SigningSettings
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.config import Config
+from server.documents.papers.libreoffice import find_program
+from server.documents.papers.ocr import find_tesseract
+from server.documents.papers.office_formats import Kind
+from server.documents.signatures.trust_files import ALLOW_SHA1
 from server.ops.alarm_texts import describe_alarm, describe_code
+from server.ops.backup.backup import MIN_LENGTH
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.ops.launch import FORBIDDEN, Plan, port_problems
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.setting_names import SECRETS
-from server.ops.settings_file import decode_text, override_warnings, parse_entries
+from server.ops.settings_file import BadSettings, decode_text, override_warnings, parse_entries
 from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.ops.setup.media_check import describe_test, probe_installation, ready_message
-from server.ops.setup.signing_check import check_signing
 from server.ops.setup.stored_state import read_stored_status
-from server.ops.tls import validation
+from server.ops.setup.timeouts import run_with_timeout
+from server.ops.tls import certificates
 from server.ops.tls.certificates import ServedCertificate, inspect_certificate, served_certificates
 from server.ops.tls.connection_errors import Unreachable
 from server.recordings.storage.disk_space import PER_PERSON_MINUTE
@@ -39,6 +50,10 @@ from signaling.config import SOCKET_BUFFER
 CAMERAS = 25  # of the session that the operating manual and DISK_LOW reckon with
 # Alarms of the running server about what `check_machine` has already checked.
 MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_", "trust_file_bad")
+ANSWERS = 10.0  # seconds; backups are often on another machine's disk
+# Folders that are read-only or private for chibo.service, whatever their permissions.
+KEPT_FROM_SERVICE = ("/boot", "/etc", "/home", "/root", "/tmp", "/usr", "/var/tmp")
+TOKEN_GROUP = "chibo-token"  # of install.sh and the polkit rule
 
 
 def check_machine(config: Config) -> Iterator[CheckResult]:
@@ -118,7 +133,7 @@ def _certificate(served: ServedCertificate, user: str, now: datetime) -> Iterato
 
 
 def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
-    left, until = validation.days_left(own, now), validation.last_day(own)
+    left, until = certificates.days_left(own, now), certificates.last_day(own)
     if left < CERTIFICATE_SOON.days:
         return note("ends_soon", days=left, until=until)
     return good("certificate", days=left, until=until)
@@ -192,15 +207,15 @@ def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
     now, own = datetime.now(UTC), x509.load_pem_x509_certificate(pem.encode())
     files = served_certificates(config)
     if not files:
-        params = {"file": config.public_url} | validation.message_params(own, config.hostname)
-        codes = list(validation.faults(own, config.hostname, now))
+        params = {"file": config.public_url} | certificates.message_params(own, config.hostname)
+        codes = list(certificates.faults(own, config.hostname, now))
         yield from (
             CheckResult(FAULT, say(f"answer.certificate_{code}", **params)) for code in codes
         )
         if not codes:
             yield _check_expiry(own, now)
     elif own not in [cert for file in files for cert in inspect_certificate(file).chain[:1]]:
-        yield note("renewed", until=validation.last_day(own))
+        yield note("renewed", until=certificates.last_day(own))
 
 
 def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
@@ -215,3 +230,126 @@ def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
         return CheckResult(GOOD, message.replace("\n", "\n  "))
     except Unreachable as problem:
         return CheckResult(FAULT, str(problem))
+
+
+def check_backups(config: Config) -> Iterator[CheckResult]:
+    user, upkeep = machine.service_user(config.data_dir), config.upkeep
+    for check_path, path in (
+        (_folder, upkeep.backup_dir),
+        (_passphrase, upkeep.backup_passphrase_file),
+    ):
+        if path is None:
+            continue
+        try:
+            yield run_with_timeout(ANSWERS, partial(check_path, path, user))
+        except TimeoutError:
+            yield fault("disk_silent", path=path)
+
+
+def _folder(folder: Path, user: str) -> CheckResult:
+    nearest = next(path for path in (folder, *folder.parents) if os.path.exists(path))
+    params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
+    if not nearest.is_dir():
+        return fault("backup_no_folder", file=nearest)
+    if os.statvfs(nearest).f_flag & os.ST_RDONLY:
+        return fault("backup_read_only", **params)
+    if closed := _inaccessible_parent(folder, user):
+        return fault("closed_above", name="CHIBO_BACKUP_DIR", path=folder, above=closed, user=user)
+    if not all(machine.has_permission(user, right, nearest) for right in "wx"):
+        return fault("backup_unwritable" if nearest == folder else "backup_unmakable", **params)
+    if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
+        return note("backup_kept_from_service", **params)  # unless somebody changed the unit
+    return good("backup_folder", **params)
+
+
+def _passphrase(file: Path, user: str) -> CheckResult:
+    params = {"file": file, "user": user, "quoted": shlex.quote(str(file)), "least": MIN_LENGTH}
+    if closed := _inaccessible_parent(file, user):
+        name = "CHIBO_BACKUP_PASSPHRASE_FILE"
+        return fault("closed_above", name=name, path=file, above=closed, user=user)
+    if not os.path.isfile(file):
+        return fault("passphrase_missing", **params)
+    if not machine.has_permission(user, "r", file):
+        return fault("passphrase_unreadable", **params)
+    try:
+        typed = decode_text(file.read_bytes(), file).strip()
+    except BadSettings as error:
+        return CheckResult(FAULT, str(error))
+    return (
+        fault("passphrase_short", **params)
+        if len(typed) < MIN_LENGTH
+        else good("passphrase", **params)
+    )
+
+
+def _inaccessible_parent(path: Path, user: str) -> Path | None:
+    """Returns the topmost parent folder of the path that the user cannot enter, if any."""
+    dirs = filter(os.path.isdir, reversed(path.parents))
+    return next((parent for parent in dirs if not machine.has_permission(user, "x", parent)), None)
+
+
+def check_papers() -> Iterator[CheckResult]:
+    """Checks for LibreOffice, Tesseract and the sandbox. Only warns, as basic formats work."""
+    programs = [find_program(kind) for kind in get_args(Kind)]
+    tesseract = find_tesseract()
+    if not all(programs):
+        yield note("no_libreoffice")
+    if tesseract is None:
+        yield note("no_tesseract")
+    if reason := isolation_fault():
+        yield note("no_isolation", reason=reason)
+    elif all(programs) and tesseract:
+        yield good("papers")
+
+
+def check_signing(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
+    """Checks the trust folder, time stamps and token access, each only if it is configured."""
+    if any(settings.trust_dir.glob("[!.]*")):
+        yield from _check_trust_folder(settings, now)
+    if settings.stamp_url:
+        yield from _check_timestamps(settings, now)
+    if settings.module and machine.has_service() and not _may_use_tokens():
+        yield _result(NOTE, "token_group", group=TOKEN_GROUP)
+
+
+def _check_trust_folder(settings: SigningSettings, now: datetime) -> list[CheckResult]:
+    from server.documents.signatures import trust_report  # pyHanko takes a second to import
+
+    folder = settings.trust_dir
+    report = trust_report.inspect_trust_folder(folder, now)
+    results = [_result(FAULT, "bad_file", file=folder / name) for name in report.bad_files]
+    for issuer in report.authorities:
+        about = {"name": issuer.name, "folder": folder}
+        if not issuer.has_root:
+            results.append(_result(NOTE, "no_root", **about))
+        if issuer.sha1:
+            code = "sha1_allowed" if issuer.sha1_allowed else "sha1_refused"
+            results.append(_result(NOTE, code, prefix=ALLOW_SHA1, **about))
+        if settings.revocation_cache:
+            continue
+        if not issuer.has_list:
+            results.append(_result(NOTE, "no_list", **about))
+        elif issuer.list_ends and issuer.list_ends < now:
+            results.append(_result(NOTE, "list_expired", at=stamp_vi(issuer.list_ends), **about))
+    return results or [_result(GOOD, "folder", folder=folder, count=len(report.authorities))]
+
+
+def _check_timestamps(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
+    from server.documents.signatures import trust_report
+
+    fetch = settings.revocation_cache is not None
+    roots, faults = asyncio.run(
+        trust_report.try_timestamps(settings.stamp_url, settings.trust_dir, now, fetch=fetch)
+    )
+    if roots:
+        yield _result(GOOD, "stamps", roots=", ".join(roots))
+    for reason in faults:
+        yield _result(NOTE if roots else FAULT, "stamp_fault", fault=reason)
+
+
+def _may_use_tokens() -> bool:
+    return any(row.gr_name == TOKEN_GROUP and "chibo" in row.gr_mem for row in grp.getgrall())
+
+
+def _result(mark: str, code: str, **params: object) -> CheckResult:
+    return CheckResult(mark, say(f"signatures.check.{code}", **params))

@@ -5,14 +5,18 @@ import os
 import pwd
 import shlex
 import shutil
+import subprocess
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import asdict
 from pathlib import Path
 
 from server.base import machine
+from server.base.settings.transcription import read_model_record, voice_in
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.config import Config, is_here
+from server.documents.papers.voice import piper_program
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -22,14 +26,15 @@ from server.ops.settings_file import (
     parse_assignments,
     parse_entries,
 )
-from server.ops.setup import backups, checks, messages, papers, peers, send_check, speech
-from server.ops.setup.finding import FAULT, CheckResult, fault, note
+from server.ops.setup import checks, peers, send_check
+from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import check_database, read_stored_status
 from signaling.config import default_workers
 
 ANSWERS = 10  # seconds
+YES = ("c", "có", "co", "y", "yes")
 
 
 def add_flags(command: argparse.ArgumentParser) -> None:
@@ -64,7 +69,7 @@ def set_up(options: argparse.Namespace) -> int:
     save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
     print(say("setup.written", file=file), flush=True)
-    if ask and speech.offer_speech_model(config, file, user, ask):
+    if ask and offer_speech_model(config, file, user, ask):
         config = Config.load(after, at_work=False)
     plan = plan_from_environment(after, at_work=False)
     findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
@@ -89,11 +94,11 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     """The checks that need no running server."""
     yield from checks.check_machine(config)
     yield from check_database(config)
-    yield from speech.check_speech_model(config)
-    yield from papers.check_papers()
-    yield from backups.check_backups(config)
-    yield from messages.check_mail_server(config)
-    yield from messages.check_sms_gateway(config)
+    yield from check_speech_model(config)
+    yield from checks.check_papers()
+    yield from checks.check_backups(config)
+    yield from send_check.check_mail_server(config)
+    yield from send_check.check_sms_gateway(config)
     yield from check_single_sign_on(config)
 
 
@@ -237,3 +242,44 @@ def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
         if print_findings(send_check.send_test_messages(Config.load(environ, at_work=False), named))
         else 1
     )
+
+
+def check_speech_model(config: Config) -> Iterator[CheckResult]:
+    """Reports the speech synthesis voice and recognisers in use. A missing one is no fault."""
+    if voice := voice_in(config.voice.folder):
+        name = voice.stem
+        yield good("voice", name=name) if piper_program() else note("voice_no_program", name=name)
+    words = config.words
+    if not words.enabled:
+        return
+    if words.recogniser:
+        yield good("speech_server", name=words.recogniser.model, url=words.recogniser.url)
+    if words.folder and (record := read_model_record(words.folder)):
+        yield good("speech_fetched", **asdict(record))
+    elif words.folder:
+        yield good("speech_folder", folder=words.folder)
+    elif words.captions:
+        yield note("speech_embedded")
+    else:
+        yield note("speech_no_captions" if words.recogniser else "speech_none")
+
+
+def offer_speech_model(
+    config: Config, file: Path, user: str, ask: Callable[[str, str], str]
+) -> bool:
+    """Offers to download a speech model if there is none. Returns True if it was downloaded."""
+    if not config.words.enabled or config.words.captions:
+        return False
+    if (ask(say("model.offer"), "có").strip().lower() or "có") not in YES:
+        return False
+    # As the server's user, who must read the files: `chibo setup` runs as root.
+    account = pwd.getpwnam(user)
+    other = account.pw_uid != os.geteuid()
+    done = subprocess.run(
+        [sys.executable, "-P", "-m", "server.cli", "model", "fetch", "--settings", str(file)],
+        user=account.pw_uid if other else None,
+        group=account.pw_gid if other else None,
+        extra_groups=os.getgrouplist(user, account.pw_gid) if other else None,
+        check=False,
+    )
+    return done.returncode == 0

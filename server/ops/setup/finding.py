@@ -1,4 +1,4 @@
-"""Results and timeouts for the checks of `chibo setup` and `chibo check`."""
+"""The result of one check of `chibo setup` or `chibo check`, as it is printed."""
 
 from dataclasses import dataclass
 

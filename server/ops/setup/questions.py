@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 from server.base import machine
 from server.base.texts import say
 from server.config import KINDS, Config, ConfigError, is_here
-from server.ops.tls import validation
+from server.ops.tls import certificates
 
 Settings = Mapping[str, str]
 Ask = Callable[[str, str], str]  # the question and the usual answer; what was typed
@@ -186,20 +186,20 @@ def _readable(text: str, settings: Settings) -> bytes:
 
 def _certificate(text: str, settings: Settings) -> str:
     try:
-        own = validation.read_chain(_readable(text, settings))[0]
+        own = certificates.read_chain(_readable(text, settings))[0]
     except ValueError:
         raise BadAnswer("no_certificate", file=text) from None
     host = host_of(settings)
-    for fault in validation.faults(own, host, datetime.now(UTC)):
-        raise BadAnswer(f"certificate_{fault}", file=text, **validation.message_params(own, host))
+    for fault in certificates.faults(own, host, datetime.now(UTC)):
+        raise BadAnswer(f"certificate_{fault}", file=text, **certificates.message_params(own, host))
     return os.path.abspath(text)
 
 
 def _key(text: str, settings: Settings) -> str:
     data = _readable(text, settings)
-    own = validation.read_chain(Path(settings["CHIBO_TLS_CERT"]).read_bytes())[0]
+    own = certificates.read_chain(Path(settings["CHIBO_TLS_CERT"]).read_bytes())[0]
     try:
-        fits = validation.matches_key(own, data)
+        fits = certificates.matches_key(own, data)
     except ValueError:
         raise BadAnswer("no_key", file=text) from None
     if not fits:

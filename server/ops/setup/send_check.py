@@ -1,4 +1,4 @@
-"""Checks of outgoing connections, and test messages (`chibo check --send`).
+"""Checks of email and SMS settings, and test messages (`chibo check --send`).
 
 Test messages are neither recorded nor retried.
 """
@@ -15,18 +15,18 @@ from server.accounts.messages import mail, sms
 from server.accounts.messages.failures import NotSent
 from server.base.connection_failures import certificate_error
 from server.base.names import normalise_phone
-from server.base.settings.messages import mail_address
+from server.base.settings.messages import MailServer, mail_address
 from server.base.texts import say
 from server.config import Config
 from server.ops.condition import Alarm
 from server.ops.monitoring.alert_receivers import AlertReceiver, WebhookRefused, receivers
 from server.ops.monitoring.alerting import AlertNotification
-from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault
-from server.ops.setup.messages import send_failure
+from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
 
 ALARM = "alarm"
 SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
+LOGS_IN = 25.0  # seconds, all in all; more than a summons waits for one answer
 
 
 def send_test_messages(config: Config, destinations: Iterable[str]) -> Iterator[CheckResult]:
@@ -113,3 +113,36 @@ def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
 
 def _failed(to: str, why: str) -> CheckResult:
     return CheckResult(FAULT, say("trial.failed", to=to, why=why))
+
+
+def check_mail_server(config: Config) -> Iterator[CheckResult]:
+    """Checks that the mail server accepts a connection and login. Sends no mail."""
+    if (server := config.mail) is None:
+        return
+    try:
+        run_with_timeout(LOGS_IN, partial(_log_in, server))
+    except TimeoutError:
+        yield send_failure(NotSent("mail_slow", at=_place(server)))
+    except NotSent as error:
+        yield send_failure(error)
+    else:
+        yield good("mail_login" if server.user else "mail", at=_place(server))
+
+
+def check_sms_gateway(config: Config) -> Iterator[CheckResult]:
+    """Checks only the SMS gateway's settings, as a real test would send a message."""
+    if config.sms is not None and not config.sms.accepted:
+        yield note("sms_any_reply")
+
+
+def _log_in(server: MailServer) -> None:
+    with mail.SmtpConnection(server) as connection:
+        connection.open()
+
+
+def _place(server: MailServer) -> str:
+    return f"{server.host}:{server.port}"
+
+
+def send_failure(error: NotSent) -> CheckResult:
+    return CheckResult(FAULT, error.with_remedy())

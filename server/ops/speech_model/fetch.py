@@ -1,4 +1,4 @@
-"""`chibo model fetch` and `chibo voice fetch`: download, test and then activate a model.
+"""`chibo model fetch`: downloads, tests and then activates a speech model.
 
 Each revision has a folder of its own. The link `current` leads to the one in use.
 """

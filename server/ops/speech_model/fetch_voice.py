@@ -7,8 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from server.base.scratch import scratch_folder
-from server.base.settings.transcription import ModelRecord
-from server.base.settings.voice import fetched_voice_folder, voice_in
+from server.base.settings.transcription import ModelRecord, fetched_voice_folder, voice_in
 from server.base.texts import say
 from server.config import Config
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise

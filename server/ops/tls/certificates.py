@@ -8,12 +8,18 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    load_pem_private_key,
+)
 
 from server.base.command_errors import explain_error
 from server.base.connection_failures import UNKNOWN_ISSUER
 from server.base.texts import say
+from server.base.times import date_vi
 from server.config import Config, is_here
-from server.ops.tls import validation
 
 UNUSABLE = "certificate_unusable"  # the running server keeps its old files, but cannot restart
 ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: expiry is checked by our own clock
@@ -57,10 +63,10 @@ class CertificateReport:
             yield UNUSABLE, self.unusable
             return
         own, host = self.chain[0], self.served.host
-        codes = list(validation.faults(own, host, now))
+        codes = list(faults(own, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
-        params = {"file": self.served.cert} | validation.message_params(own, host)
+        params = {"file": self.served.cert} | message_params(own, host)
         for code in codes:
             yield f"certificate_{code}", say(f"answer.certificate_{code}", **params)
 
@@ -68,7 +74,7 @@ class CertificateReport:
 def inspect_certificate(served: ServedCertificate) -> CertificateReport:
     """Loads a certificate and key as a starting server would, and reports. Never raises."""
     try:
-        chain = tuple(validation.read_chain(served.cert.read_bytes()))
+        chain = tuple(read_chain(served.cert.read_bytes()))
         key = served.key.read_bytes() if served.key else None
     except OSError as error:
         return CertificateReport(served, unusable=explain_error(error) or str(error))
@@ -77,7 +83,7 @@ def inspect_certificate(served: ServedCertificate) -> CertificateReport:
     if served.key is None or key is None:
         return CertificateReport(served, chain)
     try:
-        if not validation.matches_key(chain[0], key):
+        if not matches_key(chain[0], key):
             message = say("answer.other_key", file=served.key, certificate=served.cert)
             return CertificateReport(served, unusable=message)
         return CertificateReport(served, chain, issuer_known=_issuer_known(served.cert, served.key))
@@ -101,3 +107,64 @@ def _issuer_known(cert: Path, key: Path) -> bool:
         except ssl.SSLCertVerificationError as error:
             return error.verify_code not in UNKNOWN_ISSUER
     return True
+
+
+def read_chain(pem: bytes) -> list[x509.Certificate]:
+    """Parses a PEM certificate chain, leaf first. Raises ValueError if it has no certificate."""
+    return x509.load_pem_x509_certificates(pem)
+
+
+def covers_host(certificate: x509.Certificate, host: str) -> bool:
+    """Checks the host against the alternative names; a wildcard matches one label (RFC 6125)."""
+    try:
+        names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return False
+    if host in map(str, names.get_values_for_type(x509.IPAddress)):
+        return True
+    above = host.partition(".")[2]
+    known = {name.lower() for name in names.get_values_for_type(x509.DNSName)}
+    return host in known or (bool(above) and f"*.{above}" in known)
+
+
+def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
+    """Whether this is the certificate's key. Raises ValueError if it is no key that we can read."""
+    try:
+        public = load_pem_private_key(key, None).public_key()
+    except (TypeError, UnsupportedAlgorithm) as error:  # it has a passphrase, or is too old
+        raise ValueError(str(error)) from None
+    form = Encoding.DER, PublicFormat.SubjectPublicKeyInfo
+    return public.public_bytes(*form) == certificate.public_key().public_bytes(*form)
+
+
+def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:
+    """Codes of the faults that browsers reject; without a host, any name is accepted."""
+    if host and not covers_host(certificate, host):
+        yield "other_name"
+    if now >= certificate.not_valid_after_utc:
+        yield "expired"
+    if now < certificate.not_valid_before_utc:
+        yield "not_yet"
+
+
+def message_params(certificate: x509.Certificate, host: str) -> dict[str, str]:
+    """The parameters for the messages about a certificate's faults."""
+    return {"host": host, "names": names_of(certificate), "until": last_day(certificate)}
+
+
+def last_day(certificate: x509.Certificate) -> str:
+    """Formats the certificate's expiry date in Vietnam's time zone."""
+    return date_vi(certificate.not_valid_after_utc)
+
+
+def names_of(certificate: x509.Certificate) -> str:
+    """Formats the certificate's alternative names, or else its subject, for display."""
+    try:
+        names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return certificate.subject.rfc4514_string()
+    return ", ".join(str(name.value) for name in names)
+
+
+def days_left(certificate: x509.Certificate, now: datetime) -> int:
+    return (certificate.not_valid_after_utc - now).days

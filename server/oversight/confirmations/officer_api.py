@@ -25,6 +25,8 @@ from server.oversight.confirmations.testimony import counted_way, is_current
 from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_hearing, obstacles
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
+from server.oversight.enrolment.models import CellEnrolments, VerifiedContactBody
+from server.oversight.enrolment.officer_api import list_enrolments, store_contact
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import peers
@@ -238,3 +240,19 @@ def require_disputes_seen(conn: Connection, session_id: str, seen: int) -> None:
     count = sum(row.is_open_dispute for row in queries.answers_of_session(conn, session_id))
     if count > seen:
         raise Conflict("dispute_open", count=count)
+
+
+async def set_contact(call: Call[VerifiedContactBody]) -> CellEnrolments:
+    """Sets a member's verified contact and asks again, as the old one may be a stranger's."""
+
+    def write(conn: Connection) -> None:
+        if store_contact(conn, call):
+            for row in queries.of_member(conn, call.path["member_id"], call.now):
+                linked = queries.end_links(conn, row.id, "verified_contact", call.now)
+                if answered := queries.note_contact_changed(conn, row.id, call.now):
+                    refresh_verdict(conn, row.session_id)
+                if linked or answered:
+                    send_link(conn, call.services, row, call.now)
+
+    await call.services.database.write(write)
+    return await list_enrolments(call)

@@ -6,10 +6,10 @@ signature in the request.
 
 from server.http.rate_limits import HEAVY_RATE
 from server.http.routing import Route, StepUp, Who
-from server.oversight.confirmations import contacts, member_api, officer_api
+from server.oversight.confirmations import member_api, officer_api
 
 ROUTES = [
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/contact", Who.ASSIGNED, contacts.set_contact, StepUp.RECENT),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/contact", Who.ASSIGNED, officer_api.set_contact, StepUp.RECENT),
     Route("GET", "/api/confirmations/challenge", Who.ANYONE, member_api.show_challenge),
     Route("POST", "/api/confirmations/open", Who.ANYONE, member_api.open_link),
     Route("POST", "/api/confirmations/own", Who.ANYONE, member_api.list_own),

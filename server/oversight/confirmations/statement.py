@@ -4,11 +4,10 @@ from datetime import datetime
 from typing import Literal
 
 from server.base.model import Model
-from server.base.shortening import shorten
 from server.base.times import to_text
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
-from server.verify.verdict.shown_choices import choice_is_shown
+from server.verify.verdict.vote_witnesses import choice_is_shown
 from voting.signing import statement_hash
 from voting.tally import Tally
 

@@ -17,7 +17,7 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.search_passages import document_passages
 from server.documents.reports.bundle import PackageUnusable, unpack_report, verify_report_package
 from server.documents.search import queries as search_queries
-from server.federation.committee.own_faults import record_fault
+from server.federation.committee.decisions import record_fault
 from server.federation.queries import own_records as store
 from server.oversight.desk.indexing import (
     INDEX_VERSION,

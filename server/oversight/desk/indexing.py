@@ -12,7 +12,7 @@ from typing import Any
 import structlog
 
 from server.base.errors import Unavailable
-from server.base.search_passage import Passage
+from server.base.search_terms import Passage
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
 from server.documents.issuing.kinds import SessionHistory

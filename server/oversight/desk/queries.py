@@ -11,8 +11,7 @@ from server.base.access_scope import AccessScope, Cell
 from server.oversight.desk.tables import session_figures
 from server.session.log.stages import ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.meeting import session
 from server.store.tables.oversight import SummaryRow, followed, inbox, petition, summary
 from server.store.tables.people import cell

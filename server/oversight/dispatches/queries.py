@@ -6,8 +6,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, func, select, update
 
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import ReferralRow, referral
 
 

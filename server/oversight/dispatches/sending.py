@@ -1,20 +1,26 @@
 """HTTP handlers with which officers send dispatches to cells or about one dossier."""
 
 import hashlib
+from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
 from starlette.requests import Request
 
+from server.accounts.access import queries as access_queries
+from server.accounts.identity.passkeys import page_origin
+from server.accounts.identity.queries import factors
+from server.accounts.identity.queries.factors import AccountPasskey
+from server.base import passkey_checks
 from server.base.access_scope import Cell
-from server.base.errors import BadInput, Conflict, NotFound, TooLarge
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound, TooLarge
 from server.base.model import Done
 from server.federation.committee import dossiers
 from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.meeting.convening.attachments import parse_upload, preview_upload, read_paper
 from server.meeting.convening.previews import Preview, destroy_confirmed
-from server.oversight.dispatches import permits, personal
+from server.oversight.dispatches import permits
 from server.oversight.dispatches.referrals import open_petitions
 from server.oversight.dispatches.sender import Sender
 from server.store.accounts import assignments
@@ -23,7 +29,10 @@ from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatch_models as m
 from server.store.federation import dispatches as store
+from server.store.federation.dispatch_envelopes import challenge_of
+from server.store.federation.dispatch_models import PersonalSignature, SigningQuestion
 from server.store.tables.oversight import InboxRow
+from voting.signing import to_base64url
 
 MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell has two minutes to fetch it
 MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
@@ -135,7 +144,7 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
     def write(conn: Connection) -> m.Threads:
         fields = _remark(conn, row, body)
         if body.kind == "conclusion" and body.credential is not None:
-            fields["personal"] = personal.signature(conn, call, fields, body.credential)
+            fields["personal"] = signature(conn, call, fields, body.credential)
         queue_dispatch(conn, call, (row.peer_id, fields["cell_id"]), **fields)
         return _session_threads(conn, row, call.actor.today)
 
@@ -149,7 +158,7 @@ async def ask_signature(call: Call[m.RemarkBody]) -> m.SigningQuestion:
     def read(conn: Connection) -> m.SigningQuestion:
         if call.body.kind != "conclusion":
             return m.SigningQuestion(options=None)
-        return personal.question(conn, call, _remark(conn, row, call.body))
+        return question(conn, call, _remark(conn, row, call.body))
 
     return await call.services.database.read(read)
 
@@ -195,3 +204,45 @@ def queue_dispatch(conn: Connection, call: Call, cell: Cell, **fields: Any) -> b
     """Queues a signed dispatch from the caller to one cell. Returns False if already sent."""
     sender = Sender(conn, call, cell)
     return bool(sender.send({cell: sender.body_for(cell)}, **fields))
+
+
+def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
+    host = passkey_checks.host_of(page_origin(call))
+    passkeys = factors.passkeys(conn, call.principal.account_id or "")
+    return [passkey for passkey in passkeys if passkey.host == host]
+
+
+def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
+    by = access_queries.name_of(conn, call.principal.account_id or "")
+    return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
+
+
+def question(conn: Connection, call: Call, fields: Mapping[str, Any]) -> SigningQuestion:
+    if not (ids := [passkey.credential_id for passkey in _passkeys(conn, call)]):
+        return SigningQuestion(options=None)
+    challenge = _challenge(conn, call, fields)
+    return SigningQuestion(
+        options=passkey_checks.request_options(page_origin(call), challenge, ids)
+    )
+
+
+def signature(
+    conn: Connection, call: Call, fields: Mapping[str, Any], credential: dict[str, Any]
+) -> PersonalSignature:
+    """Verifies an officer's passkey signature over these fields, made today. Raises Forbidden."""
+    origin, challenge = page_origin(call), _challenge(conn, call, fields)
+    for row in _passkeys(conn, call):
+        if row.credential_id != credential.get("id"):
+            continue
+        used = passkey_checks.check_assertion(
+            credential, challenge, origin, row.host, row.public_key
+        )
+        if used is not None and factors.advance_passkey_counter(conn, row.id, used):
+            own = factors.confirmed(conn, row.account_id)
+            return PersonalSignature(
+                public_key=to_base64url(row.public_key),
+                key_since=next(factor.created_at for factor in own if factor.id == row.id),
+                origin=origin,
+                credential=credential,
+            )
+    raise Forbidden("personal_signature")

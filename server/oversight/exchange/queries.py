@@ -8,7 +8,7 @@ from sqlalchemy import Connection, exists, func, select
 from server.base.tree import Cell
 from server.oversight.exchange.tables import forwarded_dispatch
 from server.store.federation.dispatch_models import Envelope
-from server.store.inserting import insert_if_absent
+from server.store.rows import insert_if_absent
 from server.store.tables.federation import dispatch, peer
 
 PASSED_DOWN = ("paper", "notice", "reminder")  # the kinds that a lower committee passes on

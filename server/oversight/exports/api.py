@@ -7,8 +7,7 @@ from server.base.errors import NotFound
 from server.documents.reports import queries as reports_queries
 from server.documents.reports.bundle import FORMS, KINDS
 from server.http.call import Call
-from server.http.download_names import report_file_name, session_file_stem
-from server.http.files import ZipResponse, file_response
+from server.http.files import ZipResponse, file_response, report_file_name, session_file_stem
 from server.oversight.exports.cell import write_export
 from server.oversight.exports.downloads import record_download
 from server.store.blobs import BlobMissing

@@ -13,9 +13,8 @@ from server.documents.issuing.signing_methods import signed_upload, signing_key,
 from server.federation.committee import dossiers
 from server.http.call import Call
 from server.oversight.monthly_summaries import drafting, files, queries, views
-from server.oversight.monthly_summaries.calendar import is_month, month_of, month_vi
-from server.oversight.monthly_summaries.drafting import Draft
-from server.oversight.monthly_summaries.figures import FIGURES
+from server.oversight.monthly_summaries.drafting import Draft, sign_draft
+from server.oversight.monthly_summaries.figures import FIGURES, is_month, month_of, month_vi
 from server.oversight.monthly_summaries.models import (
     BodyMonth,
     DueSummaries,
@@ -30,7 +29,6 @@ from server.oversight.monthly_summaries.models import (
     TopicChoice,
 )
 from server.oversight.monthly_summaries.queries import ReportedPetition
-from server.oversight.monthly_summaries.signing import sign_draft
 from server.oversight.monthly_summaries.topics import classify
 from server.store.accounts.rulings import rules_on
 from server.store.bodies.tree import tree_on

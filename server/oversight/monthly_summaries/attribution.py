@@ -5,10 +5,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from server.base.shortening import shorten
 from server.base.times import vietnam_day
 from server.base.tree import Cell, Placements, Tree
-from server.oversight.monthly_summaries.calendar import month_span
+from server.base.user_text import shorten
 from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     CountedSession,
@@ -16,6 +15,7 @@ from server.oversight.monthly_summaries.figures import (
     MonthCell,
     MonthCounts,
     Progress,
+    month_span,
     progress_of,
 )
 from server.oversight.monthly_summaries.queries import (

@@ -6,7 +6,6 @@ from datetime import datetime
 from typing import get_args
 
 from server.base.texts import say
-from server.oversight.monthly_summaries.calendar import last_day, midnight, month_vi, shifted
 from server.oversight.monthly_summaries.figures import (
     CountedSession,
     Judged,
@@ -15,6 +14,10 @@ from server.oversight.monthly_summaries.figures import (
     MonthCounts,
     MonthFigures,
     MonthTrend,
+    last_day,
+    midnight,
+    month_vi,
+    shifted,
 )
 from server.oversight.monthly_summaries.record import SummaryContent
 from server.session.minutes.document import (

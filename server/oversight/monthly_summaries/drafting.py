@@ -6,18 +6,34 @@ from datetime import date
 
 from server.base.errors import Conflict
 from server.base.revisions import require_revision, revision_of
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.threads import in_thread_pool
 from server.base.tree import Body, Tree
-from server.oversight.monthly_summaries import queries
+from server.base.user_text import shorten
+from server.documents.issuing.record import signature_findings
+from server.documents.issuing.signing import as_http_refusal
+from server.documents.signatures import isolation
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.messages import Pkcs11Token, SignatureFault, SoftwareKey
+from server.oversight.monthly_summaries import files, queries
 from server.oversight.monthly_summaries.document import proposed_assessment, proposed_proposals
-from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts
+from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts, month_vi
 from server.oversight.monthly_summaries.loading import load_figures, load_months
 from server.oversight.monthly_summaries.queries import StoredSummary
-from server.oversight.monthly_summaries.record import MAX_VERSIONS, SummaryContent, SummaryText
+from server.oversight.monthly_summaries.record import (
+    MAX_VERSIONS,
+    SummaryContent,
+    SummaryRecord,
+    SummaryText,
+    seal,
+    sha256_of,
+)
 from server.store.bodies.tree import tree_on
+from server.store.caller import Actor
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers
+from voting.signing import to_base64url
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,3 +129,40 @@ def require_signable(conn: Connection, draft: Draft) -> None:
         (row.number, row.month[:4]) == (content.text.number, content.month[:4]) for row in others
     ):
         raise Conflict("summary_number_taken", number=content.text.number)
+
+
+async def sign_draft(
+    services: CoreServices, actor: Actor, draft: Draft, by: SoftwareKey | Pkcs11Token | bytes
+) -> None:
+    """Signs and stores a monthly summary, or accepts a PDF signed elsewhere. Raises Refused."""
+    content, authority = draft.content, CertificateAuthority(services.keys)
+    pdf = await in_thread_pool(files.render, content, "pdf")
+    expected = files.expectations(services, content, len(pdf), authority.certificate, actor.now)
+    stamping = authority.timestamp_source(services.config.signing.stamp_url, actor.now)
+    try:
+        if not isinstance(by, bytes):
+            done = await isolation.signing_queue(isolation.sign_pdf, pdf, expected, stamping, 0, by)
+        elif by.startswith(pdf):
+            done = await isolation.signing_queue(isolation.timestamp_pdf, by, expected, stamping, 0)
+        else:
+            raise SignatureFault("other_file")
+    except SignatureFault as fault:
+        raise as_http_refusal(fault) from None
+    record = SummaryRecord(
+        content=content,
+        signed_at=max(actor.now, draft.last.signed_at) if draft.last else actor.now,
+        pdf_sha256=sha256_of(done.pdf),
+        unsigned_size=len(pdf),
+        authority=to_base64url(authority.certificate),
+    )
+    envelope = seal(record, services.keys.seal)
+    await files.store_files(services, envelope, content, done.pdf)
+    row = files.row_of(envelope, record, signature_findings(done.signatures, by_body=True))
+
+    def keep(conn: Connection) -> None:
+        queries.lock(conn, content.body_id)
+        require_signable(conn, draft)
+        queries.add(conn, row | {"peer_id": "", "received_by": ""})
+        actor.audit(conn, "summary.sign", f"{content.body_name}: {month_vi(content.month)}")
+
+    await services.database.write(keep)

@@ -3,21 +3,23 @@
 These models are part of a signed summary. They hold no title, no text and nobody's name.
 """
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from datetime import date
+from datetime import date, datetime, time, timedelta
 from functools import partial
 from typing import Annotated, Literal, TypeVar
 
 from pydantic import Field
 
 from server.base.model import Model
+from server.base.times import VIETNAM
 from server.oversight.desk.queries import MAX_FIGURE
-from server.oversight.monthly_summaries.calendar import MONTH_PATTERN
 from server.oversight.monthly_summaries.topics import TOPICS, Topic
 from voting.kinds import PARTIAL, REGULAR
 
 MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000
+MONTH_PATTERN = r"^20[0-9]{2}-(0[1-9]|1[0-2])$"
 Month = Annotated[str, Field(pattern=MONTH_PATTERN)]
 Name = Annotated[str, Field(max_length=MAX_NAME)]
 Ident = Annotated[str, Field(max_length=40)]
@@ -236,3 +238,37 @@ def behind(figure: str, cells: Iterable[C]) -> list[C]:
         for cell in cells
     )
     return [cell.model_copy(update={"sessions": rows}) for cell, rows in chosen if rows]
+
+
+def is_month(text: str) -> bool:
+    """Checks for a `YYYY-MM` month from 2001 on, so that the preceding months are valid too."""
+    return re.fullmatch(MONTH_PATTERN, text) is not None and text >= "2001"
+
+
+def month_of(day: date) -> str:
+    return f"{day.year}-{day.month:02d}"
+
+
+def first_day(month: str) -> date:
+    return date(int(month[:4]), int(month[5:]), 1)
+
+
+def last_day(month: str) -> date:
+    return first_day(shifted(month, 1)) - timedelta(days=1)
+
+
+def shifted(month: str, by: int) -> str:
+    year, index = divmod(int(month[:4]) * 12 + int(month[5:]) - 1 + by, 12)
+    return f"{year}-{index + 1:02d}"
+
+
+def midnight(day: date) -> datetime:
+    return datetime.combine(day, time(), VIETNAM)
+
+
+def month_span(month: str) -> tuple[datetime, datetime]:
+    return midnight(first_day(month)), midnight(first_day(shifted(month, 1)))
+
+
+def month_vi(month: str) -> str:
+    return f"{month[5:]}/{month[:4]}"

@@ -1,6 +1,6 @@
 """Renders a monthly summary, and stores and reads the files of a signed one."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from typing import Any
@@ -10,13 +10,25 @@ from starlette.responses import Response
 from server.base.errors import NotFound, Unavailable
 from server.base.texts import say
 from server.base.threads import in_thread_pool
+from server.base.user_text import one_line
 from server.documents.issuing.files import TYPES, read_issued_blob
 from server.documents.render.html import render_html
 from server.documents.signatures.messages import SignatureExpectations, Signer
-from server.http.download_names import file_stem
-from server.oversight.desk.sheets import SHEET_FORMATS, as_workbook
-from server.oversight.monthly_summaries.calendar import midnight
-from server.oversight.monthly_summaries.document import signature_lines, summary_document
+from server.http.files import file_stem
+from server.oversight.desk.sheets import SHEET_FORMATS, Sheet, Value, as_workbook
+from server.oversight.monthly_summaries.document import (
+    session_note,
+    signature_lines,
+    summary_document,
+)
+from server.oversight.monthly_summaries.figures import (
+    CountedSession,
+    MonthCell,
+    MonthCounts,
+    MonthTrend,
+    midnight,
+    month_vi,
+)
 from server.oversight.monthly_summaries.record import (
     SummaryContent,
     SummaryRecord,
@@ -24,7 +36,6 @@ from server.oversight.monthly_summaries.record import (
     id_of,
     sha256_of,
 )
-from server.oversight.monthly_summaries.workbook import summary_sheets
 from server.store.core import CoreServices
 from server.store.federation.dispatch_models import Envelope
 from server.verify.findings import Finding
@@ -116,3 +127,62 @@ def file_response(body_name: str, month: str, version: int, form: str, data: byt
     disposition = f'inline; filename="{file_stem(title)}.{form}"'
     headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
     return Response(data, headers=headers, media_type=STORED_TYPES[form])
+
+
+def summary_sheets(content: SummaryContent) -> list[Sheet]:
+    figures, text, month = content.figures, content.text, content.month
+    bodies = [
+        [content.body_name, text.number, *_counts(figures.counts)],
+        *(
+            [one_line(body.name), one_line(body.summary_number) or None, *_counts(body.counts)]
+            for body in figures.bodies
+        ),
+    ]
+    months = [MonthTrend.from_row(figures.counts, month=month), *figures.earlier]
+    topics = figures.counts.petitions.items()
+    about: list[Value] = [content.body_name, month_vi(month), text.number, content.version]
+    about += [content.day, content.signer, text.assessment, text.proposals]
+    return [
+        _sheet("bodies", bodies, 36, 16),
+        _sheet("sessions", [row for cell in figures.cells for row in _rows(cell)], 30, 30, 26),
+        _sheet("months", [[month_vi(trend.month), *_trend(trend)] for trend in months]),
+        _sheet("topics", [[say(f"monthly.topic.{topic}"), n] for topic, n in topics], 36),
+        _sheet("about", [about], 36, 13, 16, 8, 13, 26, 80, 80),
+    ]
+
+
+def _sheet(name: str, rows: list[list[Value]], *widths: int) -> Sheet:
+    title, *head = say(f"monthly.sheet.{name}").split("|")
+    return Sheet(title, [head, *rows], [*widths, *[14] * (len(head) - len(widths))])
+
+
+def _trend(sums: MonthCounts | MonthTrend) -> list[Value]:
+    cells = [sums.cells, sums.met] if sums.cells else [None, None]
+    came = [sums.expected, sums.attended] if sums.expected else [None, None]
+    score = round(sums.score_sum / sums.scored, 1) if sums.scored else None
+    return [*cells, sums.bodies_missing, *came, score]
+
+
+def _counts(row: MonthCounts) -> list[Value]:
+    checks = [row.sound, row.unchecked, row.doubtful, row.bad, row.disputes, row.disputes_open]
+    work = [row.tasks_due, row.tasks_done, sum(row.petitions.values()), row.petitions_open]
+    return [
+        *_trend(row),
+        row.sessions if row.cells else None,
+        *(value if row.sessions else None for value in checks),
+        *(value if row.sessions > row.unmeasured else None for value in work),
+    ]
+
+
+def _rows(cell: MonthCell) -> Iterator[list[Value]]:
+    head = [one_line(cell.body_name), one_line(cell.name), say(f"monthly.cell.{cell.progress}")]
+    for row in cell.sessions:
+        yield [*head, row.day, session_note(row), *(_figures(row) if row.is_reported else ())]
+    if not cell.sessions:
+        yield [*head]
+
+
+def _figures(row: CountedSession) -> list[Value]:
+    topics = "; ".join(say(f"monthly.topic.{topic}") for topic in row.petitions[:100])
+    checked: list[Value] = [say(f"monthly.verdict.{row.verdict}"), row.disputes]
+    return [row.expected, row.attended, row.score, *checked, row.tasks_due, row.tasks_done, topics]

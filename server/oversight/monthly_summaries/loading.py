@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from functools import cached_property
 
 from server.base.names import title_order
-from server.base.shortening import shorten
 from server.base.tree import Cell, Placements, Tree
+from server.base.user_text import shorten
 from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.attribution import (
     KnownCell,
@@ -17,7 +17,6 @@ from server.oversight.monthly_summaries.attribution import (
     session_rows,
     trend_counts,
 )
-from server.oversight.monthly_summaries.calendar import first_day, last_day, month_span, shifted
 from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     LowerBody,
@@ -26,6 +25,10 @@ from server.oversight.monthly_summaries.figures import (
     MonthFigures,
     MonthTrend,
     count,
+    first_day,
+    last_day,
+    month_span,
+    shifted,
     total,
 )
 from server.oversight.monthly_summaries.queries import StoredSummary

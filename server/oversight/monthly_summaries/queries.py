@@ -26,8 +26,7 @@ from server.oversight.desk.tables import session_figures
 from server.oversight.monthly_summaries.tables import monthly_draft, monthly_summary, petition_topic
 from server.session.log.stages import BROKEN_OFF
 from server.store.federation.subjects import Subjects
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.bodies import CellPeriod, body, cell_body
 from server.store.tables.federation import dispatch, told_cell
 from server.store.tables.oversight import followed, inbox, petition, verdict_summary

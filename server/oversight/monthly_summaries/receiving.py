@@ -1,4 +1,4 @@
-"""Sends signed monthly summaries to the committee above, and receives those from below."""
+"""Receives signed monthly summaries from lower committees."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -14,8 +14,7 @@ from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFa
 from server.federation.committee.chunks import read_upload
 from server.http.call import Call
 from server.oversight.monthly_summaries import files, queries
-from server.oversight.monthly_summaries.calendar import first_day, midnight, month_of
-from server.oversight.monthly_summaries.figures import count
+from server.oversight.monthly_summaries.figures import count, first_day, midnight, month_of
 from server.oversight.monthly_summaries.record import (
     MAX_VERSIONS,
     SummariesHeld,

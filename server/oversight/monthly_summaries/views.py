@@ -7,9 +7,15 @@ from server.base.access_scope import AccessScope
 from server.base.names import title_order
 from server.base.tree import Tree
 from server.oversight.monthly_summaries import queries
-from server.oversight.monthly_summaries.calendar import midnight, month_of, shifted
 from server.oversight.monthly_summaries.drafting import upper_name
-from server.oversight.monthly_summaries.figures import MonthCell, behind, urgency
+from server.oversight.monthly_summaries.figures import (
+    MonthCell,
+    behind,
+    midnight,
+    month_of,
+    shifted,
+    urgency,
+)
 from server.oversight.monthly_summaries.loading import (
     LoadedMonth,
     carried_cells,

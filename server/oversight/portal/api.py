@@ -20,8 +20,7 @@ from server.federation.protocol.models import (
     WantedFiles,
 )
 from server.http.call import Call
-from server.http.download_names import report_file_name, session_file_stem
-from server.http.files import ZipResponse, file_response
+from server.http.files import ZipResponse, file_response, report_file_name, session_file_stem
 from server.oversight.confirmations.officer_api import require_disputes_seen
 from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download

@@ -7,9 +7,8 @@ from starlette.responses import Response
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, Conflict, NotFound, Unavailable
 from server.base.model import Done, Model
-from server.base.shortening import shorten_name
 from server.base.threads import in_thread_pool
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten_name
 from server.documents.papers.extraction import page_for_screen, read_pdf
 from server.documents.papers.text import PaperText
 from server.federation.committee import dossiers

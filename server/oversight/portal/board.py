@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any
 
-from server.base.fingerprints import fingerprint
+from server.base.keys import fingerprint
 from server.base.names import fold_for_matching, title_order
 from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed, VerdictSummary

@@ -1,5 +1,6 @@
 """Committee handlers for a session's signed documents, resolutions and tally sheets."""
 
+import base64
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
@@ -8,7 +9,7 @@ from starlette.responses import Response
 
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, Conflict, NotFound, Refused, Unavailable
-from server.base.model import Done
+from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
 from server.documents.issuing import files, listing
 from server.documents.issuing.kinds import (
@@ -33,12 +34,17 @@ from server.federation.committee.document_check import entries_of, verify_receiv
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
+from server.session.log.state import State
+from server.session.view.draft_models import DraftShown, DraftTextShown
+from server.session.view.drafts import drafts_view, version_view
 from server.store.archive import disposals
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 from server.store.federation.peers import ReceivedReport
 from server.store.tables.documents import IssuedDocumentRow
 from server.store.tables.oversight import InboxRow
+from server.verify.counting.recount import recount_lines
+from server.verify.source import LOG, Unreadable
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -178,3 +184,67 @@ async def read_received(call: Call) -> Response:
         raise Unavailable("issued_missing")
     await audit_log.log_access_once(call, "read", about=f"{kind_of(record.name)}.pdf")
     return files.issued_file_response(files.download_title(record), "pdf", data)
+
+
+class ReceivedResolution(Model):
+    draft: DraftShown  # its last version, which is the voted one if it was adopted
+    changes: list[DraftTextShown]  # from version 2 on, with only the rows that each changed
+
+
+class ReceivedResolutions(Model):
+    resolutions: list[ReceivedResolution]
+
+
+async def list_resolutions(call: Call) -> ReceivedResolutions:
+    course = await received_history(call, await dossiers.access_dossier(call))
+    return await in_thread_pool(_resolutions, course.state)
+
+
+def _resolutions(state: State) -> ReceivedResolutions:
+    resolutions = []
+    for shown in drafts_view(state):
+        draft, later = state.drafts[shown.id], range(2, shown.version + 1)
+        changes = [_changed_rows(version_view(state, draft, number)) for number in later]
+        resolutions.append(ReceivedResolution(draft=shown, changes=changes))
+    return ReceivedResolutions(resolutions=resolutions)
+
+
+def _changed_rows(text: DraftTextShown) -> DraftTextShown:
+    parts = [row for row in text.parts if row.change != "kept" or row.moved]
+    tasks = [row for row in text.tasks if row.change != "kept" or row.moved]
+    return text.model_copy(update={"parts": parts, "tasks": tasks})
+
+
+class TallySheet(Model):
+    seq: int  # of the announcement
+    text: str
+    figures: list[str]  # as counted again
+    jpeg: str  # base64
+
+
+class TallySheets(Model):
+    sheets: list[TallySheet]
+
+
+async def list_sheets(call: Call) -> TallySheets:
+    row = await dossiers.access_dossier(call)
+    log = (await load_received_package(call.services, row.blob)).files.get(LOG, b"")
+    if b"sheet-photographed" not in log:
+        return TallySheets(sheets=[])
+    try:
+        results = await in_thread_pool(recount_lines, log.split(b"\n")[:-1])
+    except Unreadable as error:
+        raise Conflict("tally_sheets_unreadable", why=str(error)) from None
+    await audit_log.log_access_once(call, "read", about="tally-sheets")
+    return TallySheets(
+        sheets=[
+            TallySheet(
+                seq=count.seq,
+                text=count.text,
+                figures=list(count.told),
+                jpeg=base64.b64encode(count.photo).decode(),
+            )
+            for count in results
+            if count.photo
+        ]
+    )

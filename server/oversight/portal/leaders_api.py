@@ -11,10 +11,10 @@ from server.accounts.access import queries as access_queries
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Model
 from server.federation.outbox import address
+from server.federation.peers.dispatch_digest import require_reply_quota
 from server.federation.peers.formats import announced_formats
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import EXPLANATIONS
-from server.federation.protocol.replies import require_reply_quota
 from server.http.call import Call
 from server.recordings.cell.integrity import verify_stored_session
 from server.session.log.stages import ENDED

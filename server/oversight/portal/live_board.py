@@ -2,40 +2,54 @@
 
 import asyncio
 import time
+from collections.abc import Collection, Mapping
+from datetime import date
+from math import ceil
 from typing import NoReturn
 
 from starlette.websockets import WebSocket
 
-from server.base.access_scope import AccessScope
-from server.base.names import title_order
+from server.base.access_scope import AccessScope, Cell
+from server.base.names import name_order, title_order
 from server.base.times import VIETNAM
 from server.base.tree import Tree
-from server.federation.protocol.models import CellBoard, DisputeTask
+from server.federation.protocol.models import CellBoard, CellTile, DisputeTask
 from server.http.call import Call
 from server.http.services import Services
 from server.http.sockets import wait_for_revocation
 from server.oversight.confirmations import queries as confirmations_queries
 from server.oversight.portal.board import (
+    EMPTY_TILE,
     CellInstallation,
     build_board,
     month_start,
     with_secret_vote,
 )
-from server.oversight.portal.scoped_board import filter_board
-from server.oversight.register.own_rules import OwnRules
 from server.secret_ballots.queries import committee_boxes
 from server.store.accounts import assignments
-from server.store.accounts.rulings import rules_on
+from server.store.accounts.rulings import RuleBook, rules_on
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.federation import verdicts
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
+from voting.threshold import Threshold
 
 NORMAL_CLOSURE = 1000  # close code
 POLL_INTERVAL = 1.0  # seconds between polls of the reported statuses
 PAUSE_FACTOR = 4  # times as long as a poll took: a large board takes a fifth of the process at most
+# What every officer of its body may know of a cell.
+PUBLIC_TILE_FIELDS = (
+    "peer_id",
+    "cell_id",
+    "name",
+    "state",
+    "session_id",
+    "hours_late",
+    "overdue",
+    "has_reported",
+)
 
 
 async def current_board(services: Services, account_id: str) -> CellBoard:
@@ -107,3 +121,44 @@ async def _receive(socket: WebSocket) -> int:
     while (await socket.receive())["type"] != "websocket.disconnect":
         pass
     return NORMAL_CLOSURE
+
+
+def filter_board(board: CellBoard, scope: AccessScope, cells: Mapping[str, Cell]) -> CellBoard:
+    """Removes what the officer may not see from the dashboard. `cells` is keyed by session id."""
+    hidden = {id_ for id_, cell in cells.items() if not scope.covers_session(cell, id_)}
+    return board.model_copy(
+        update={
+            "tiles": [_filter_tile(tile, scope, hidden) for tile in board.tiles],
+            "unsigned": tuple(tile for tile in board.unsigned if tile.session_id not in hidden),
+            "waiting": [tile for tile in board.waiting if tile.session_id not in hidden],
+        }
+    )
+
+
+def _filter_tile(tile: CellTile, scope: AccessScope, hidden: Collection[str]) -> CellTile:
+    cell = tile.peer_id, tile.cell_id
+    dossiers = [dossier for dossier in tile.dossiers if dossier.session_id not in hidden]
+    if scope.covers_cell(cell):
+        return tile.model_copy(update={"dossiers": dossiers})
+    values = {
+        "dossiers": dossiers,
+        "followed": False,
+        "followers": tuple(sorted(scope.assigned[cell].values(), key=name_order)),
+    }
+    if tile.session_id is not None and tile.session_id not in hidden:
+        return tile.model_copy(update=values)
+    public = {name: getattr(tile, name) for name in PUBLIC_TILE_FIELDS}
+    return CellTile.model_validate(EMPTY_TILE | public | values)
+
+
+class OwnRules(RuleBook):
+    def with_quorum(self, tile: CellTile, today: date) -> CellTile:
+        """Raises a live session tile's required attendance to at least the committee's quorum."""
+        if tile.needed is None or not tile.base:
+            return tile
+        rules = self.of_cell((tile.peer_id, tile.cell_id), today)
+        half = (
+            Threshold.MORE_THAN_HALF.needed(tile.base) if rules.flag("quorum.roll_call_half") else 1
+        )
+        floor = ceil((rules.share("quorum.attendance_floor") or 0) * tile.base)
+        return tile.model_copy(update={"needed": max(tile.needed, half, floor)})

@@ -4,14 +4,7 @@ from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PLAYBACK_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
 from server.meeting.convening.page_images import MAX_PDF
-from server.oversight.portal import (
-    api,
-    attachments,
-    documents,
-    leaders_api,
-    resolutions,
-    tally_sheets,
-)
+from server.oversight.portal import api, attachments, documents, leaders_api
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 
 ROUTES = [
@@ -25,7 +18,7 @@ ROUTES = [
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}/text", Who.READER, attachments.show_reported_text, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}/pages/{page}", Who.READER, attachments.show_reported_page, rate=HEAVY_RATE),
     Route("POST", "/api/peer/issued", Who.PEER, documents.take_issued, max_body=2 * MAX_SIGNED_BYTES, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/resolutions", Who.READER, resolutions.list_resolutions, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/resolutions", Who.READER, documents.list_resolutions, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued", Who.READER, documents.list_received, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", Who.READER, documents.read_received, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", Who.READER, documents.check_again, rate=PREVIEW_RATE),
@@ -37,7 +30,7 @@ ROUTES = [
     Route("WS", "/api/officer/live", Who.OFFICER, api.board_socket),
     Route("GET", "/api/officer/sessions/{session_id}", Who.READER, api.show_dossier, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/documents/{name}", Who.READER, api.read_document, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/tally-sheets", Who.READER, tally_sheets.list_sheets, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/tally-sheets", Who.READER, documents.list_sheets, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/versions/{version}/{name}", Who.READER, api.read_version, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/review", Who.READER_IN_BODY, api.review),
     Route("GET", "/api/officer/sessions/{session_id}/verdict", Who.READER, api.show_verdict, rate=HEAVY_RATE),

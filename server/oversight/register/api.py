@@ -12,17 +12,15 @@ from server.federation.committee import register_history as history
 from server.federation.committee.register_history import Step
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
-from server.federation.protocol.offices import CellOffices
-from server.federation.protocol.register import RosterMember
+from server.federation.protocol.register import CellOffices, RosterMember
 from server.federation.queries import register as store
 from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.oversight.dispatches.permits import require_reason, revoke
 from server.oversight.dispatches.sender import Sender
 from server.oversight.register import models as m
-from server.oversight.register.cells import has_namesake, namesakes, origin
-from server.oversight.register.contacts import sharing_members
-from server.oversight.register.wording import describe_change
+from server.oversight.register.grounds import has_namesake, namesakes, origin
+from server.oversight.register.roster_grounds import describe_change, sharing_members
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import permits

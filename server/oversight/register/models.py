@@ -6,8 +6,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.user_text import Paragraphs
-from server.federation.protocol.offices import OfficeHolder
-from server.federation.protocol.register import RosterStanding
+from server.federation.protocol.register import OfficeHolder, RosterStanding
 
 
 class RegisterCell(Model):

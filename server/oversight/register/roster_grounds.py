@@ -1,24 +1,26 @@
 """Compares a session's roster with the register and with the cell's earlier logs. Pure."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from server.base.names import is_respelling
+from server.base.names import is_respelling, normalise_phone
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.federation.committee.register_history import Change, Members, Step, compare_members
 from server.federation.protocol.register import RosterMember, RosterStanding
-from server.oversight.register.contacts import sharing_members
 from server.oversight.register.session_claims import SessionClaims
-from server.oversight.register.wording import describe_change, listed
 from server.verify.answers import Ground, Tone
+from server.verify.log.amendments import STANDING_CHANGES
 from server.verify.verdict.lawful_votes import LARGE_PART
 
 SEVERAL = 3  # members whose contacts are all replaced in one month
 MAX_HOUSEHOLD = 3  # members who may well share one telephone or mailbox
 COUNTED = ("added", "left", "standing")  # changes of who counts and votes
 SINCE_LAST_MONTH = timedelta(days=35)  # back to the monthly session before
+GMAIL = ("gmail.com", "googlemail.com")
+MAX_LISTED = 5
 
 
 def ground(tone: Tone, code: str, /, **params: object) -> Ground:
@@ -178,3 +180,37 @@ def _weighed(code: str, changes: Sequence[Change], session: SessionClaims, **par
 
 def _described(changes: Sequence[Change]) -> str:
     return listed(map(describe_change, changes))
+
+
+def sharing_members(members: Iterable[RosterMember]) -> list[list[RosterMember]]:
+    """Returns the groups of members who share a phone number or mailbox, largest first."""
+    reached = defaultdict[str, list[RosterMember]](list)
+    for member in members:
+        if member.phone:
+            reached[normalise_phone(member.phone) or member.phone].append(member)
+        if member.email:
+            reached[_mailbox(member.email)].append(member)
+    groups = {tuple(row.id for row in group): group for group in reached.values() if group[1:]}
+    return sorted(groups.values(), key=len, reverse=True)
+
+
+def _mailbox(address: str) -> str:
+    """Normalises an e-mail address by dropping any `+tag` and, for Gmail, the dots."""
+    name, _, host = address.casefold().rpartition("@")
+    name = name.partition("+")[0]
+    return f"{name.replace('.', '')}@{GMAIL[0]}" if host in GMAIL else f"{name}@{host}"
+
+
+def describe_change(change: Change) -> str:
+    """Describes a roster change in a phrase that never includes a phone number or address."""
+    member, before = change.member, change.before or change.member
+    old, new = before.standing.model_dump(), member.standing.model_dump()
+    how = ", ".join(STANDING_CHANGES[name, new[name]] for name in new if old[name] != new[name])
+    return say(f"register.change.{change.kind}", name=member.name, before=before.name, how=how)
+
+
+def listed(parts: Iterable[str], sep: str = "; ") -> str:
+    """Joins the first few distinct parts, and adds how many more there are."""
+    unique = list(dict.fromkeys(parts))
+    more = len(unique) - MAX_LISTED
+    return sep.join(unique[:MAX_LISTED]) + (say("register.more", count=more) if more > 0 else "")

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from server.base.texts import say
 from server.oversight.confirmations.witnesses import members_statements
 from server.oversight.register.grounds import register_grounds
-from server.oversight.verdict.connections import note_reconnections
 from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
@@ -13,7 +13,7 @@ from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.verify.answers import Outside
+from server.verify.answers import Ground, Outside
 from server.verify.chain import VerifiedEntry
 
 
@@ -34,3 +34,18 @@ async def gather_outside(
     evidence |= await own_record_grounds(services, row)
     evidence |= await count_grounds(services, row, log)
     return evidence
+
+
+def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:
+    """Adds a neutral, anonymous count of reconnections, which explain gaps in the recording."""
+    away, count = set[str](), 0
+    for entry in log:
+        person = str((entry.data or {}).get("person"))
+        if entry.type == "disconnected":
+            away.add(person)
+        elif entry.type == "connected" and person in away:
+            away.remove(person)
+            count += 1
+    if not count:
+        return Outside()
+    return Outside(intact=[Ground("info", "reconnected", say("portal.arrivals.back", count=count))])

@@ -3,8 +3,11 @@
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.federation.committee.access_heads import load_access_log
-from server.federation.committee.decisions import signed_decision, with_signed_decision
-from server.federation.committee.own_faults import record_fault
+from server.federation.committee.decisions import (
+    record_fault,
+    signed_decision,
+    with_signed_decision,
+)
 from server.federation.queries import own_records as store
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.base.fingerprints import fingerprint
+from server.base.keys import fingerprint
 from server.base.texts import say
 from server.base.threads import in_long_task_pool, in_thread_pool
 from server.documents.issuing.kinds import fold_history
@@ -32,7 +32,7 @@ from server.federation.committee.key_directory import DeviceKeyEvent, check_devi
 from server.federation.protocol.client import PeerClient
 from server.federation.queries import key_directory as directory
 from server.federation.tables import KeyDirectoryRow
-from server.oversight.verdict import carried_tasks, permits
+from server.oversight.verdict import other_sessions, permits
 from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
 from server.oversight.verdict.other_sessions import (
@@ -223,7 +223,7 @@ async def _earlier_logs(
         with suppress(BlobMissing):
             log = await in_long_task_pool(_log, await services.blobs.get(blob))
             logs += [log] if log and log[0].data else []
-        if sum(carried_tasks.session_kind(earlier) in REGULAR for earlier in logs) == 2:
+        if sum(other_sessions.session_kind(earlier) in REGULAR for earlier in logs) == 2:
             break
     return logs
 
@@ -319,7 +319,7 @@ def package_checks(
             more.found += check_against_other_sessions(
                 log, RelatedSessions(known.others, known.earlier)
             )
-            more.found += carried_tasks.check_carried_tasks(log, known.earlier)
+            more.found += other_sessions.check_carried_tasks(log, known.earlier)
             permit = permits.check_permit(log, known.permits)
             more.found += (replace(check, topic="lawful", code="permit") for check in permit)
         except MALFORMED_DATA_ERRORS as error:

@@ -4,13 +4,18 @@ import json
 from collections import OrderedDict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from urllib.parse import quote
+
+import structlog
 
 from recording import playback
 from recording.manifest import NAME as MANIFEST
 from recording.playback import Timeline
+from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.committee.assessment import (
     Record,
     RecordingEvidence,
@@ -19,10 +24,12 @@ from server.recordings.committee.assessment import (
 )
 from server.recordings.committee.evidence import (
     MALFORMED_DATA_ERRORS,
+    evidence_path,
     last_head,
     lines_of,
     load_manifest_copies,
     load_supplement_copy,
+    store_file_hashes,
     supplement_digests,
 )
 from server.recordings.committee.selection import (
@@ -31,10 +38,14 @@ from server.recordings.committee.selection import (
     speaker_intervals,
 )
 from server.recordings.queries import received as store
+from server.recordings.queries.received_files import File
+from server.recordings.storage import committee_copies
+from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.recordings.timeline import segment_name
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.state import State
+from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import read_log
@@ -44,6 +55,7 @@ from server.verify.recording.supplement import late_segments
 from voting.errors import VotingError
 
 CACHE_SIZE = 8  # recordings whose manifest is in memory
+log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,3 +136,65 @@ def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
         except (*MALFORMED_DATA_ERRORS, BrokenLog, VotingError):
             break
     return state
+
+
+async def load_verified_segment(
+    services: CoreServices, row: ReceivedReport, record: Record
+) -> bytes:
+    """Returns a verified segment from our replica, or else fetches and stores the cell's.
+
+    Raises Unavailable, NotFound or Conflict.
+    """
+    file = File(segment_basename(record), record["sha256"], record["bytes"])
+    data = await committee_copies.read_replica(services, row, file.name, file.sha256)
+    if data is None:
+        data = await _fetch_segment(services, row, record)
+        try:
+            await committee_copies.store_replica(services, row, file, data)
+        except Unavailable as refusal:  # it can be played all the same
+            log.warning("copy_not_kept", session=row.session_id, reason=refusal.code)
+    return data
+
+
+async def _fetch_segment(services: CoreServices, row: ReceivedReport, record: Record) -> bytes:
+    data = await _request_from_cell(
+        services, row, record, evidence_path(row.session_id, segment_basename(record))
+    )
+    digest = committee_copies.digest_of(data)
+    await store_file_hashes(services, row, [(record["file"], digest)])
+    if digest != record["sha256"]:
+        raise Conflict("recording_file_altered")
+    return data
+
+
+async def fetch_decrypted_segment(
+    services: CoreServices, row: ReceivedReport, record: Record
+) -> bytes:
+    """Fetch an encrypted segment's plaintext from the cell, while we lack its key.
+
+    Raises Unavailable, NotFound or Conflict.
+    """
+    name = quote(segment_name(record["track"], record["index"]), safe="")
+    path = f"/api/peer/sessions/{row.session_id}/recording/{name}"
+    data = await _request_from_cell(services, row, record, path)
+    if committee_copies.digest_of(data) != record["clear_sha256"]:
+        raise Conflict("recording_file_altered")
+    return data
+
+
+async def _request_from_cell(
+    services: CoreServices, row: ReceivedReport, record: Record, path: str
+) -> bytes:
+    if await services.database.read(retention.certificates, row.session_id):
+        raise Conflict("recording_destroyed")
+    if record["bytes"] > MAX_FILE_BYTES:
+        raise Conflict("recording_file_altered")
+    async with PeerClient(services.keys, services.clock) as client:
+        try:
+            return await client.fetch(PeerAddress(row.peer_id, row.url), path)
+        except PeerUnavailable:
+            raise Unavailable("recording_file_elsewhere") from None
+        except PeerRefused as refusal:
+            if refusal.status == 404:
+                await store_file_hashes(services, row, [(record["file"], "")])
+            raise NotFound("recording_damaged") from None

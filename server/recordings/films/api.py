@@ -14,8 +14,7 @@ from server.base.errors import NotFound
 from server.base.model import Model
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
-from server.http.download_names import session_file_stem
-from server.http.ranges import range_response
+from server.http.files import range_response, session_file_stem
 from server.recordings.films.sources import film_file_name, load_footage
 from server.recordings.keys import session_keys
 from server.recordings.queries import films as store

@@ -15,12 +15,13 @@ from typing import Any
 
 import ffmpeg
 import structlog
+from PIL import Image, ImageDraw, ImageFont
 
 from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.errors import Conflict, Unavailable
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
-from server.recordings.films import cards
+from server.documents.render.glyphs import FONTS
 from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
 
 FPS, RATE = 1000 // FRAME_MS, 24_000
@@ -35,6 +36,7 @@ _READ_AS = {
 }
 _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 * FPS, "r": FPS}
 log = structlog.get_logger()
+WIDTH, HEIGHT, BAND = 640, 360, 56  # of a camera's picture, and the words above it
 
 
 async def render_part(
@@ -94,12 +96,12 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
     for n, shot in enumerate(planned.shots):
         if shot.picture and shot.picture.file not in files:
             shot = replace(shot, picture=None, instead=say("film.unseen"))
-        cards.draw_title_card(shot, warning, scale, folder / f"{n}.png")
+        draw_title_card(shot, warning, scale, folder / f"{n}.png")
         card = ffmpeg.input(f"{n}.png", framerate=FPS, threads=1).filter("format", "yuv420p")
         shown = card.filter("loop", loop=-1, size=1).setpts("N")
         if shot.picture:
             picture = _picture(read(shot.picture, "v", n), shot.picture, shot, scale)
-            shown = shown.overlay(picture, x="(W-w)/2", y=f"(H+{cards.BAND * scale}-h)/2")
+            shown = shown.overlay(picture, x="(W-w)/2", y=f"(H+{BAND * scale}-h)/2")
         shots.append(shown.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
     video = ffmpeg.concat(*shots).filter("settb", f"1/{FPS}").setpts("N")
     return ffmpeg.output(video, sound, "part.mkv", **codec, **_H264)
@@ -108,7 +110,7 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
 def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
     """Aligns and scales a video for a shot. Holds the last frame, as static screens send none."""
     phase = clip.start % FRAME_MS
-    size = cards.WIDTH * scale, cards.HEIGHT * scale
+    size = WIDTH * scale, HEIGHT * scale
     return (
         # `tpad` needs the frame rate, which the `setpts` of ffmpeg 7 discards.
         stream.filter("tpad", stop=-1, stop_mode="clone")
@@ -197,3 +199,27 @@ class _Progress:
         if time.monotonic() - self._changed > STALL_TIMEOUT:
             raise LimitExceeded("waiting")
         return b""
+
+
+def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
+    """Draws a shot's title card with Pillow, so that no user text enters an ffmpeg command.
+
+    A `warning` replaces the line that names the vote or item.
+    """
+    card = Image.new("RGB", (WIDTH * scale, (BAND + HEIGHT) * scale), "black")
+    pen = ImageDraw.Draw(card)
+    pen.rectangle((0, 0, card.width, BAND * scale - 1), "#26262b")
+
+    def write(text: str, x: int, y: int, room: int, anchor: str, bold: bool = False) -> None:
+        file, size = ("Tinos-Bold.ttf", 21) if bold else ("Tinos-Regular.ttf", 18)
+        font, line = ImageFont.truetype(FONTS / file, size * scale), " ".join(text.split())[:200]
+        while font.getlength(line) > room * scale:
+            line = line[:-2] + "…"
+        pen.text((x * scale, y * scale), line, "white", font, anchor)
+
+    write(shot.name, 10, 23, WIDTH - 160, "ls", bold=True)
+    write(shot.hour, WIDTH - 10, 23, 140, "rs")
+    write(warning or shot.matter, 10, 47, WIDTH - 20, "ls")
+    if shot.picture is None:
+        write(shot.instead, WIDTH // 2, BAND + HEIGHT // 2, WIDTH - 20, "mm")
+    card.save(target, compress_level=1)

@@ -11,9 +11,9 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import pairwise
 
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.base.user_text import shorten
 from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
 
 FRAME_MS = 50

@@ -5,7 +5,8 @@ to the manifest, so it moves with the recording. A committee has two in its blob
 the one the cell deposited, and one for files that it derives itself.
 """
 
-from collections.abc import Sequence
+import asyncio
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -15,9 +16,11 @@ from pyrage import DecryptError, x25519
 
 from recording.encryption import decrypt, encryptor
 from server.base.errors import Conflict, Unavailable
+from server.base.texts import say
 from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
+from server.store.accounts import people
 from server.store.archive import retention
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
@@ -185,3 +188,47 @@ def _place(services: CoreServices, session_id: str, which: str) -> tuple[Blobs, 
 
 def _heading(session_id: str) -> bytes:
     return f"# session: {session_id}\n".encode()
+
+
+class RecipientCache:
+    """Unwraps a session's key once per recorder.
+
+    A recorder polls every second but uses only the first answer.
+    """
+
+    def __init__(self) -> None:
+        self._told: dict[str, tuple[str, str]] = {}  # session id -> (recorder, public key)
+
+    async def recipient_of(self, services: CoreServices, session_id: str, recorder: str) -> str:
+        """Returns the session's public encryption key. Not cached for an unnamed recorder."""
+        to, recipient = self._told.get(session_id, ("", ""))
+        if not recorder or to != recorder:
+            recipient = await recipient_for(services, session_id)
+            self._told[session_id] = recorder, recipient
+        return recipient
+
+    def evict_except(self, running: Collection[str]) -> None:
+        self._told = {
+            session: recipients for session, recipients in self._told.items() if session in running
+        }
+
+
+async def rotate(services: CoreServices) -> str:
+    """Creates a new age key, rewraps each session's key and returns a summary.
+
+    No segment is touched and the server may keep running. An interruption loses nothing.
+    """
+    database, folder = services.database, services.config.keys_dir
+    await asyncio.to_thread(age_key.rotate_archive_key, folder)
+    await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
+    done, failed = 0, list[str]()
+    for session_id in await database.read(retention.all_sessions):
+        for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
+            data = await read_key_file(services, session_id, which)
+            if key := unwrap_key(services, session_id, data):
+                await store_key(services, key, which)
+                done += 1
+            elif data:
+                failed.append(session_id)
+    left = f" {say('vault.not_rotated', sessions=', '.join(failed))}" if failed else ""
+    return say("vault.rotated", count=done, file=folder / age_key.FILE) + left

@@ -2,7 +2,9 @@
 
 from collections.abc import Container
 
+from starlette.datastructures import Headers
 from starlette.responses import Response
+from starlette.types import Receive, Scope, Send
 
 from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
@@ -10,11 +12,11 @@ from recording.playback import CONTENT_TYPE
 from recording.thumbnail import moment
 from server.base.errors import Conflict, NotFound
 from server.base.threads import in_thread_pool
+from server.http.files import parse_range
 from server.http.services import Services
 from server.recordings.decoding import thumbnail
 from server.recordings.models import Recording
 from server.recordings.playback.reader import RecordingReader, is_encrypted, open_recording
-from server.recordings.playback.responses import RangeResponse
 from server.recordings.storage.segments import read_raw
 from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
 
@@ -83,3 +85,25 @@ async def _require_key(services: Services, reader: RecordingReader) -> None:
         if services.config.recording_identity_file.is_file():
             raise
         raise NotFound("recording_sealed") from None
+
+
+class RangeResponse(Response):
+    """Serves media from memory, so no plaintext reaches a disk, with ranges (RFC 9110 §14)."""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        data, size = bytes(self.body), len(self.body)
+        self.headers["Accept-Ranges"] = "bytes"
+        byte_range = parse_range(Headers(scope=scope).get("range", ""))
+        if byte_range is not None:
+            first, last = byte_range
+            if first is None:
+                first, last = max(0, size - (last or 0)), size - 1
+            last = size - 1 if last is None else min(last, size - 1)
+            if first > last:
+                self.status_code, self.body = 416, b""
+                self.headers["Content-Range"] = f"bytes */{size}"
+            else:
+                self.status_code, self.body = 206, data[first : last + 1]
+                self.headers["Content-Range"] = f"bytes {first}-{last}/{size}"
+            self.headers["Content-Length"] = str(len(self.body))
+        await super().__call__(scope, receive, send)

@@ -18,7 +18,7 @@ from server.base.threads import in_thread_pool
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.http.call import Call
 from server.http.services import Services
-from server.recordings.committee import segments
+from server.recordings.committee import received
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.evidence import evidence_path, refresh_manifest, store_file_hashes
 from server.recordings.committee.received import RecordingIndex, load_recording_index
@@ -155,7 +155,7 @@ async def serve_recording_file(call: Call, row: ReceivedReport) -> Response:
         raise Conflict("late_unplayable")
     elif "clear_sha256" in record:
         return media_response(
-            await segments.fetch_decrypted_segment(call.services, row, record), record["kind"]
+            await received.fetch_decrypted_segment(call.services, row, record), record["kind"]
         )
     return await _proxy_file(call, row, record)
 
@@ -201,7 +201,7 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
     """The segment as plaintext; None if it is encrypted and no key here decrypts it."""
     if is_encrypted(record) and not await session_keys.has_key(services, row.session_id):
         return None
-    data = await segments.load_verified_segment(services, row, record)
+    data = await received.load_verified_segment(services, row, record)
     with suppress(Conflict):
         return await in_thread_pool(
             playable_file,

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from recording.errors import BadSegment
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound
-from server.recordings.committee import segments
+from server.recordings.committee import received
 from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.received import load_recording_index
 from server.recordings.decoding import late_piece_as_webm
@@ -71,7 +71,7 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
     return RecordingReader(
         index.timeline,
         {(record["track"], record["index"]): record for record in index.records.values()},
-        lambda record: segments.load_verified_segment(services, row, record),
+        lambda record: received.load_verified_segment(services, row, record),
         await session_keys.decryption_identities(services, session_id),
     )
 

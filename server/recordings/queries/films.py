@@ -6,8 +6,7 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, select, update
 
 from server.recordings.tables import FilmRow, film
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
 
 ANEW = {"source": "", "parts": 0, "parts_done": 0, "left_out": (), "parentage": ""}
 

@@ -22,8 +22,7 @@ from server.recordings.tables import (
     transcript,
 )
 from server.store import comparisons
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 
 _listed = select(*(column for column in transcript.c if column.name != "sealed"))
 

@@ -8,8 +8,7 @@ from pathlib import Path
 import numpy as np
 
 from recording.audio import RATE, Decoder
-from recording.journal import Unit
-from recording.journal_tail import JournalTail
+from recording.journal import JournalTail, Unit
 from server.recordings.recogniser.interface import (
     CaptionStream,
     LocalRecogniser,

@@ -4,6 +4,7 @@ It is stateless, so it can be stopped at any time. Without a session it loads ne
 model nor the inference libraries.
 """
 
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -19,18 +20,19 @@ from server.base.texts import say
 from server.config import Config, ConfigError
 from server.recordings.recogniser.app_client import AppRequestFailed, TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
-from server.recordings.recogniser.throttle import CpuLoad
 from server.recordings.transcription.protocol import ScribeJob
 
 if TYPE_CHECKING:
     from server.recordings.recogniser.captioning import LiveCaptioner
-    from server.recordings.recogniser.progress import RecordingTranscriber
+    from server.recordings.recogniser.transcribing import RecordingTranscriber
 
 IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between polls: without a session, with, for captions
 RETRY = 5.0
 STARVED = 5.0  # seconds for one turn of captions
 FAILURES_TO_REPORT = 3  # consecutive failures before the problem is reported
 log = structlog.get_logger()
+MIN_IDLE_CORES = 0.3  # of a core, left over by all others
+SAMPLE_SECONDS = 2.0  # seconds
 
 
 def run(config: Config) -> NoReturn:
@@ -108,7 +110,7 @@ class TranscriptionService:
         return 0.0 if more else POLL
 
     def _write(self, job: ScribeJob) -> bool:
-        from server.recordings.recogniser.progress import RecordingTranscriber
+        from server.recordings.recogniser.transcribing import RecordingTranscriber
 
         key = job.session_id
         if key not in self._following:
@@ -170,3 +172,27 @@ class TranscriptionService:
 def _forever(work: Callable[[], float]) -> NoReturn:
     while True:
         time.sleep(work())
+
+
+class CpuLoad:
+    """Detects when other processes need the CPU, so that transcription can pause."""
+
+    def __init__(self) -> None:
+        self._since, self._spare, self._busy = time.monotonic(), _spare_seconds(), False
+
+    def busy(self) -> bool:
+        now = time.monotonic()
+        if now - self._since >= SAMPLE_SECONDS:
+            spare = _spare_seconds()
+            self._busy = spare - self._spare < MIN_IDLE_CORES * (now - self._since)
+            self._since, self._spare = now, spare
+        return self._busy
+
+
+def _spare_seconds() -> float:
+    """CPU time that is idle, in I/O wait, or ours and our decoders'. If unknown, one core."""
+    try:
+        idle, waiting = Path("/proc/stat").read_text().split(maxsplit=6)[4:6]
+    except OSError:
+        return time.monotonic()
+    return (int(idle) + int(waiting)) / os.sysconf("SC_CLK_TCK") + sum(os.times()[:4])

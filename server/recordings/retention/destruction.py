@@ -21,7 +21,7 @@ from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, to_text
-from server.federation.cell.binding import committee_for
+from server.federation.cell.progress import committee_for
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.cell.key_escrow import PATH, deposit
 from server.recordings.committee.assessment import segment_basename

@@ -6,8 +6,12 @@ from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.http.call import Call
 from server.recordings.drops import recorder_gaps, until_muted
-from server.recordings.supplement.coverage import SHORTEST_DROP_MS, Coverage
-from server.recordings.supplement.intake import accept_piece, load_coverage
+from server.recordings.supplement.intake import (
+    SHORTEST_DROP_MS,
+    Coverage,
+    accept_piece,
+    load_coverage,
+)
 from server.recordings.supplement.models import LatePiece, LateSpeech, SpeechSpan, UnheardSpeech
 from server.session.log.state import State
 from server.verify.log.session_times import Span, clip_spans, subtract_spans

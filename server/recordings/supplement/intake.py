@@ -4,25 +4,29 @@ import asyncio
 import fcntl
 import hashlib
 import json
+import threading
 from collections import defaultdict
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager, suppress
+from dataclasses import asdict, dataclass
 from datetime import datetime
+from functools import lru_cache
 from pathlib import Path
 
-from recording import manifest
+from recording import journal, manifest
+from recording.disk import start_ns
 from recording.encryption import encryptor
 from recording.errors import BadSegment
 from recording.manifest import Record
+from recording.webm import RATES, last_unit_ticks
 from server.base.errors import BadInput, Conflict, Forbidden, TooMany
 from server.base.threads import in_thread_pool
 from server.base.times import epoch_ms, from_text
 from server.recordings.decoding import check_late_piece
+from server.recordings.drops import cut_off
 from server.recordings.keys import session_keys
 from server.recordings.queries import status
 from server.recordings.storage.disk import load_supplement, recording_directory
-from server.recordings.supplement.coverage import Coverage
-from server.recordings.supplement.microphones import microphone_records
 from server.recordings.supplement.models import LatePiece
 from server.session.log.chain import Entry
 from server.session.log.state import State
@@ -33,10 +37,11 @@ from server.store.database import Connection
 from server.store.federation import handovers
 from server.store.meeting import events, sessions
 from server.verify.chain import VerifiedEntry
-from server.verify.log.session_times import Span
+from server.verify.log.session_times import Span, clip_spans, merge_spans, subtract_spans
 from server.verify.recording import supplement
 from server.verify.recording.manifest import person_of
-from server.verify.recording.speaking_times import speaking_times
+from server.verify.recording.speaking_times import recorded_times, segment_times, speaking_times
+from server.verify.recording.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
 from voting.errors import MalformedStatement
 from voting.signing import from_base64url
 
@@ -45,6 +50,81 @@ LOCK_FILE = "supplement.lock"
 LOCK_ATTEMPTS, LOCK_PAUSE = 40, 0.05  # seconds
 WRITE_DELAY_MS = 4000  # the recorder waits for lost packets, and writes once a second
 RECORDER_DEAD_MS = 30_000  # without a checkpoint for so long, it holds nothing unwritten
+SHORTEST_HOLE_MS = 300  # less than a word
+SHORTEST_DROP_MS = 1500  # two packets lost in suppressed silence make a hole of 1.2 s
+GAP_DELAY_MS = 1500  # the recorder writes a gap just after the second of media that follows it
+_SEGMENT_FIELDS = "type", "track", "participant", "source", "start_utc_ms", "duration_ms", "closed"
+
+
+@dataclass(frozen=True, slots=True)
+class Coverage:
+    """The log's speaking turns compared with what was recorded, in epoch milliseconds."""
+
+    rule: PieceRule
+    records: Mapping[str, Sequence[Record]]  # microphones' segments and gaps, by person
+    pieces: Sequence[Piece]
+    written_ms: int  # the recorder has written all that it received until then
+    now_ms: int
+    disconnected: Mapping[str, Sequence[Span]]  # by person, as the log has it
+    turns: Mapping[str, Sequence[Span]]  # whole: a speaker may unmute after the chair's mute
+
+    def settled_ms(self, person: str) -> int:
+        """Returns the time up to which the recorder's data for this person is final."""
+        newest = max((end for _, end in self._recorded(person)), default=0)
+        return min(self.now_ms, max(self.written_ms, round(newest) - GAP_DELAY_MS))
+
+    def missing(self, person: str) -> list[Span]:
+        """Returns the unrecorded spans that the person may still upload, even self-muted ones."""
+        if self.rule.is_closed(self.now_ms):
+            return []
+        return self._not_supplied(person, self._holes(person))
+
+    def drops(self, person: str) -> list[Span]:
+        """Returns the person's audio gaps that came from a lost connection rather than muting."""
+        holes = self._holes(person)
+        known = (*self.disconnected.get(person, ()), *supplied_times(self.pieces, person))
+        parts = (part for span in known for part in clip_spans(holes, *span))
+        spans = merge_spans([*self._cut_off(person), *parts])
+        return [(begin, end) for begin, end in spans if end - begin >= SHORTEST_DROP_MS]
+
+    def _cut_off(self, person: str) -> list[Span]:
+        segments = (row for row in self.records.get(person, ()) if row["type"] == "segment")
+        closed = {segment_times(row)[1]: row["closed"] for row in segments}
+        holes = self._unrecorded(person, self.turns.get(person, ()))
+        return cut_off(holes, self._recorded(person), closed)
+
+    def expects_more(self) -> bool:
+        """Whether a device may yet send speech that was lost in a drop."""
+        return not self.rule.is_closed(self.now_ms) and any(
+            self._is_expected(person) for person in self.rule.allowed
+        )
+
+    def was_recorded(self, person: str, from_ms: int, to_ms: int) -> bool:
+        overlap = sum(b - a for a, b in clip_spans(self._recorded(person), from_ms, to_ms))
+        return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
+
+    def _is_expected(self, person: str) -> bool:
+        """Checks if any gap that overlaps a dropout or an upload is still not completely filled.
+
+        The whole gap counts, as disconnections are logged late and pieces arrive one by one.
+        """
+        signs = merge_spans([*self.drops(person), *supplied_times(self.pieces, person)])
+        holes = [hole for hole in self._holes(person) if clip_spans(signs, *hole)]
+        return bool(self._not_supplied(person, holes))
+
+    def _recorded(self, person: str) -> list[Span]:
+        return recorded_times(self.records.get(person, ()), person)
+
+    def _holes(self, person: str) -> list[Span]:
+        return self._unrecorded(person, self.rule.allowed.get(person, ()))
+
+    def _unrecorded(self, person: str, spans: Sequence[Span]) -> list[Span]:
+        settled = clip_spans(spans, 0, self.settled_ms(person))
+        return subtract_spans(merge_spans(settled), self._recorded(person))
+
+    def _not_supplied(self, person: str, holes: Sequence[Span]) -> list[Span]:
+        left = subtract_spans(holes, supplied_times(self.pieces, person))
+        return [(begin, end) for begin, end in left if end - begin >= SHORTEST_HOLE_MS]
 
 
 async def load_coverage(services: CoreServices, state: State, now: datetime) -> Coverage:
@@ -186,3 +266,62 @@ async def _locked(directory: Path) -> AsyncIterator[None]:
                 yield
                 return
     raise TooMany("too_fast", retry_after=1)
+
+
+def microphone_records(directory: Path) -> list[Record] | None:
+    """Returns the finished and open microphone segments and all gaps. Raises OSError.
+
+    None if nothing is recorded there, or the manifest is damaged.
+    """
+    unfinished = list[Record]()
+    # Journals first: one that is finished meanwhile is in the manifest before it is deleted.
+    for path in (directory / "open").glob("*.journal"):
+        with suppress(FileNotFoundError):
+            unfinished += _open_segment(path)
+    try:
+        return _tail_of(directory).records() + unfinished
+    except (FileNotFoundError, ValueError, KeyError):
+        return None
+
+
+def _open_segment(path: Path) -> list[Record]:
+    with path.open("rb") as file:
+        head = file.readline() + file.readline()
+        begun = journal.parse(head)
+        is_microphone = begun and begun.head.source == "microphone"
+        whole = journal.parse(head + file.read()) if is_microphone else None
+    if whole is None or not whole.units:
+        return []
+    ticks = whole.units[-1].ticks - whole.units[0].ticks + last_unit_ticks(whole.head, whole.units)
+    times = {
+        "start_utc_ms": start_ns(whole) // 1_000_000,
+        "duration_ms": ticks * 1000 // RATES["audio"],
+    }
+    return [{"type": "segment", "closed": "", **asdict(whole.head), **times}]
+
+
+class _ManifestTail:
+    """Parses a growing manifest incrementally, as devices poll several times a minute."""
+
+    def __init__(self, directory: Path) -> None:
+        self._path = directory / manifest.NAME
+        self._lock = threading.Lock()
+        self._position = 0
+        self._records: list[Record] = []
+
+    def records(self) -> list[Record]:
+        with self._lock, self._path.open("rb") as file:
+            file.seek(self._position)
+            for line in file:
+                if not line.endswith(b"\n"):
+                    break
+                record = json.loads(line)
+                if record["type"] == "gap":
+                    self._records.append(record)
+                elif record.get("source") == "microphone":
+                    self._records.append({name: record[name] for name in _SEGMENT_FIELDS})
+                self._position += len(line)
+            return list(self._records)
+
+
+_tail_of = lru_cache(maxsize=64)(_ManifestTail)

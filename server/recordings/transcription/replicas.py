@@ -1,9 +1,10 @@
-"""The replica of a finished transcript, which is sent again after each correction."""
+"""Sends a finished transcript to the committee after each correction, and receives it there."""
 
 from urllib.parse import quote
 
-from server.base.errors import Conflict
+from server.base.errors import BadInput, Conflict
 from server.base.model import Done
+from server.base.times import from_text
 from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.replication import (
@@ -13,9 +14,18 @@ from server.federation.replication import (
     Replica,
     query,
 )
+from server.http.call import Call
+from server.recordings.keys.session_keys import require_not_destroyed
 from server.recordings.queries import transcripts
+from server.recordings.tables import TranscriptRow
 from server.recordings.transcription import storage as transcription_storage
-from server.recordings.transcription.models import HandedTranscript
+from server.recordings.transcription.models import HandedTranscript, Transcript
+from server.recordings.transcription.transcript import transcript_digest
+from server.store.accounts import assignments
+from server.store.federation import peers
+from server.store.rows import Values
+
+MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
 
 
 async def _send(link: Link, session_id: str, revised_at: str) -> None:
@@ -42,4 +52,34 @@ TRANSCRIPTS = Replica(
     older=SENT_AFTER_EACH_CHANGE,
     bulk=True,
 )
+
+
+async def receive_transcript(call: Call[HandedTranscript]) -> Done:
+    """Stores a cell's transcript. Later versions may change only the human corrections.
+
+    `?revised=` is the time of the last correction.
+    """
+    services, session_id = call.services, call.path["session_id"]
+    try:
+        revised = call.request.query_params.get("revised")
+        revised_at = from_text(revised) if revised else None
+    except ValueError:
+        raise BadInput("bad_fields", fields="revised") from None
+    report = await services.database.read(peers.received, session_id)
+    cell = await services.database.read(assignments.cell_of, session_id)
+    if report is None or cell is None or report.peer_id != call.principal.peer_id:
+        raise Conflict("recording_before_report")
+    await require_not_destroyed(services, session_id)
+    await services.database.write(transcripts.begin, session_id, *cell, report.received_at)
+    transcript = Transcript(**dict(call.body))
+
+    def keep(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
+        if text.utterances and transcript_digest(text) != transcript_digest(transcript):
+            raise Conflict("words_changed")
+        return transcript, {"revised_at": revised_at}
+
+    await transcription_storage.update_transcript(services, session_id, keep)
+    return Done()
+
+
 REPLICAS = [TRANSCRIPTS]

@@ -2,8 +2,8 @@
 
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE
 from server.http.routing import Route, StepUp, Who
-from server.recordings.transcription import api, captions, receive, recogniser_api, search
-from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES
+from server.recordings.transcription import api, captions, recogniser_api, replicas
+from server.recordings.transcription.replicas import MAX_TRANSCRIPT_BYTES
 
 ROUTES = [
     Route("POST", "/api/scribe/jobs", Who.WORKER, recogniser_api.list_jobs),
@@ -21,7 +21,7 @@ ROUTES = [
     Route("GET", "/api/sessions/{session_id}/words", Who.SESSION_LEADER, api.show_transcript, StepUp.PLAYBACK, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/words/advice", Who.SESSION_LEADER, api.ask_advice, StepUp.PLAYBACK, rate=HEAVY_RATE),
     Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", Who.SESSION_LEADER, api.correct_utterance, StepUp.PLAYBACK, rate=HEAVY_RATE),
-    Route("POST", "/api/search/speech", Who.SIGNED_IN, search.search_speech, StepUp.PLAYBACK, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/words/{session_id}", Who.PEER, receive.receive_transcript, max_body=MAX_TRANSCRIPT_BYTES, rate=PEER_RATE),
+    Route("POST", "/api/search/speech", Who.SIGNED_IN, api.search_speech, StepUp.PLAYBACK, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/words/{session_id}", Who.PEER, replicas.receive_transcript, max_body=MAX_TRANSCRIPT_BYTES, rate=PEER_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/words", Who.READER, api.show_received_transcript, StepUp.PLAYBACK, rate=HEAVY_RATE),
 ]  # fmt: skip

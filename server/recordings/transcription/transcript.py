@@ -2,23 +2,25 @@
 
 import hashlib
 from collections.abc import Iterable
+from functools import cache
 from typing import Any
 
-from server.base.shortening import shorten
 from server.base.texts import say
 from server.base.times import epoch_ms
+from server.base.user_text import shorten
 from server.meeting.live.context import person_of
 from server.recordings.drops import late_reason
-from server.recordings.transcription.cues import classify_utterance
-from server.recordings.transcription.models import SpokenLine, Transcript, Utterance
+from server.recordings.transcription.models import Likely, SpokenLine, Transcript, Utterance
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections
 from server.recordings.transcription.protocol import Recognised, TrackText
+from server.recordings.transcription.spelling import syllables
 from server.session.log.state import State
 from server.verify.recording.supplement import TRACK_PREFIX
 from voting.signing import canonical_bytes
 
 LOW_CONFIDENCE = 80  # per cent
 NOTICE_SEPARATOR = " · "
+_KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị cấp trên" before "đề nghị"
 
 
 def append_utterances(text: Transcript, batch: TrackText, state: State) -> Transcript:
@@ -101,3 +103,19 @@ def _item_at(state: State, time: int) -> str | None:
             if epoch_ms(span.start) <= time and (span.end is None or time < epoch_ms(span.end)):
                 return key
     return None
+
+
+def classify_utterance(text: str) -> Likely | None:
+    spaced = _spaced(text)
+    for calling in _cues("calling"):  # "xin mời các đồng chí cho ý kiến" is no opinion
+        spaced = spaced.replace(calling, " ")
+    return next((kind for kind in _KINDS if any(cue in spaced for cue in _cues(kind))), None)
+
+
+@cache
+def _cues(kind: str) -> tuple[str, ...]:
+    return tuple(map(_spaced, say(f"words.cue.{kind}").split(",")))
+
+
+def _spaced(text: str) -> str:
+    return f" {' '.join(syllables(text))} "

@@ -7,9 +7,13 @@ from typing import TypeVar
 from server.base.model import Done, Model
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
-from server.federation.cell.binding import committee_for
 from server.federation.cell.formats import exchange_formats
-from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.cell.progress import (
+    build_live_status,
+    committee_for,
+    event_payloads,
+    header_of,
+)
 from server.federation.outbox import Peer, address
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import SECRET_BALLOT

@@ -4,7 +4,7 @@ import json
 import os
 from collections.abc import Callable, Collection
 from dataclasses import asdict
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any, ParamSpec, TypeVar
 
@@ -15,15 +15,16 @@ from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
+from server.federation.committee.inbox import ENDED
 from server.http.call import Call
 from server.secret_ballots import protocol
 from server.secret_ballots.committee import checks
-from server.secret_ballots.committee.countersigned_log import WitnessedLog, read_witnessed
-from server.secret_ballots.committee.erasure import give_up
+from server.secret_ballots.committee.checks import WitnessedLog, read_witnessed
 from server.secret_ballots.queries import ballots, committee_boxes, secrets
 from server.secret_ballots.tables import CommitteeBox
 from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
 from server.store.accounts.rulings import rules_of_cell
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 from voting import belenios
@@ -38,6 +39,7 @@ MALFORMED = (AttributeError, LookupError, TypeError, ValueError, RecursionError,
 logger = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
+MAX_AGE = timedelta(hours=24)
 
 
 async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
@@ -281,3 +283,22 @@ async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     except MALFORMED as error:
         logger.warning("box_log_unusable", error=type(error).__name__)
         raise BadInput("box_log_unusable") from None
+
+
+def give_up(conn: Connection, box: str) -> bool:
+    """Voids an uncounted box, erasing its key part and ballots. Returns whether it did."""
+    row = committee_boxes.get(conn, box, lock=True)
+    if row is None or row.stage not in committee_boxes.WITH_PART:
+        return False
+    committee_boxes.change(conn, box, stage="void")
+    secrets.drop(conn, box)
+    ballots.drop_box(conn, box)
+    return True
+
+
+async def erase_abandoned_parts(services: CoreServices) -> None:
+    """Erases the key parts of uncounted boxes that are too old or whose session has ended."""
+    database = services.database
+    if boxes := await database.read(committee_boxes.abandoned, ENDED, services.clock() - MAX_AGE):
+        await database.write(lambda conn: [give_up(conn, box) for box in boxes])
+        await database.clear_journal()

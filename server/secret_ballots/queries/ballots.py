@@ -7,8 +7,7 @@ from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
 from server.federation.queries.holdings import Held, Ids
 from server.secret_ballots.tables import box_ballot
-from server.store.conditions import one_of
-from server.store.inserting import insert_if_absent
+from server.store.rows import insert_if_absent, one_of
 from server.store.tables.meeting import cell_box
 
 c = box_ballot.c

@@ -7,8 +7,7 @@ from datetime import datetime
 from sqlalchemy import Connection, exists, func, select, update
 
 from server.secret_ballots.tables import CommitteeBox, box_ballot, committee_box
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.oversight import followed, followed_header, inbox
 
 c = committee_box.c

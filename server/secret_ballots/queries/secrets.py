@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, Connection, delete, select
 from server.base.keys import Keyring
 from server.secret_ballots.tables import box_secret
 from server.store.database import Database
-from server.store.inserting import insert_if_absent
+from server.store.rows import insert_if_absent
 
 c = box_secret.c
 

@@ -1,13 +1,23 @@
 """The commands about draft resolutions, and their reconstruction for the replay of a log."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any
 
+from server.base.texts import say
+from server.base.times import from_text
 from server.session.law import draft_amendments as amendments
 from server.session.law import draft_requests, draft_votes, drafts
 from server.session.law.case import CommandContext, Events, Law, Laws, Lookup, RequiredRole
+from server.session.law.drafts import circulate
+from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
 from server.session.log import events as e
+from server.session.log.drafts import revised_text
+from server.session.log.resolution import EMPTY, ResolutionText
 from server.session.log.stages import Stage
+from server.session.log.state import State
 
 _ITEMS = frozenset({Stage.ITEMS})
 _EDITING = _ITEMS | {Stage.OPEN, Stage.ROLL_CALL, Stage.AGENDA, Stage.RECESS}
@@ -77,3 +87,70 @@ DRAFT_LAWS: Laws = {
     "put-point": _put(draft_requests.PutPoint, draft_votes.put_point),
     "put-draft": _put(draft_requests.PutDraft, draft_votes.put_draft),
 }
+
+
+def about_drafts(
+    state: State, _actor: str, now: datetime, events: Sequence[e.Event]
+) -> tuple[str, dict[str, Any]] | None:
+    """Returns the draft command and arguments that produced these events, or None."""
+    match events[0]:
+        case e.AmendmentSetAside(amendment):
+            return "set-aside-amendment", {"amendment": amendment}
+        case e.DraftRevised(cause="amended", amendment=amendment):
+            return "take-amendment", {"amendment": amendment}
+        case e.DraftRevised(cause="restored") as event:
+            seen = {"item": event.item, "version": event.version - 1}
+            return "restore-part", {**seen, "part": event.part}
+        case e.DraftRevised() as event:
+            seen = {"item": event.item, "version": event.version - 1}
+            if state.draft_of(event.item) is None:
+                seen["version"] = 0
+            why = {"asked_by": event.asked_by, "reason": event.reason, "amendment": event.amendment}
+            return "edit-draft", {**seen, **why, "text": asdict(_text(state, event))}
+        case e.MotionProposed(draft=e.DraftQuestion() as question) as event if not _secret(
+            events[-1]
+        ):
+            return _put_command(event.item, question, events[-1], now)
+        case _:
+            return None
+
+
+def _secret(last: e.Event) -> bool:
+    """Whether the event starts a secret vote, which for a draft only `repeat-vote` does."""
+    return isinstance(last, e.BoxRequested | e.VoteOpened) and last.slip is not None
+
+
+def _put_command(
+    item: str, question: e.DraftQuestion, last: e.Event, now: datetime
+) -> tuple[str, dict[str, Any]]:
+    opening: dict[str, Any] = {"open": False}
+    if isinstance(last, e.VoteOpened):
+        opening = {
+            "seconds": round((from_text(last.closes_at) - now).total_seconds()),
+            "why_ordinary": last.why_ordinary or None,
+            "why_unheard": last.why_unheard or None,
+        }
+    if question.amendment is not None:
+        return "put-amendment", {**opening, "amendment": question.amendment}
+    seen = {**opening, "item": item, "version": question.version}
+    return ("put-draft", seen) if question.whole else ("put-point", {**seen, "part": question.part})
+
+
+def unlawful_circulation(state: State, line: e.LoggedEvent) -> str:
+    """Returns why a draft version or withdrawal logged without a command is unlawful, or ""."""
+    event, by_command = line.event, line.command is not None and line.actor in state.members
+    if by_command or not isinstance(event, e.DraftRevised | e.DraftWithdrawn):
+        return ""
+    if line.actor not in (*state.members, e.CONVENER):
+        return say("session.replay.no_command")
+    text = _text(state, event) if isinstance(event, e.DraftRevised) else None
+    try:
+        expected = circulate(state, line.actor, event.item, text)
+    except Unlawful as refused:
+        return refused.reason
+    return "" if expected == [event] else say("session.replay.differs")
+
+
+def _text(state: State, event: e.DraftRevised) -> ResolutionText:
+    draft = state.drafts.get(event.item)
+    return revised_text(draft.current.text if draft else EMPTY, event)

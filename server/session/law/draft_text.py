@@ -5,8 +5,8 @@ from datetime import date, datetime
 from functools import lru_cache
 from itertools import zip_longest
 
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.law.tasks import MAX_ENTERED, deadline_fits

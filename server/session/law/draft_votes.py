@@ -11,17 +11,21 @@ from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.draft_amendments import require_applicable
-from server.session.law.draft_questions import require_askable
 from server.session.law.draft_requests import Put, PutAmendment, PutDraft, PutPoint
 from server.session.law.draft_text import require_fit_text
-from server.session.law.drafts import amendment_of, changeable_draft, require_version
+from server.session.law.drafts import (
+    amendment_of,
+    changeable_draft,
+    require_askable,
+    require_version,
+)
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.fold_votes import proposed_motion
 from server.session.log.resolution import without_part
 from server.session.log.state import Motion, MotionStage, State
-from server.session.minutes.draft_places import place_of
+from server.session.minutes.phrases import place_of
 from voting.decision import DecisionKind
 
 

@@ -33,7 +33,7 @@ from server.session.log.decided import (
     with_device,
 )
 from server.session.log.state import Motion, MotionStage, State
-from server.session.minutes.namesakes import listed_name
+from server.session.minutes.phrases import listed_name
 from voting.electorate import may_vote, official_members
 from voting.matter import (
     ABOUT_ONE,

@@ -18,13 +18,12 @@ from pydantic import ValidationError
 
 from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
-from server.session.law import sheets
-from server.session.law.amendments import amend_summons
-from server.session.law.box_replay import box_events_due
-from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
+from server.session.law import box_entries, sheets
+from server.session.law.box_follow_up import follow_up_events
+from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
-from server.session.law.convened import require_convenable
-from server.session.law.draft_replay import about_drafts, unlawful_circulation
+from server.session.law.convened import amend_summons, require_convenable
+from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.refusal import Unlawful
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as e
@@ -347,5 +346,25 @@ def _about_the_course(
             return "agree-minutes", {"minutes_hash": digest}
         case e.Abandoned(reason, since):
             return ("end-leaderless" if since else "abandon"), {"reason": reason}
+        case _:
+            return None
+
+
+def box_events_due(state: State, line: LoggedEvent) -> Events | None:
+    """Recomputes the expected events of a ballot box entry; None for others. Raises Unlawful."""
+    by_system = line.actor == e.SYSTEM
+    match line.event:
+        case e.BoxBallot(_, statement, signature, _, credential):
+            sent = (statement, signature, credential)
+            return box_entries.ballot_events(state, line.actor, *sent, line.time)
+        case e.BoxShare(trustee=trustee) as share:
+            author = trustee if trustee in state.members else e.SYSTEM
+            return box_entries.share_events(state, share) if line.actor == author else []
+        case e.BoxKeyed() as keyed:
+            return box_entries.keyed_events(state, keyed) if by_system else []
+        case e.BoxCounted() as counted:
+            return box_entries.counted_events(state, counted) if by_system else []
+        case e.BoxRequested() | e.VoteOpened(box=str()) if by_system:
+            return follow_up_events(state, line.time)
         case _:
             return None

@@ -6,14 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.base.times import to_text
-from server.session.law import (
-    draft_questions,
-    matters,
-    motions,
-    paper_ballots,
-    recording,
-    secret_ballots,
-)
+from server.session.law import drafts, matters, motions, paper_ballots, recording, secret_ballots
 from server.session.law.agenda import proposal
 from server.session.law.case import (
     CommandContext,
@@ -86,7 +79,7 @@ def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None
     if motion.matter or motion.why_ordinary:
         return None
     if motion.draft:
-        return draft_questions.wording_warning(state, motion.item, motion.draft)
+        return drafts.wording_warning(state, motion.item, motion.draft)
     return motions.wording_warning(state, motion.item, motion.text, motion.kind)
 
 
@@ -149,7 +142,7 @@ def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bo
     if not on_devices:
         _require_enough_voters(state, replace(motion, box=None), count)
     matters.require_settled(state, motion)
-    draft_questions.require_askable(state, motion, now)
+    drafts.require_askable(state, motion, now)
     if on_devices:
         secret_ballots.require_allowed(state, motion)
         secret_ballots.require_enough_devices(state, motion)
@@ -351,7 +344,7 @@ def announce(case: CommandContext) -> Events:
     require_announceable(case, motion)
     if motion.slip is not None:
         counted = paper_ballots.announcement(case.state, motion)
-        return [counted, *draft_questions.result_events(case.state, motion, counted.passed)]
+        return [counted, *drafts.result_events(case.state, motion, counted.passed)]
     count = tally_of(motion)
     return [
         e.VoteAnnounced(
@@ -366,7 +359,7 @@ def announce(case: CommandContext) -> Events:
             count.sentence_vi,
         ),
         *(matters.consequence_events(case.state, motion) if count.passed else ()),
-        *draft_questions.result_events(case.state, motion, count.passed),
+        *drafts.result_events(case.state, motion, count.passed),
     ]
 
 

@@ -1,10 +1,12 @@
 """Queries on what a session's votes have decided, and the method of the next vote."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any
 
 from server.session.log.attendance import base_now, present
 from server.session.log.box_state import BoxStage
+from server.session.log.resolution import ResolutionText
 from server.session.log.stages import ENDED
 from server.session.log.state import ItemStage, Motion, MotionStage, Place, State
 from voting.decision import DecisionKind
@@ -124,3 +126,26 @@ def item_decided(state: State, item: str) -> bool:
         and (motion.draft is None or motion.draft.whole)
         for motion in state.motions_on(item)
     )
+
+
+@dataclass(frozen=True, slots=True)
+class AdoptedText:
+    """The version of a draft that passed. The people of its tasks are pseudonyms."""
+
+    item: str
+    item_number: int
+    motion: str
+    version: int
+    hash: str
+    text: ResolutionText
+
+
+def adopted_texts(state: State) -> list[AdoptedText]:
+    """Returns the resolution texts that the session adopted, in agenda order."""
+    adopted = []
+    for item_id, item in state.items.items():
+        draft = state.drafts.get(item_id)
+        if draft and draft.adopted_by and (voted := state.motions[draft.adopted_by].draft):
+            version = (voted.version, voted.hash, draft.text_of(voted.version))
+            adopted.append(AdoptedText(item_id, item.line.number, draft.adopted_by, *version))
+    return adopted

@@ -18,12 +18,9 @@ from server.session.log.events_box import *
 from server.session.log.events_convened import *
 from server.session.log.events_course import *
 from server.session.log.events_drafts import *
-from server.session.log.events_guests import *
 from server.session.log.events_items import *
-from server.session.log.events_paper import *
 from server.session.log.events_people import *
 from server.session.log.events_record import *
-from server.session.log.events_showing import *
 from server.session.log.events_votes import *
 from server.session.log.events_work import *
 

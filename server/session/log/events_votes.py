@@ -4,9 +4,8 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
 from server.session.log.events_drafts import DraftQuestion
-from server.session.log.events_paper import PaperEvent
 from voting.matter import Matter
-from voting.paper import Slip
+from voting.paper import Sheet, Slip, Verdict
 
 Choice = Literal["approve", "disapprove", "abstain"]
 
@@ -121,6 +120,50 @@ class VoteVoided:
     reason: str
 
 
+@dataclass(frozen=True, slots=True)
+class CountEntered:
+    """A paper vote's counts were entered, replacing earlier counts and their confirmations."""
+
+    TYPE: ClassVar[str] = "count-entered"
+    motion: str
+    sheet: Sheet
+
+
+@dataclass(frozen=True, slots=True)
+class SheetPhotographed:
+    """A photograph of the signed tally sheet, in base64 so that it stays with the log."""
+
+    TYPE: ClassVar[str] = "sheet-photographed"
+    motion: str
+    sha256: str
+    jpeg: str
+
+
+@dataclass(frozen=True, slots=True)
+class CountConfirmed:
+    """A counting board member confirmed names, counts and photograph with a device signature."""
+
+    TYPE: ClassVar[str] = "count-confirmed"
+    motion: str
+    person: str
+    statement: dict[str, Any]
+    signature: str
+
+
+@dataclass(frozen=True, slots=True)
+class CountAnnounced:
+    """A secret vote's result was announced, with a verdict for each row of the ballot."""
+
+    TYPE: ClassVar[str] = "count-announced"
+    motion: str
+    base: int
+    needed: int
+    verdicts: tuple[Verdict, ...]
+    passed: bool
+    sentence: str
+
+
+PaperEvent = CountEntered | SheetPhotographed | CountConfirmed | CountAnnounced
 VoteEvent = (
     MotionProposed
     | VoteOpened

@@ -7,19 +7,11 @@ from typing import Any
 
 from server.base.times import from_text
 from server.session.log import events as e
-from server.session.log import (
-    fold_boxes,
-    fold_drafts,
-    fold_guests,
-    fold_items,
-    fold_people,
-    fold_votes,
-    fold_work,
-)
+from server.session.log import fold_boxes, fold_drafts, fold_items, fold_people, fold_votes
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
-from server.session.log.fold_amendments import amended
-from server.session.log.fold_showing import apply_showing_event, put_away_if_over
+from server.session.log.fold_items import apply_showing_event, put_away_if_over
+from server.session.log.fold_people import amended
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
     AttachmentWithdrawal,
@@ -119,9 +111,9 @@ def _changed(state: State, logged: LoggedEvent) -> State:
         fold_boxes.apply_box_event,
         _course,
         _record,
-        fold_work.apply_work_event,
+        fold_items.apply_work_event,
         fold_drafts.apply_draft_event,
-        fold_guests.apply_guest_event,
+        fold_people.apply_guest_event,
         apply_showing_event,
     ):
         if (new := part(state, logged)) is not None:

@@ -6,8 +6,7 @@ from typing import Any
 from server.base.times import from_text
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
-from server.session.log.box_state import BoxStage
-from server.session.log.counting import PaperCountProgress
+from server.session.log.box_state import BoxStage, PaperCountProgress
 from server.session.log.decided import paper_result, voters_now
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_drafts import with_vote_result

@@ -10,8 +10,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from server.session.log.ballot_ledger import LogLedger
-from server.session.log.box_state import Box
-from server.session.log.counting import PaperCountProgress
+from server.session.log.box_state import Box, PaperCountProgress
 from server.session.log.drafts import Draft
 from server.session.log.events import (
     AgendaLine,

@@ -1,15 +1,73 @@
 """Data and passages of minutes and report on draft resolutions and their amendments."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 
 from server.base.texts import say
+from server.session.log.drafts import IN_TEXT, Draft, DraftAmendment, Fate
+from server.session.log.events import AmendmentAction
+from server.session.log.resolution import PartKind, labels
+from server.session.log.state import State
 from server.session.minutes.document import Paragraph, paragraph, sentence
-from server.session.minutes.draft_facts import AmendmentFacts, DraftFacts, DraftTaskFacts
+from server.session.minutes.phrases import place_at
 
 
 def text(key: str, /, **params: object) -> str:
     return say(f"drafts.minutes.{key}", **params)
+
+
+@dataclass(frozen=True, slots=True)
+class PartFacts:
+    kind: PartKind
+    label: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class DraftTaskFacts:
+    name: str  # empty if the row names no member
+    text: str
+    due: str | None  # ISO date
+
+
+@dataclass(frozen=True, slots=True)
+class AmendmentFacts:
+    name: str
+    entered_by: str  # a name, if it is not the proposer's
+    version: int  # that it was proposed to, and in which `place` is counted
+    action: AmendmentAction
+    place: str
+    text: str  # the proposed words, or those to be deleted
+    fate: Fate
+    taken_in: int | None
+    changed_again: bool  # taken in, and the last version has that part otherwise
+
+
+@dataclass(frozen=True, slots=True)
+class RequestFacts:
+    """An edit that a member asked for aloud."""
+
+    version: int
+    name: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class DraftFacts:
+    """A draft resolution's last version. `parts` and `tasks` are empty unless it was adopted."""
+
+    item: int
+    title: str
+    version: int
+    hash: str
+    circulated: int | None  # None: begun in the session
+    withdrawn: bool
+    motion: str | None
+    parts: tuple[PartFacts, ...]
+    tasks: tuple[DraftTaskFacts, ...]
+    amendments: tuple[AmendmentFacts, ...]
+    requests: tuple[RequestFacts, ...]
 
 
 def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterable[Paragraph]:
@@ -63,3 +121,52 @@ def _task(task: DraftTaskFacts) -> str:
     words = text("task" if task.name else "task_of_nobody", name=task.name, text=task.text)
     due = text("due", due=f"{date.fromisoformat(task.due):%d/%m/%Y}") if task.due else ""
     return f"{words} {due}".strip()
+
+
+def draft_facts(state: State) -> tuple[DraftFacts, ...]:
+    """Returns the session's drafts in agenda order, except those withdrawn before the opening."""
+    drafts = (state.drafts[item] for item in state.items if item in state.drafts)
+    opened = state.opened_at or state.time
+    return tuple(
+        _draft(state, draft)
+        for draft in drafts
+        if draft.withdrawn_at is None or draft.withdrawn_at > opened
+    )
+
+
+def _draft(state: State, draft: Draft) -> DraftFacts:
+    version, text = draft.current, draft.current.text
+    parts, tasks = (text.parts, text.tasks) if draft.adopted_by else ((), ())
+    numbers, first = labels(parts), draft.versions[draft.circulated - 1]
+    return DraftFacts(
+        item=state.items[draft.item].line.number,
+        title=text.title,
+        version=version.number,
+        hash=version.hash,
+        circulated=first.number if first.cause == "circulated" else None,
+        withdrawn=draft.withdrawn,
+        motion=draft.adopted_by,
+        parts=tuple(PartFacts(part.kind, numbers[part.id], part.text) for part in parts),
+        tasks=tuple(DraftTaskFacts(state.name(row.person), row.text, row.due) for row in tasks),
+        amendments=tuple(_amendment_facts(state, draft, change) for change in draft.amendments),
+        requests=tuple(
+            RequestFacts(edit.number, state.name(edit.asked_by), edit.reason)
+            for edit in draft.versions
+            if edit.asked_by and edit.amendment is None
+        ),
+    )
+
+
+def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> AmendmentFacts:
+    part = change.new or change.old
+    return AmendmentFacts(
+        name=state.name(change.person),
+        entered_by="" if change.entered_by == change.person else state.name(change.entered_by),
+        version=change.version,
+        action=change.action,
+        place=place_at(change.position),
+        text=part.text if part else "",
+        fate=change.fate,
+        taken_in=change.taken_in,
+        changed_again=change.fate in IN_TEXT and not draft.contains(change),
+    )

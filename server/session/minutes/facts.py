@@ -27,7 +27,7 @@ from server.session.log.state import (
     State,
 )
 from server.session.minutes.course_facts import CourseFacts, course_facts
-from server.session.minutes.draft_facts import DraftFacts, draft_facts
+from server.session.minutes.drafts import DraftFacts, draft_facts
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
 from voting.decision import DecisionKind

@@ -26,7 +26,7 @@ from server.session.minutes.document import (
     time_vi,
 )
 from server.session.minutes.document import sentence as sentence
-from server.session.minutes.draft_facts import DraftFacts
+from server.session.minutes.drafts import DraftFacts
 from server.session.minutes.facts import (
     Absence,
     Attendee,
@@ -37,8 +37,7 @@ from server.session.minutes.facts import (
     session_facts,
 )
 from server.session.minutes.numbers import format_document_number
-from server.session.minutes.phrases import comrade, names, quoted, text
-from server.session.minutes.titles import within_sentence
+from server.session.minutes.phrases import comrade, names, quoted, text, within_sentence
 from server.session.minutes.vote_wording import vote_paragraphs
 from voting.kinds import ONE_ROOM
 

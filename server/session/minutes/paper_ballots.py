@@ -10,7 +10,7 @@ from server.base.texts import say, wording_before
 from server.session.log.decided import board_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.document import Paragraph, Run, Table, paragraph
-from server.session.minutes.namesakes import listed_name, listed_names
+from server.session.minutes.phrases import listed_name, listed_names
 from server.session.minutes.secret_ballots import BoxFacts, box_text, opening_sentences
 from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
 from voting.paper import PaperResult, Sheet

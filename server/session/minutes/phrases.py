@@ -1,8 +1,29 @@
 """Shared phrasing of minutes and reports: people's names, titles, and parts of a draft."""
 
+import re
 from collections.abc import Iterable
 
-from server.base.texts import say
+from server.base.texts import say, wording_before
+from server.session.log.resolution import Position, ResolutionText, positions
+from server.session.log.state import State
+
+# Capitals alone do not tell a name from a common word ("Tết trồng cây", "Lan báo cáo"). So only
+# these usual openings are lowered: a needless capital is harmless, a lowered name is not.
+_OPENINGS = """
+    bàn bạc, bàn giao, bàn về, bàn việc, báo cáo, bầu, biểu dương, biểu quyết, bình xét, bổ sung,
+    buổi, chi bộ, chi ủy, chỉnh trang, chuẩn bị, chuyên đề, chuyển, chương trình, công nhận,
+    công tác, cuộc, đại hội, đảng phí, đánh giá, đề nghị, đề xuất, điều chỉnh, đóng góp, giám sát,
+    giao nhiệm vụ, giao việc, giới thiệu, góp ý, học tập, họp, hỗ trợ, hội nghị, hội ý, kế hoạch,
+    kết nạp, khen thưởng, kiểm điểm, kiểm tra, kỳ họp, kỷ luật, kỷ niệm, làm, lấy, lễ, miễn, mua,
+    nâng cao, nâng cấp, nghị quyết, nhiệm vụ, phát động, phát triển, phân công,
+    phương án, phương hướng, quán triệt, quyên góp, quyết định, sinh hoạt, sơ kết, sửa, tăng cường,
+    thành lập, thảo luận, thi hành, thông báo, thông qua, thu chi, thực hiện, tổ chức, tổng kết,
+    triển khai, trồng, tu sửa, tuyên truyền, ủng hộ, vận động, về, việc, xây, xem xét, xếp loại,
+    xét, xóa, xử lý
+"""
+_OPENING = re.compile(
+    "(?:{})(?: |$)".format("|".join(word.strip().capitalize() for word in _OPENINGS.split(",")))
+)
 
 
 def text(key: str, **params: object) -> str:
@@ -22,3 +43,39 @@ def names(people: Iterable[str]) -> str:
 def quoted(words: str) -> str:
     """Strips trailing full stops and spaces from text that will stand in quotation marks."""
     return words.rstrip(". ")
+
+
+def place_at(position: Position) -> str:
+    place = say(f"drafts.place.{position.kind}", number=position.number)
+    if not position.section:
+        return place
+    return say("drafts.place.within", place=place, section=position.section)
+
+
+def places(text: ResolutionText) -> dict[str, str]:
+    """Returns each part's spoken reference ("điểm 2 phần II", point 2 of part II) by id."""
+    return {name: place_at(position) for name, position in positions(text.parts).items()}
+
+
+def place_of(text: ResolutionText, part_id: str) -> str:
+    """Returns a part's reference in words, such as "điểm 2 phần II". Raises KeyError."""
+    return place_at(positions(text.parts)[part_id])
+
+
+def listed_name(state: State, person: str) -> str:
+    """Returns a member's name, with their roster number if another has the same name."""
+    name, roster = state.name(person), list(state.members)
+    if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
+        return name
+    return say("ballots.minutes.namesake", name=name, n=roster.index(person) + 1)
+
+
+def listed_names(state: State, people: Iterable[str]) -> tuple[str, ...]:
+    return tuple(listed_name(state, person) for person in people)
+
+
+def within_sentence(title: str) -> str:
+    """Lowercases a title's first letter for use in a sentence, unless it may be a name."""
+    if wording_before(2) or _OPENING.match(title):
+        return title[:1].lower() + title[1:]
+    return title

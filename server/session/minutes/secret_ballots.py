@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from server.base.texts import say
 from server.session.log.box_state import BoxStage
 from server.session.log.state import Motion, State
-from server.session.minutes.namesakes import listed_names
+from server.session.minutes.phrases import listed_names
 from voting.decision import DecisionKind
 
 

@@ -1,4 +1,4 @@
-"""Builds the view of secret votes, on paper or encrypted, and of proposable matters."""
+"""Builds the view of paper ballots, and the matters that the chair can propose."""
 
 from collections.abc import Iterator
 from dataclasses import asdict

@@ -1,4 +1,4 @@
-"""View models for secret votes, on paper or encrypted, and the matters that can be proposed."""
+"""View models for paper ballots and for the matters that the chair can propose."""
 
 from typing import Literal
 

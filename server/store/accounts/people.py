@@ -10,8 +10,7 @@ from sqlalchemy import Connection, case, delete, exists, func, insert, select, u
 from server.base.names import stored_phone_forms
 from server.store import revocations
 from server.store.columns import tables_tagged
-from server.store.references import is_referenced
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, is_referenced
 from server.store.tables.accounts import (
     AccountRow,
     AuditRow,

@@ -10,7 +10,7 @@ from server.base.access_scope import AccessScope, Stay
 from server.base.times import VIETNAM
 from server.base.tree import ALWAYS, Cell, Placements, Tree
 from server.store.bodies.tree import bodies_of_role, tree_on
-from server.store.conditions import one_of
+from server.store.rows import one_of
 from server.store.tables.access import cell_officer, reading_grant
 from server.store.tables.accounts import account
 from server.store.tables.bodies import cell_body

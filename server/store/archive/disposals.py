@@ -6,8 +6,7 @@ from typing import Any
 from sqlalchemy import Connection, select, update
 
 from server.store import comparisons
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all, fetch_first
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import peer_destruction
 from server.store.tables.ops import DisposalKind, DisposalRow, disposal
 from server.store.tables.oversight import inbox

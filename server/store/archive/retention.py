@@ -22,8 +22,7 @@ from sqlalchemy import (
 
 from server.store import comparisons
 from server.store.accounts.people import CURRENT
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first, fetch_one
+from server.store.rows import Values, fetch_all, fetch_first, fetch_one, insert_if_absent
 from server.store.tables.meeting import agenda_item, event, event_payload, session
 from server.store.tables.oversight import followed, inbox
 from server.store.tables.people import cell, member

@@ -5,8 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, func, select, update
 
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.ops import StoredFileRow, stored_file
 
 _f = stored_file.c

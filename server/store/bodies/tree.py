@@ -21,8 +21,7 @@ from sqlalchemy import (
 )
 
 from server.base.tree import ALWAYS, Body, Cell, Placements, Tree
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all
+from server.store.rows import Values, fetch_all, insert_if_absent
 from server.store.tables.accounts import installation
 from server.store.tables.bodies import body, body_parent, cell_body
 from server.store.tables.federation import peer

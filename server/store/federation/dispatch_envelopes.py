@@ -2,20 +2,21 @@
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, get_args
 
 from pydantic import ValidationError
 
+from server.base import passkey_checks
 from server.base.keys import Keyring
 from server.base.times import VIETNAM
 from server.store.federation.dispatch_models import Dispatch, DispatchShown, Envelope, Reply, Thread
-from server.store.federation.personal_signatures import personal_key_id
 from voting.errors import VotingError
-from voting.signing import PublicKey, to_base64url
+from voting.signing import PublicKey, from_base64url, statement_hash, to_base64url
 
 REPLIES: tuple[str, ...] = get_args(Reply)
+SIGNED = ("kind", "sender", "cell_id", "by", "session_id", "report", "text", "rests_on")
 
 
 class InvalidDispatch(Exception):
@@ -118,3 +119,32 @@ def _dispatch_view(envelope: Envelope) -> DispatchShown:
     return DispatchShown(
         **dict(dispatch), key_id=key_id, intact=intact, personal_key_id=personal_key_id(dispatch)
     )
+
+
+def personal_statement(fields: Mapping[str, Any], at: datetime) -> dict[str, Any]:
+    day = at.astimezone(VIETNAM).date().isoformat()
+    return {"purpose": "personal-dispatch", "day": day} | {name: fields[name] for name in SIGNED}
+
+
+def challenge_of(fields: Mapping[str, Any], at: datetime) -> bytes:
+    return bytes.fromhex(statement_hash(personal_statement(fields, at)))
+
+
+def personal_key_id(dispatch: Dispatch) -> str:
+    """Returns the id of the passkey that signed a dispatch, or "" without a valid signature."""
+    if (signed := dispatch.personal) is None:
+        return ""
+    try:
+        key, challenge = (
+            from_base64url(signed.public_key),
+            challenge_of(dict(dispatch), dispatch.at),
+        )
+        host = passkey_checks.host_of(signed.origin)
+    except (VotingError, ValueError):
+        return ""
+    if (
+        passkey_checks.check_assertion(signed.credential, challenge, signed.origin, host, key)
+        is None
+    ):
+        return ""
+    return hashlib.sha256(key).hexdigest()[:16]

@@ -11,11 +11,9 @@ from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 from server.base.access_scope import AccessScope, Cell
 from server.store import comparisons
 from server.store.accounts.scopes import work_filter
-from server.store.conditions import one_of
 from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.federation import dispatch, referral, told_cell
 from server.store.tables.oversight import petition, summary
 

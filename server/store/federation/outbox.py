@@ -12,10 +12,8 @@ from datetime import datetime, timedelta
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
 from server.store import comparisons
-from server.store.conditions import one_of
 from server.store.federation.subjects import REPORTED_SESSIONS
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent, one_of
 from server.store.tables.federation import OutboxRow, PeerBackoffRow, outbox, peer_backoff
 from server.store.tables.meeting import session
 

@@ -8,8 +8,15 @@ from typing import Literal
 from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 
 from server.store.federation.routing import committee_of_session
-from server.store.rows import fetch_all
-from server.store.tables.federation import PeerRow, ProposedKeyRow, former_key, peer, proposed_key
+from server.store.rows import fetch_all, insert_if_absent
+from server.store.tables.federation import (
+    PeerRow,
+    ProposedKeyRow,
+    former_key,
+    peer,
+    peer_nonce,
+    proposed_key,
+)
 
 How = Literal["rotation", "administrator"]
 
@@ -137,3 +144,12 @@ def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[PeerRow]:
 
 def mark_key_delivered(conn: Connection, peer_id: str, key_id: str) -> None:
     conn.execute(update(peer).where(peer.c.id == peer_id).values(told_key_id=key_id))
+
+
+def remember_nonce(conn: Connection, peer_id: str, nonce: str, now: datetime) -> bool:
+    """Records a peer request's nonce. Returns False if it was already used."""
+    return insert_if_absent(conn, peer_nonce, {"peer_id": peer_id, "nonce": nonce, "at": now})
+
+
+def forget_nonces(conn: Connection, before: datetime) -> None:
+    conn.execute(delete(peer_nonce).where(peer_nonce.c.at < before))

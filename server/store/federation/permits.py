@@ -14,10 +14,10 @@ from server.base.names import fold_for_matching
 from server.base.tree import Cell
 from server.store.accounts import people
 from server.store.accounts.scopes import among_cells
-from server.store.conditions import one_of
 from server.store.federation import dispatches, routing
 from server.store.federation.dispatch_envelopes import parse_dispatch
 from server.store.federation.dispatch_models import Dispatch, Envelope
+from server.store.rows import one_of
 from server.store.tables.federation import dispatch
 from server.store.tables.people import AuthorisationRow
 

@@ -12,9 +12,8 @@ from sqlalchemy import ColumnElement, Connection, and_, or_, select, true, updat
 
 from server.base.routing import Routing
 from server.store.bodies.tree import body_of_cell, on_day, tree_on
-from server.store.conditions import one_of
 from server.store.federation import peers
-from server.store.rows import fetch_first
+from server.store.rows import fetch_first, one_of
 from server.store.tables.bodies import cell_body
 from server.store.tables.federation import PeerRow, peer
 from server.store.tables.meeting import session

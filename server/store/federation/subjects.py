@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Select, literal, select, union
 
-from server.store.conditions import one_of
+from server.store.rows import one_of
 from server.store.tables.federation import dispatch, outbox
 from server.store.tables.oversight import followed, inbox
 

@@ -14,8 +14,7 @@ from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select,
 from server.base.access_scope import AccessScope, Cell
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.oversight import InboxRow, followed, inbox
 from server.store.tables.oversight import verdict_summary as stored
 from server.verify.answers import Answer, Answers

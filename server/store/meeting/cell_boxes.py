@@ -2,8 +2,7 @@
 
 from sqlalchemy import Connection, delete, select, update
 
-from server.store.inserting import insert_if_absent
-from server.store.rows import KEYS, fetch_all, fetch_grouped
+from server.store.rows import KEYS, fetch_all, fetch_grouped, insert_if_absent
 from server.store.tables.meeting import CellBoxRow, cell_box
 
 

@@ -12,9 +12,8 @@ from sqlalchemy import Connection, and_, delete, select
 
 from server.session.log.stages import ENDED, Stage
 from server.store.columns import whole_schema
-from server.store.inserting import insert_if_absent
 from server.store.meeting.sessions import GOING_ON
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.meeting import event, rehearsal_device, session
 from voting.kinds import REHEARSAL
 

@@ -11,10 +11,10 @@ from typing import Any
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.export import COVERED, EXPORT, Evidence
 from server.verify.files.reports import MANIFEST, PACKAGE, check_report
-from server.verify.files.retention import retention_violation
 from server.verify.findings import Finding, Findings
 from server.verify.log.box_reader import ballot_files
 from server.verify.log.session import ENDS
+from server.verify.recording.destruction import retention_violation
 from server.verify.recording.manifest import FOLDER
 from server.verify.schema import ISSUED
 from server.verify.source import LOG, Source, ZipSource, read_json, read_lines

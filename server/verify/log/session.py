@@ -12,9 +12,8 @@ from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.course import ProcedureChecker
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
-from server.verify.log.people import AttendanceChecker
+from server.verify.log.people import AttendanceChecker, report_single_sign_on
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
-from server.verify.log.single_sign_on import report_single_sign_on
 from server.verify.log.tasks import VIETNAM as VIETNAM
 from server.verify.log.votes import VoteChecker
 from voting.electorate import quorum, voting_base

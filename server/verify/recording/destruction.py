@@ -1,17 +1,21 @@
 """Verifies that recordings and files were destroyed under a rule, after their retention.
 
-A certificate counts only with the upper committee's signature, because a cell's
-operator holds the cell's signing key. The format is in docs/specifications/recording-format.md.
+A certificate counts only with the upper committee's signature, because a cell's operator holds the
+cell's signing key. The format is in docs/specifications/recording-format.md.
+
+Nobody countersigns a dossier's list of other destroyed files, so it is checked against the calendar
+and the retention periods that the same dossier states.
 """
 
 import calendar
+import re
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
-from server.verify.log.session import ENDS
+from server.verify.log.session import ENDS, VIETNAM
 from server.verify.schema import Shape, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
@@ -35,6 +39,10 @@ _CERTIFICATE: Shape = {
         "lost": [int],
     },
     "seal": _SIGNATURE,
+}
+_KINDS = {
+    "papers": r"papers/\d+\.pdf",
+    "documents": r"documents/(conclusion|notice|summons|attendance|tally)-v\d+\.pdf",
 }
 
 
@@ -187,3 +195,23 @@ def _day(certificate: Certificate) -> date:
         return time.astimezone(_VIETNAM).date() if time.tzinfo else date.min
     except (ValueError, OverflowError):
         return date.min
+
+
+def retention_violation(
+    absent: Mapping[str, str], metadata: Mapping[str, Any], convened: datetime, by: datetime
+) -> str:
+    """Returns why a file could not lawfully be destroyed by the time `by`, or "".
+
+    Nobody countersigns that claim, so it is checked against the dossier's own retention periods.
+    """
+    part = absent["part"]
+    kind = next((kind for kind, names in _KINDS.items() if re.fullmatch(names, part)), None)
+    if kind is None:
+        return "phần này của hồ sơ không được hủy"
+    until = {row["kind"]: row["until"] for row in metadata.get("retention", ())}.get(kind)
+    until = absent.get("until", until)  # the term of that day: a body may have lengthened it since
+    if until is None:
+        return "phiếu thông tin không ghi ngày hết hạn lưu"
+    # Whatever the dossier's maker states, a term does not begin before the year is out.
+    last = max(date.fromisoformat(until), date(convened.astimezone(VIETNAM).year, 12, 31))
+    return "" if last < by.astimezone(VIETNAM).date() else f"phải lưu đến hết ngày {last:%d/%m/%Y}"

@@ -30,10 +30,10 @@ from server.verify.findings import (
 )
 from server.verify.log.session import UNCOUNTED
 from server.verify.log.vote_history import History, read_history
-from server.verify.recording.presence import Recorded
 from server.verify.verdict.box_grounds import secret_vote
 from server.verify.verdict.lawful import attendance, session_grounds
 from server.verify.verdict.lawful_votes import vote_grounds
+from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import alarmed, disputes, witnesses_answer
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM

@@ -1,21 +1,58 @@
 """Where the ballots of one vote came from, and whether its result needs the doubtful ones."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
 
-from server.verify.answers import Ground, Tone, VoteWitnesses
+from server.verify.answers import Ground, Presence, Tone, VoteWitnesses
+from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
 from server.verify.log.vote_history import HeldVote, History
-from server.verify.recording.presence import Recorded
-from server.verify.verdict.shown_choices import choice_is_shown
+from server.verify.recording.manifest import person_of
 from voting.ballot import Choice
+from voting.decision import DecisionKind
 from voting.kinds import ONE_ROOM
 from voting.threshold import Threshold
+
+ROOM = "room"  # the meeting room's own device
+AROUND_A_VOTE = 120  # seconds
 
 
 @dataclass(frozen=True, slots=True)
 class WeighedVote:
     figures: VoteWitnesses
     grounds: tuple[Ground, ...]
+
+
+class Recorded:
+    """Who was seen or heard in a recording: by its `examined` content, else by its manifest."""
+
+    def __init__(
+        self, manifest: Sequence[Mapping[str, Any]], examined: Mapping[str, Presence]
+    ) -> None:
+        segments = [record for record in manifest if record["type"] == "segment"]
+        self.known = bool(manifest or examined)
+        self.examined = any(seen != Presence(None, None) for seen in examined.values())
+        self.seen = {
+            person_of(segment)
+            for segment in segments
+            if segment["kind"] == "video" and segment.get("source") == "camera"
+        }
+        self.heard = {person_of(segment) for segment in segments if segment["kind"] == "audio"}
+        for person, presence in examined.items():
+            for people, detected in ((self.seen, presence.seen), (self.heard, presence.heard)):
+                if detected is not None:
+                    (people.add if detected else people.discard)(person)
+        self._room: list[Span] = merge_spans(
+            span_of(segment) for segment in segments if person_of(segment) == ROOM
+        )
+
+    def shows(self, person: str) -> bool:
+        return person in self.seen or person in self.heard
+
+    def shows_room(self, begin: datetime, end: datetime) -> bool:
+        window = begin.timestamp() - AROUND_A_VOTE, end.timestamp() + AROUND_A_VOTE
+        return self.shows(ROOM) and (not self._room or bool(clip_spans(self._room, *window)))
 
 
 def weigh_vote(
@@ -188,3 +225,15 @@ class _Ballots:
 
     def _ground(self, tone: Tone, code: str, sentence: str, seq: int = 0) -> Ground:
         return Ground(tone, code, f"“{self.vote.title}”: {sentence}", seq or self.vote.last.seq)
+
+
+def choice_is_shown(
+    secret_ballot: bool, has_matter: bool, decision: str, contents: Collection[str]
+) -> bool:
+    """Whether a member who confirms the session is shown their own choice in this vote.
+
+    Not for secret ballots, state secrets or matters about people: a confirmation then covers only
+    taking part and the announced result. `contents` is the agenda item's declared content.
+    """
+    about_things = decision in (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
+    return about_things and not (secret_ballot or has_matter or contents)

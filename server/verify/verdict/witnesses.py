@@ -5,9 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from server.verify.answers import Answer, Ground, Outside, VoteWitnesses, worst_first
 from server.verify.log.vote_history import History
-from server.verify.recording.presence import ROOM, Recorded
 from server.verify.verdict.box_grounds import pause_grounds
-from server.verify.verdict.vote_witnesses import weigh_vote
+from server.verify.verdict.vote_witnesses import ROOM, Recorded, weigh_vote
 from voting.kinds import ONE_ROOM
 
 NOT_CONFIRMED = "Chưa xác nhận"

@@ -10,7 +10,7 @@ from typing import Any
 from cffi import FFI
 
 from signaling import native
-from signaling.sfu.native_feedback import NativeFeedback
+from signaling.sfu.media_path import NativeFeedback
 from tests.fuzz import packets
 from tests.signaling.forwarding_rig import Engine
 

@@ -8,8 +8,8 @@ from collections.abc import Callable
 from dataclasses import asdict, dataclass, replace
 from typing import Any, Self
 
+from recording.app_client import Signer
 from recording.manifest import Chain
-from recording.signing import Signer
 from server.archive.bagit import Bag
 from server.documents.reports.bundle import pack_report, unpack_report
 from server.documents.signatures.authority import CertificateAuthority

@@ -6,8 +6,8 @@ from dataclasses import asdict, replace
 
 import typst
 
+from recording.app_client import Signer
 from recording.disk import SessionDisk
-from recording.signing import Signer
 from server.base.times import to_text
 from server.recordings.queries import status as status_store
 from server.recordings.retention.destruction import RecordingDestroyer

@@ -4,8 +4,8 @@ import json
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from server.archive.disposal_job import dispose_due
-from server.base.fingerprints import fingerprint
+from server.archive.jobs import dispose_due
+from server.base.keys import fingerprint
 from server.base.times import from_text
 from server.documents.issuing.queries import issuing
 from server.federation.protocol.client import PeerClient

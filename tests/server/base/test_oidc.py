@@ -14,7 +14,7 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey, OctKey
 
-from server.base.oidc import flow, id_token, provider
+from server.base.oidc import flow, provider
 from server.base.settings.single_sign_on import SingleSignOnSettings
 from server.config import Config, ConfigError
 from voting.signing import to_base64url
@@ -23,7 +23,7 @@ NOW = datetime(2026, 11, 2, 1, 30, tzinfo=UTC)
 SECONDS = int(NOW.timestamp())
 ISSUER = "https://id.example.vn"
 KEY = ECKey.generate_key("P-256", {"kid": "one"})
-KEYS = id_token.signing_keys({"keys": [{"kty": "RSA"}, 7, KEY.as_dict(private=False)]})
+KEYS = provider.signing_keys({"keys": [{"kty": "RSA"}, 7, KEY.as_dict(private=False)]})
 ATTEMPT = flow.Attempt("state", "nonce", "v" * 43, "https://chibo.example.vn/back", "/", "", NOW)
 CLAIMS = {"iss": ISSUER, "aud": "chibo", "sub": "s1", "nonce": "nonce"}
 CLAIMS |= {"iat": SECONDS, "exp": SECONDS + 300}
@@ -68,15 +68,15 @@ REFUSED = {
 def test_invalid_id_token_is_refused_with_reason(case: str) -> None:
     encoded, reason = REFUSED[case]
     with pytest.raises(flow.ProviderError) as refused:
-        id_token.verify(encoded, KEYS, settings(), "nonce", NOW)
+        provider.verify(encoded, KEYS, settings(), "nonce", NOW)
     assert refused.value.reason == reason
 
 
 def test_subject_comes_from_configured_claim() -> None:
     chosen = settings(SUBJECT_CLAIM="staff_id")
-    assert id_token.verify(token(staff_id=17), KEYS, chosen, "nonce", NOW).subject == "17"
+    assert provider.verify(token(staff_id=17), KEYS, chosen, "nonce", NOW).subject == "17"
     with pytest.raises(flow.ProviderError):
-        id_token.verify(token(), KEYS, chosen, "nonce", NOW)
+        provider.verify(token(), KEYS, chosen, "nonce", NOW)
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ def test_provider_second_factor_counts_only_if_configured_and_recent(
 ) -> None:
     chosen = settings() if lists is None else settings(SECOND_FACTOR="on", **lists)
     encoded = token(**{"auth_time": SECONDS - 120} | claims)
-    identity = id_token.verify(encoded, KEYS, chosen, "nonce", NOW)
+    identity = provider.verify(encoded, KEYS, chosen, "nonce", NOW)
     expected = NOW - timedelta(minutes=2) if counts else None
     assert flow.factor_given_at(chosen, ATTEMPT, identity) == expected
 

@@ -3,7 +3,7 @@ import unicodedata
 
 import pytest
 
-from server.base.shortening import distinct_name, shorten
+from server.base.user_text import distinct_name, shorten
 
 
 @pytest.mark.parametrize(

@@ -12,9 +12,9 @@ from unittest.mock import patch
 
 import typst
 
+from recording.app_client import Signer
 from recording.disk import SessionDisk
 from recording.encryption import encryptor
-from recording.signing import Signer
 from server.recordings.keys import session_keys
 from server.recordings.queries import status
 from server.session.log import events as e

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from server.demo.log_file import logging_to
+from server.demo.folder import logging_to
 
 PROCESS = """
 import structlog

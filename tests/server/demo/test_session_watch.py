@@ -2,8 +2,8 @@
 
 from datetime import datetime
 
+from server.demo.director import AWAY_LIMIT, IDLE_LIMIT, SessionWatch
 from server.demo.people import FictionalPerson
-from server.demo.session_watch import AWAY_LIMIT, IDLE_LIMIT, SessionWatch
 from tests.support.meeting import Meeting, meeting
 
 VISITOR = "p04"

@@ -5,11 +5,10 @@ from datetime import datetime
 from pathlib import Path
 
 from server.base.times import VIETNAM
-from server.demo.between_sessions import store_replies
 from server.demo.people import PEOPLE
 from server.demo.run import make_plans
 from server.demo.seed import CELL
-from server.demo.year import ELDEST, store_year
+from server.demo.year import ELDEST, store_replies, store_year
 from server.meeting.followup.open_tasks import open_tasks
 from server.notebook.dues import queries as dues_queries
 from server.ops.launch import prepare_database

@@ -21,7 +21,7 @@ from server.documents.render.pdf import footer_of, render_pdf
 from server.documents.signatures.messages import SignatureFault
 from server.documents.signatures.visible_text import extract_visible_text
 from server.session.minutes.document import Heading, Signature, Table, paragraph, sentence
-from server.session.minutes.titles import within_sentence
+from server.session.minutes.phrases import within_sentence
 from tests.server.documents import characters
 from tests.server.documents.issuing.samples import documents, empty, set_otherwise
 from tests.support.meeting import START

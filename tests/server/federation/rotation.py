@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import httpx
 
 from server.base.keys import FILES, Keyring
-from server.ops.lost_keys import replace_lost_keys
+from server.ops.key_rotation import replace_lost_keys
 from tests.support.installations import Installation
 from voting.succession import Rotation
 

@@ -12,7 +12,7 @@ from server.federation.cell.progress import header_of
 from server.federation.protocol.models import KeyPayload
 from server.oversight.confirmations.statement import statement_of
 from server.secret_ballots.committee import checks
-from server.secret_ballots.committee.countersigned_log import read_witnessed
+from server.secret_ballots.committee.checks import read_witnessed
 from server.secret_ballots.protocol import COUNT_ENTRIES
 from server.session.log import events as e
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote

@@ -16,7 +16,7 @@ from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.oversight.verdict.secret_ballots import compare_counts
 from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
-from server.secret_ballots.committee.erasure import erase_abandoned_parts
+from server.secret_ballots.committee.api import erase_abandoned_parts
 from server.secret_ballots.queries import ballots, committee_boxes
 from server.session.log import events as e
 from server.store.composition import build_core

@@ -9,8 +9,14 @@ import pytest
 
 from server.base.errors import Unavailable
 from server.federation.cell.report_delivery import explain_report_error
-from server.federation.protocol.chunked_upload import CHUNK_BYTES, upload_resumable
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import (
+    CHUNK_BYTES,
+    PeerAddress,
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+    upload_resumable,
+)
 from server.federation.protocol.models import ReportReceipt
 from tests.support.delivery import closed, package_of
 from tests.support.installations import SESSION, confirm, ok, signed_post

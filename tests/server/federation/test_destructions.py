@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from server.archive.disposal_job import dispose_due
+from server.archive.jobs import dispose_due
 from server.archive.replicas import ITEMS, PATH
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.store.archive import disposals

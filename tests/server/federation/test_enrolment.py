@@ -10,8 +10,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from server.base.errors import BadInput, Refused
-from server.base.fingerprints import fingerprint
-from server.base.keys import Keyring
+from server.base.keys import Keyring, fingerprint
 from server.federation.peers import pairing
 from server.store.accounts import people
 from server.store.federation import peers as store

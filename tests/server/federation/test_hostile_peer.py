@@ -21,7 +21,7 @@ from server.session.log import events as e
 from server.store.blobs import LocalBlobs
 from server.store.database import Connection
 from server.store.federation import peers as store
-from server.store.federation.nonces import remember_nonce
+from server.store.federation.peer_keys import remember_nonce
 from server.store.tables.oversight import inbox
 from tests.support.delivery import closed
 from tests.support.installations import (

@@ -12,12 +12,12 @@ from server.federation.cell.countersigning import LogHeadSender
 from server.federation.cell.reports import ReportPreparer
 from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
-from server.http.peer_overload import MAX_BACKLOG, MAX_BACKLOG_IF_URGENT, RETRY_SECONDS
 from server.http.peer_signatures import forget_old_nonces
+from server.http.rate_limits import MAX_BACKLOG, MAX_BACKLOG_IF_URGENT, RETRY_SECONDS
 from server.outbox_kinds import lanes
 from server.store.database import Connection
 from server.store.federation import peers
-from server.store.federation.nonces import remember_nonce
+from server.store.federation.peer_keys import remember_nonce
 from tests.support.delivery import closed
 from tests.support.installations import (
     SESSION,

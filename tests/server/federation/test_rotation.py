@@ -14,8 +14,7 @@ from typing import Any
 import httpx
 import pytest
 
-from server.base.fingerprints import fingerprint
-from server.base.keys import Keyring, KeysUnusable, rotate
+from server.base.keys import Keyring, KeysUnusable, fingerprint, rotate
 from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.http.peer_signatures import signed_headers
 from server.ops.key_rotation import RotationRefused, rotate_key

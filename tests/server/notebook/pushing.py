@@ -8,7 +8,7 @@ import pytest
 
 from server.accounts.messages.sender import send_due
 from server.base.keys import new_id
-from server.base.settings.push import PushSettings
+from server.base.settings.messages import PushSettings
 from server.store.accounts import sign_ins
 from tests.support.convening import Cell
 from tests.support.push_service import PushService, Subscriber

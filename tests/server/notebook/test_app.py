@@ -11,11 +11,11 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from server.accounts.identity.sign_in import NewSignIn, begin
 from server.accounts.messages import push
-from server.accounts.messages.health import failing_channels
+from server.accounts.messages.failures import failing_channels
 from server.base.errors import BadInput, Conflict
 from server.base.keys import Keyring, new_id, token_hash
-from server.base.settings.push import KNOWN_HOSTS, PushSettings
-from server.base.settings.reader import settings_reader
+from server.base.settings.messages import KNOWN_HOSTS, PushSettings
+from server.config import settings_reader
 from server.session.log.events import Declared
 from server.store.accounts import accounts, permissions, sign_ins
 from server.store.caller import Principal

@@ -8,7 +8,7 @@ import httpx
 import pytest
 
 from server.accounts.access import queries as access_queries
-from server.notebook.checklist.sources import needs_attention
+from server.notebook.checklist.api import needs_attention
 from server.notebook.opinions import queries as opinions_queries
 from server.notebook.opinions.exchange import erase_old_opinions
 from server.oversight.enrolment.devices import signed_statement

@@ -6,8 +6,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
-from server.notebook.record.history import session_decisions
-from server.notebook.record.reading import waiting_requests
+from server.notebook.record.reading import session_decisions, waiting_requests
 from server.oversight.desk.indexing import Indexer
 from server.store.accounts import people
 from tests.server.notebook.assigned_tasks import with_tasks

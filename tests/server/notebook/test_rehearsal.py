@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from server.documents.issuing.queries import issuing
 from server.documents.reports import queries as reports_queries
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.http.routing import Who
 from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
 from server.routes import ROUTES

@@ -10,7 +10,7 @@ import docx
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.notebook.checklist.sources import needs_attention
+from server.notebook.checklist.api import needs_attention
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.tables import DuesMarkRow
 from server.notebook.review import assessments

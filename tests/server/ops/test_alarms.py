@@ -481,7 +481,7 @@ async def test_recorder_write_failure_is_reported_while_database_is_full(
         raise Unavailable("disk_full")
 
     async with installation(tmp_path) as site:
-        monkeypatch.setattr("server.recordings.assignment.assign_sessions", full)
+        monkeypatch.setattr("server.recordings.api.assign_sessions", full)
         url = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
         assert (await site.browser()("GET", url, headers=KEY)).status_code == 503
         assert (await readiness(site))[1]["checks"]["recorder"] == "refused"

@@ -5,10 +5,8 @@ from pathlib import Path
 import pytest
 
 from server.accounts.identity.installation import first_administrator_link
-from server.base.fingerprints import fingerprint
-from server.base.keys import KeysUnusable
-from server.ops.key_rotation import RotationRefused
-from server.ops.lost_keys import replace_lost_keys
+from server.base.keys import KeysUnusable, fingerprint
+from server.ops.key_rotation import RotationRefused, replace_lost_keys
 from server.ops.queries import heartbeats
 from server.store.accounts import accounts
 from tests.support.site import PASSWORD

@@ -6,7 +6,7 @@ from unicodedata import normalize
 import pyrage
 import pytest
 
-from server.ops.backup.passphrase import decrypt_keys, encrypt_keys
+from server.ops.backup.backup import decrypt_keys, encrypt_keys
 from server.ops.backup.reader import BackupFailed
 
 WORDS = "một câu thật dài để giữ khóa"

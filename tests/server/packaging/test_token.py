@@ -10,7 +10,7 @@ import pytest
 
 from server.base import machine
 from server.base.settings.signatures import SigningSettings
-from server.ops.setup.signing_check import TOKEN_GROUP, check_signing
+from server.ops.setup.checks import TOKEN_GROUP, check_signing
 
 PACKAGING = Path(__file__).parents[3] / "server/packaging"
 UNIT = (PACKAGING / "chibo.service").read_text("utf-8")

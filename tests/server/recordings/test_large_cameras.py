@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from server.oversight.register.ruling_grounds import ruling_grounds
-from server.recordings.cameras import large_cameras
+from server.oversight.register.grounds import ruling_grounds
+from server.recordings.api import large_cameras
 from tests.support.meeting import meeting
 from voting.rules import RuleSet, rules_of_log
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from server.session.law.standing import current_eligibility
 from server.session.log import events as e
-from server.session.log.fold_amendments import amended
+from server.session.log.fold_people import amended
 from server.session.log.state import State
 
 

@@ -11,7 +11,7 @@ import pytest
 from server.documents.reports.report import report_document
 from server.documents.search.log_passages import passages_of
 from server.session.law.refusal import Unlawful
-from server.session.log.adopted import adopted_texts
+from server.session.log.decided import adopted_texts
 from server.session.log.resolution import Part, text_hash
 from server.session.minutes.document import Paragraph, plain
 from server.session.minutes.facts import fold_ended_log

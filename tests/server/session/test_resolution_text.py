@@ -8,7 +8,7 @@ import pytest
 
 from server.session.log.resolution import Part, ResolutionText, labels, text_hash
 from server.session.log.resolution_difference import difference, word_runs
-from server.session.minutes.draft_places import places
+from server.session.minutes.phrases import places
 from tests.support.drafting import LABOUR, LEVY, TEXT
 
 MARKS = {"kept": "{}", "deleted": "[-{}-]", "inserted": "[+{}+]"}

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from server.base.errors import Unavailable
-from server.http.ranges import blob_response, parse_range
+from server.http.files import blob_response, parse_range
 from server.store.blobs import LocalBlobs
 from server.store.core import Blobs
 from tests.server.store.blob_contract import CONTRACT, NAME

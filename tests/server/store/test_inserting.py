@@ -4,7 +4,7 @@ from sqlalchemy import select
 
 from server.store import changes
 from server.store.database import Connection, Database
-from server.store.inserting import insert_if_absent
+from server.store.rows import insert_if_absent
 from server.store.tables.ops import stored_file
 
 

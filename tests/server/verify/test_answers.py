@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.session.law.amendments import amend_summons
+from server.session.law.convened import amend_summons
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.verify.answers import Answer, Ground, Outside, Presence, Statement

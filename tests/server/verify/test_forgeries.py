@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from server.base.fingerprints import fingerprint
+from server.base.keys import fingerprint
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.verify.command import main, verify

@@ -1,4 +1,4 @@
-from signaling.client.receiver import StreamReceiver
+from signaling.client.subscriber import StreamReceiver
 from signaling.wire import rtcp
 
 MS = 1_000_000

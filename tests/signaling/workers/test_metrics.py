@@ -2,7 +2,7 @@
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from signaling.workers.metrics import gauge, merged
+from signaling.workers.control import gauge, merged
 
 PAGE = """# HELP rooms Rooms that exist
 # TYPE rooms gauge

@@ -2,7 +2,7 @@
 
 import pytest
 
-from signaling.workers.placement import SETTLED, Placement
+from signaling.workers.pool import SETTLED, Placement
 
 
 def pool(workers: int) -> Placement:

@@ -7,8 +7,7 @@ from livekit.protocol.models import Room as RoomInfo
 
 from signaling.config import MediaConfig
 from signaling.engine import Engine
-from signaling.permissions import MAX_KEPT, Permissions, Revocations
-from signaling.room_snapshot import RoomSnapshot
+from signaling.permissions import MAX_KEPT, Permissions, Revocations, RoomSnapshot
 from signaling.tokens import Grants
 from signaling.workers import channel
 from signaling.workers.room_store import RoomStore

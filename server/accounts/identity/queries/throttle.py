@@ -8,8 +8,7 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, select, update
 
 from server.accounts.identity.tables import ThrottleRow, throttle
-from server.store.inserting import insert_if_absent
-from server.store.rows import fetch_first
+from server.store.rows import fetch_first, insert_if_absent
 
 
 def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:

@@ -1,4 +1,4 @@
-"""Converts the legacy Vietnamese font encodings TCVN3 and VNI, detected by invalid syllables.
+"""Converts text from the legacy Vietnamese font encodings TCVN3 and VNI to Unicode.
 
 Without those fonts it shows as other letters. TCVN3 (also called ABC; its font
 names begin with .Vn) encodes each letter with its tone as one character of the Western

@@ -17,8 +17,8 @@ from server.accounts.people.lists.table import Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching, normalized
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 
 Office = Literal["secretary", "deputy", "officer", ""]
 Severity = Literal["error", "skipped", "proposed", "changed", "note"]  # the gravest first

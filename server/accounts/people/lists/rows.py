@@ -23,8 +23,8 @@ from server.base.names import (
     same_name,
 )
 from server.base.settings.messages import mail_address
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 
 T = TypeVar("T")
 

@@ -5,10 +5,10 @@ from datetime import date, timedelta
 from server.accounts.people.lists import cells as c
 from server.accounts.people.lists.table import Row, Table
 from server.accounts.people.models import MemberKind
-from server.accounts.people.record_fields import PARTY_FOUNDED
+from server.accounts.people.party_dates import PARTY_FOUNDED
 from server.base.names import fold_for_matching
-from server.base.shortening import shorten
 from server.base.texts import say
+from server.base.user_text import shorten
 
 # Probation lasts a year, and the decision may take months: later, a day is missing in the list.
 PROBATION = timedelta(days=2 * 365)

@@ -10,8 +10,7 @@ from server.documents.issuing.queries import register
 from server.documents.issuing.tables import IssuedDraftRow, issued_draft, signing_reminder
 from server.store.accounts.permissions import MAY_SIGN
 from server.store.federation.outbox import is_reported
-from server.store.inserting import insert_if_absent
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.documents import IssuedDocumentRow, SignaturesOwedRow, signatures_owed
 from server.store.tables.documents import issued_document as document
 from server.store.tables.meeting import event, event_payload, session, summons

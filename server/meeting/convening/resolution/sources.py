@@ -25,7 +25,7 @@ from server.meeting.convening.resolution.circulation import logged_texts, member
 from server.meeting.convening.resolution.outline import read_outline
 from server.meeting.convening.resolution.views import draft_people, find_session
 from server.session.law.draft_text import require_fit_text
-from server.session.log.adopted import adopted_texts
+from server.session.log.decided import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
 from server.session.log.state import State
 from server.store.blobs import translate_os_errors

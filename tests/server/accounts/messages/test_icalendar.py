@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta, timezone
 
 import icalendar
 
-from server.accounts.messages.calendar import Appointment, calendar
+from server.accounts.messages.wording import Appointment, calendar
 
 APPOINTMENT = Appointment(
     session_id="s1",

@@ -8,7 +8,7 @@ import pytest
 from server.base.confined.frames import pack
 from server.base.confined.runner import Finished, run_blocking
 from server.documents.signatures import isolation
-from server.documents.signatures.broker import Broker
+from server.documents.signatures.isolation import Broker
 from server.documents.signatures.messages import SignatureFault
 from server.documents.signatures.revocation_fetch import _sources
 from tests.server.documents.issuing.authorities import NOW

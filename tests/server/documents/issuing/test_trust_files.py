@@ -10,7 +10,7 @@ from cryptography.x509 import load_pem_x509_certificates
 
 from server.base.settings.signatures import SigningSettings
 from server.documents.signatures.trust_files import read_trust_folder
-from server.ops.setup.signing_check import check_signing
+from server.ops.setup.checks import check_signing
 from tests.server.documents.issuing.authorities import NOW, in_years
 
 

@@ -18,11 +18,11 @@ from server.documents.issuing.drafting import (
 from server.documents.issuing.kinds import fold_history, issuable_names
 from server.documents.issuing.log_check import compare_with_log, parse_log_entries
 from server.documents.issuing.record import Record
+from server.documents.issuing.search_passages import lines_of
 from server.documents.render.docx import render_docx
 from server.documents.render.html import render_html
 from server.documents.render.pdf import render_pdf
 from server.documents.reports.bundle import LOG, unpack_report
-from server.documents.search.document_passages import lines_of
 from server.documents.signatures import isolation, visible_text
 from server.session.law.drafts import circulate
 from server.session.log import events as e

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.accounts.messages.health import failing_channels
+from server.accounts.messages.failures import failing_channels
 from server.accounts.messages.sender import send_due
 from server.base.settings.messages import Gateway, MailServer
 from server.ops.alarm_texts import describe_alarm

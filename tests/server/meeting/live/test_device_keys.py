@@ -11,7 +11,7 @@ import pytest
 
 from server.base.keys import token_hash
 from server.config import Config
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.http.services import Services
 from server.session.law.devices import MAX_DEVICE_KEYS
 from server.session.law.refusal import Unlawful

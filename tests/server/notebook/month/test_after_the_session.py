@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from server.notebook.checklist.notes import from_committee
+from server.notebook.checklist.api import from_committee
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch, sign_reply
 from server.store.meeting.convening import change_session

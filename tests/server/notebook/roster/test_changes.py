@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
-from server.notebook.checklist.sources import needs_attention
+from server.notebook.checklist.api import needs_attention
 from server.store.accounts import permissions
 from tests.server.notebook.roster.cell import DOCUMENT, TODAY, Cell
 from tests.support.hall import hall, people

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from server.base.errors import BadInput
-from server.notebook.checklist.sources import needs_attention
+from server.notebook.checklist.api import needs_attention
 from server.notebook.roster.reminders import remind_of_probations
 from server.store.tables.messages import notice
 from tests.server.notebook.roster.cell import Cell

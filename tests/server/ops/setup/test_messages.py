@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from server.ops.setup import messages, send_check
+from server.ops.setup import send_check
 from tests.server.ops.setup.administrator import Administrator
 from tests.support.ports import free_port
 from tests.support.post_office import PostOffice
@@ -70,7 +70,7 @@ def test_check_logs_in_to_mail_server_without_sending(
 def test_check_times_out_on_silent_mail_server(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(messages, "LOGS_IN", 0.1)
+    monkeypatch.setattr(send_check, "LOGS_IN", 0.1)
     monkeypatch.setattr(send_check, "SENDS", 0.1)
     with socket.create_server(("127.0.0.1", 0)) as mute:
         admin.writes(f"CHIBO_SMTP_URL={at(mute.getsockname()[1])}")

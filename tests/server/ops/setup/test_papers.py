@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from server.ops.setup.papers import check_papers
+from server.ops.setup.checks import check_papers
 from tests.support.kernels import without_landlock
 
 

@@ -18,8 +18,8 @@ from server.base.settings import transcription
 from server.cli import main
 from server.config import Config
 from server.demo.run import make_plans, show_addresses
-from server.ops.backup.unpacking import is_empty
-from server.ops.setup import speech
+from server.ops.backup.reader import is_empty
+from server.ops.setup import command
 from server.ops.speech_model import fetch
 from server.ops.speech_model.hub import FetchFailed, Hub
 from server.recordings.recogniser.transducer import read_vocabulary, trial_error
@@ -85,7 +85,7 @@ def config() -> Config:
 
 
 def checked() -> str:
-    return " ".join(map(str, speech.check_speech_model(config())))
+    return " ".join(map(str, command.check_speech_model(config())))
 
 
 def test_check_suggests_model_fetch_which_enables_captions(
@@ -125,7 +125,7 @@ def test_setup_offers_speech_model_download_only_for_cells(hub: Any, tmp_path: P
 
     committee = Config.load({**os.environ, "CHIBO_KIND": "committee"}, at_work=False)
     for settings in (committee, config()):
-        assert not speech.offer_speech_model(settings, tmp_path / "chibo.env", "nobody", decline)
+        assert not command.offer_speech_model(settings, tmp_path / "chibo.env", "nobody", decline)
     assert (len(questions), hub.sent) == (1, [])
 
 

@@ -7,8 +7,7 @@ from typing import Any
 import httpx
 
 from server.base.access_scope import AccessScope
-from server.base.search_passage import Passage
-from server.base.search_terms import excerpt, matches, parse_query
+from server.base.search_terms import Passage, excerpt, matches, parse_query
 from server.documents.search import queries as search_queries
 from server.documents.search.log_passages import passages_of
 from server.oversight.desk import queries as desk_queries

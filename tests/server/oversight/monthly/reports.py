@@ -18,7 +18,7 @@ from server.oversight.desk.models import SessionFigures
 from server.oversight.desk.queries import UnsummarisedSession
 from server.store.bodies import tree
 from server.store.database import Connection
-from server.store.inserting import insert_if_absent
+from server.store.rows import insert_if_absent
 from server.store.tables.accounts import account
 from server.store.tables.federation import peer, told_cell
 from server.store.tables.oversight import followed, inbox, verdict_summary

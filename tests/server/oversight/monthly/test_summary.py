@@ -7,7 +7,7 @@ from typing import Any
 
 import docx
 
-from server.federation.protocol.chunked_upload import CHUNK_BYTES
+from server.federation.protocol.client import CHUNK_BYTES
 from server.oversight.monthly_summaries import views
 from server.oversight.monthly_summaries.record import SummaryRecord, blob_name, seal, sha256_of
 from server.oversight.monthly_summaries.tables import monthly_summary

@@ -5,7 +5,7 @@ from typing import Any
 
 from server.base.access_scope import AccessScope
 from server.oversight.portal.board import CellInstallation, build_board, month_start
-from server.oversight.portal.scoped_board import filter_board
+from server.oversight.portal.live_board import filter_board
 from server.store.federation.peers import BoardSession
 from server.store.federation.verdicts import StoredMarks
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from server.documents.reports.bundle import log_as_jsonl
-from server.oversight.verdict import carried_tasks, permits
+from server.oversight.verdict import other_sessions, permits
 from server.session.log import events as e
 from server.store.federation.dispatch_models import Dispatch
 from server.verify.chain import VerifiedEntry, read_log
@@ -33,7 +33,7 @@ def test_carried_over_tasks_are_checked_against_previous_report() -> None:
         first = convened(starts_at=START + timedelta(days=days), tasks=tasks, **more)
         return " ".join(
             row.sentence
-            for row in carried_tasks.check_carried_tasks(log_of(Meeting(first)), earlier)
+            for row in other_sessions.check_carried_tasks(log_of(Meeting(first)), earlier)
         )
 
     assert findings(*OPEN) == findings(kind="thematic") == findings(kind="committee") == ""

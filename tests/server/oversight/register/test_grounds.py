@@ -11,10 +11,8 @@ from server.base.names import is_respelling
 from server.documents.reports.bundle import log_as_jsonl
 from server.federation.committee.register_history import RegisterEntry, Step, compare_members
 from server.federation.protocol.register import RosterMember
-from server.oversight.register.length_grounds import length_grounds
-from server.oversight.register.permit_grounds import permit_grounds
+from server.oversight.register.grounds import length_grounds, permit_grounds, ruling_grounds
 from server.oversight.register.roster_grounds import contact_grounds, name_grounds, roster_grounds
-from server.oversight.register.ruling_grounds import ruling_grounds
 from server.oversight.register.session_claims import SessionClaims, read_claims
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.permits import Permit

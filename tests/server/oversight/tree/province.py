@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 import server.app
-from server.base.search_passage import Passage
+from server.base.search_terms import Passage
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS, Body
 from server.documents.search import queries as search_queries

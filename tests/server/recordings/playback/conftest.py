@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
+from recording.app_client import Signer
 from recording.disk import SessionDisk
-from recording.signing import Signer
 from server.session.log import events as e
 from server.store.meeting import events, sessions
 from server.store.tables import people as people_tables

@@ -9,8 +9,8 @@ from sqlalchemy import select, update
 from recording.config import RecorderConfig
 from server.base.errors import BadInput
 from server.ops.supervisor import Program, Supervisor
-from server.recordings import assignment
-from server.recordings.assignment import assign_sessions, fair_share
+from server.recordings import api as recordings_api
+from server.recordings.api import assign_sessions, fair_share
 from server.store.database import Connection, Database
 from server.store.tables.ops import job_lease
 from tests.support.desk import Desk
@@ -65,7 +65,7 @@ def test_odd_number_of_sessions_are_all_assigned_to_recorders(running: list[str]
 
 async def test_dead_recorders_sessions_fail_over_to_another(database: Database) -> None:
     await assign_sessions(database, ALL, ONE)
-    await database.write(pass_by, assignment.LEASE_SECONDS - 3)
+    await database.write(pass_by, recordings_api.LEASE_SECONDS - 3)
     assert await assign_sessions(database, ALL, TWO) == set()
     await database.write(pass_by, 3)
     assert await assign_sessions(database, ALL, TWO) == ALL
@@ -84,7 +84,7 @@ async def test_recorder_leases_are_not_renewed_on_every_poll(database: Database)
     before = await database.read(ends)
     await assign_sessions(database, ALL, ONE)
     assert await database.read(ends) == before
-    await database.write(pass_by, assignment.RENEW_MARGIN + 1)
+    await database.write(pass_by, recordings_api.RENEW_MARGIN + 1)
     await assign_sessions(database, ALL, ONE)
     assert min(await database.read(ends)) >= min(before)
 
@@ -98,7 +98,7 @@ def test_supervised_recorder_gets_valid_name(tmp_path: Path) -> None:
         "CHIBO_RECORDING_DIR": str(tmp_path),
         "CHIBO_SEAT": seat,
     }
-    assert assignment.NAME.fullmatch(RecorderConfig.from_env(env).name)
+    assert recordings_api.NAME.fullmatch(RecorderConfig.from_env(env).name)
 
 
 async def test_invalid_recorder_name_is_refused(desk: Desk) -> None:

@@ -7,7 +7,7 @@ import jwt
 import pytest
 from starlette.requests import Request
 
-from recording.signing import Signer
+from recording.app_client import Signer
 from recording.status import GapStatus, RecorderStatus, TrackStatus
 from server.base.errors import Conflict, Forbidden
 from server.http.call import Call

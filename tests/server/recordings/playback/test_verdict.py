@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from recording.signing import Signer
+from recording.app_client import Signer
 from server.base.errors import NotFound
 from server.base.times import from_text
 from server.federation.protocol.statements import countersignature

@@ -16,7 +16,7 @@ import numpy as np
 from recording.audio import RATE, decoded
 from server.base.scratch import scratch_folder
 from server.recordings.presence.child import measure_folder
-from server.recordings.presence.sample import Measured, sum_up
+from server.recordings.presence.jobs import Measured, sum_up
 from server.recordings.recogniser.interface import Samples, samples_of
 from tests.server.recordings.presence.segments import segment
 from tests.server.recordings.presence.signals import hiss, sound_file

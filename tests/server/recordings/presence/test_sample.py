@@ -8,7 +8,7 @@ import numpy as np
 from server.recordings.committee.selection import SpeakerInterval
 from server.recordings.presence.child import measure_folder
 from server.recordings.presence.grounds import presence_of, sample_grounds
-from server.recordings.presence.sample import Measured, choose_sample, sum_up
+from server.recordings.presence.jobs import Measured, choose_sample, sum_up
 from server.verify.answers import Presence
 from tests.server.recordings.presence.segments import segment
 from tests.server.recordings.presence.signals import (

@@ -16,10 +16,10 @@ from server import app
 from server.base.errors import Conflict
 from server.config import Config
 from server.ops.backup.backup import make_backup, restore_backup
-from server.ops.lost_keys import replace_lost_keys
+from server.ops.key_rotation import replace_lost_keys
 from server.recordings.committee import key_escrow
 from server.recordings.keys import age_key, session_keys
-from server.recordings.keys.rotation import rotate
+from server.recordings.keys.session_keys import rotate
 from server.recordings.playback.reader import open_recording
 from server.recordings.storage import derived
 from server.routes import ROUTES

@@ -14,7 +14,7 @@ from websockets.asyncio.client import connect
 from recording.disk import SessionDisk
 from server.base.settings.transcription import TranscriptionSettings
 from server.base.times import epoch_ms
-from server.http.origin import csrf_token
+from server.http.authenticate import csrf_token
 from server.recordings.keys.session_keys import recipient_for
 from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader

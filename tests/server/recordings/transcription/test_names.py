@@ -2,8 +2,11 @@
 
 import pytest
 
-from server.recordings.transcription.cues import classify_utterance
-from server.recordings.transcription.transcript import display_lines, transcript_digest
+from server.recordings.transcription.transcript import (
+    classify_utterance,
+    display_lines,
+    transcript_digest,
+)
 from tests.server.recordings.transcription.transcripts import mend, transcript
 
 

@@ -13,8 +13,8 @@ from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.ctc import beam_search
 from server.recordings.recogniser.interface import Samples, Syllable
 from server.recordings.recogniser.model_cache import ModelLoader
-from server.recordings.recogniser.repeated_decoding import RepeatedDecoding, TimedSyllable
 from server.recordings.recogniser.service import TranscriptionService
+from server.recordings.recogniser.transducer import RepeatedDecoding, TimedSyllable
 from server.recordings.recogniser.voice_activity import detect_speech, has_voice
 from tests.server.recordings.transcription.notebook import Notebook
 from tests.server.recordings.transcription.recognising import BEGIN, catch_up

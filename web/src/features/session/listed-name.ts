@@ -1,4 +1,4 @@
-/** As `listed_name` in server/session/minutes/namesakes.py. */
+/** As `listed_name` in server/session/minutes/phrases.py. */
 import type { SessionView } from '$lib/api/types';
 import { t } from '$texts/vi/result';
 

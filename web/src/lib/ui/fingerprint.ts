@@ -2,7 +2,7 @@
 import { groups } from '$lib/i18n/written';
 import { fromBase64url, sha256 } from '$lib/api/canonical';
 
-/** An installation's key as people read it to each other: `server/base/fingerprints.py`. */
+/** An installation's key as people read it to each other: `server/base/keys.py`. */
 export async function fingerprint(spki: string): Promise<string> {
   return inGroups((await sha256(fromBase64url(spki))).slice(0, 32));
 }
