@@ -16,7 +16,16 @@ from recording.errors import RecordingError
 from recording.speech import CameraChoice, Speech, SpeechLog
 from recording.status import GapStatus, RecorderStatus, State, TrackStatus, is_fresh
 from recording.timing import MinOffset
-from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe, joined
+from recording.track import (
+    Append,
+    Begin,
+    Close,
+    Effect,
+    Gap,
+    TrackRecorder,
+    WantKeyframe,
+    merge_appends,
+)
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import Participant, RemoteTrack
 from signaling.client.transport import now_ns
@@ -172,7 +181,7 @@ class RecordingJob:
                 if self._disk_problem:
                     await self._open_disk("disk")
                     self._start_over()
-                waiting = joined(self._effects)
+                waiting = merge_appends(self._effects)
                 effects, self._effects = _split_speech(waiting) if speech_only else (waiting, [])
                 until, recorded, speech_count = await self._on_disk(
                     self._write, effects, tuple(self._new_gaps), tuple(self._speeches)

@@ -72,7 +72,7 @@ class WantKeyframe:
 Effect = Begin | Append | Close | WantKeyframe | Gap
 
 
-def joined(effects: Iterable[Effect]) -> list[Effect]:
+def merge_appends(effects: Iterable[Effect]) -> list[Effect]:
     """Merges all appends to a segment into one effect, at the position of the first."""
     merged: list[Effect] = []
     runs: dict[tuple[str, int], tuple[int, list[Append]]] = {}

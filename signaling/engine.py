@@ -348,7 +348,7 @@ class Engine:
 
     def _ice_servers(self, connection: Connection) -> list[ICEServer]:
         config, identity = self.config, connection.participant.identity
-        return turn.servers(config.turn_urls, config.turn_secret, identity, time.time())
+        return turn.turn_servers(config.turn_urls, config.turn_secret, identity, time.time())
 
     def _send_speakers(self, runtime: RoomRuntime, connection: Connection) -> None:
         speaking = runtime.speakers.current()

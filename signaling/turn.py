@@ -11,7 +11,7 @@ from livekit.protocol.rtc import ICEServer
 LIFETIME = 12 * 3600  # seconds: a long session with its rehearsal, and no more
 
 
-def servers(urls: Iterable[str], secret: str, identity: str, now: float) -> list[ICEServer]:
+def turn_servers(urls: Iterable[str], secret: str, identity: str, now: float) -> list[ICEServer]:
     """Returns the TURN servers with temporary credentials (draft-uberti-behave-turn-rest-00).
 
     The user name is expiry and identity, and the password its HMAC-SHA1 under the shared secret.

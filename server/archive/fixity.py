@@ -155,7 +155,7 @@ class SessionFixityCheck:
             self._tally(logged <= stored, say("archive.part.checkpoint"))
 
     async def headers(self) -> None:
-        if rows := await self.read(queries.witnessed, self._sender, self.session):
+        if rows := await self.read(queries.countersigned_headers, self._sender, self.session):
             headers = [json.loads(row.header) for row in rows]
             await in_long_task_pool(check_hash_chain, self.session, headers)
             same = [header["hash"] for header in headers] == [row.hash for row in rows]

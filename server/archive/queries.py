@@ -86,7 +86,9 @@ def last_full_fixity_check(conn: Connection) -> ArchiveCheckRow | None:
     return fetch_first(conn, ArchiveCheckRow, select(archive_check).filter_by(session_id=WHOLE))
 
 
-def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[FollowedHeaderRow]:
+def countersigned_headers(
+    conn: Connection, peer_id: str, session_id: str
+) -> Sequence[FollowedHeaderRow]:
     query = select(followed_header).filter_by(peer_id=peer_id, session_id=session_id)
     return fetch_all(conn, FollowedHeaderRow, query.order_by(followed_header.c.seq))
 

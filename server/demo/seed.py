@@ -128,7 +128,7 @@ async def seed_over_http(
         cell_id = await _cell_with_members(cell, administrator)
         await asyncio.to_thread(_give_accounts, cell, [p for p in PEOPLE if p.kind != "outside"])
         try:
-            await _enrol(administrator, cell, committee, cell_id)
+            await _pair(administrator, cell, committee, cell_id)
         except (ServerRefused, httpx.HTTPError) as error:
             # The cell can be tried alone, and the next start tries again.
             log.error("enrolment_failed", why=str(error))
@@ -179,7 +179,7 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
     return cell_id
 
 
-async def _enrol(administrator: Account, cell: Config, committee: Config, cell_id: str) -> None:
+async def _pair(administrator: Account, cell: Config, committee: Config, cell_id: str) -> None:
     """Pairs the two installations, and lets the cell meet and vote secretly online."""
     if (await administrator.get("/api/admin/peers"))["peers"]:
         return

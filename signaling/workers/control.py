@@ -189,7 +189,7 @@ class Control:
             ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._pool.placement)),
             ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
-        return merged(pages) + "".join(gauge(*sample) for sample in own)
+        return merge_metrics(pages) + "".join(gauge(*sample) for sample in own)
 
 
 def _address(connection: socket.socket) -> str:
@@ -201,7 +201,7 @@ def _address(connection: socket.socket) -> str:
     return str(name[0]) if isinstance(name, tuple) else ""
 
 
-def merged(pages: Mapping[int, str]) -> str:
+def merge_metrics(pages: Mapping[int, str]) -> str:
     """Merges the workers' Prometheus pages, adding a `worker` label to each sample."""
     comments: dict[str, list[str]] = {}
     samples: dict[str, list[str]] = {}

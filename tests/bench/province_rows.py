@@ -18,7 +18,7 @@ from server.demo.seed import DOCUMENTS
 from server.documents.search import queries as search_queries
 from server.documents.search.tables import passage
 from server.meeting.followup.session_summary import Roll
-from server.oversight.desk.figures import Kept
+from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.indexing import INDEX_VERSION
 from server.oversight.desk.models import SessionFigures
 from server.oversight.desk.queries import figures_row
@@ -61,7 +61,9 @@ def _session(cell: dict[str, str], name: str, number: int, at: datetime, open_: 
     )
     times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
     roll = Roll(kind="monthly", ended_at=at, came=came, absent={})
-    indexed = Kept(figures=figures, **times, least_minutes=90, least_lead_hours=24, roll=roll)
+    indexed = StoredFigures(
+        figures=figures, **times, least_minutes=90, least_lead_hours=24, roll=roll
+    )
     stored = indexed.model_dump(mode="json")
     yield summary, common | {"version": number, "reckoning": INDEX_VERSION, "figures": stored}
     yield session_figures, figures_row(*key.values(), stored)

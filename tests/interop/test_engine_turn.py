@@ -18,7 +18,7 @@ from livekit.protocol.rtc import SignalResponse
 from playwright.async_api import Browser, Page, async_playwright
 from websockets.asyncio.client import connect
 
-from signaling.turn import LIFETIME, servers
+from signaling.turn import LIFETIME, turn_servers
 from tests.interop.engine_rig import (
     CHROMIUM,
     CHROMIUM_ARGUMENTS,
@@ -148,7 +148,7 @@ async def test_turn_relay_refuses_forged_and_expired_credentials(
     assert server.username.endswith(":lan")
     assert await allocates(port, server.username, server.credential)
     assert not await allocates(port, server.username.replace("lan", "minh"), server.credential)
-    (expired,) = servers(server.urls, TURN_SECRET, "lan", time.time() - 2 * LIFETIME)
+    (expired,) = turn_servers(server.urls, TURN_SECRET, "lan", time.time() - 2 * LIFETIME)
     assert not await allocates(port, expired.username, expired.credential)
-    (foreign,) = servers(server.urls, "another-secret", "lan", time.time())
+    (foreign,) = turn_servers(server.urls, "another-secret", "lan", time.time())
     assert not await allocates(port, foreign.username, foreign.credential)

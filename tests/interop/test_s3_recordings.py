@@ -26,7 +26,15 @@ from tests.support.handover import handed_over, segments
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.peers import cell_side, committee, pair
 from tests.support.reported import get_verdict, sentences
-from tests.support.retention import LEADER, SAID, Taping, checked_export, leader, reported, said
+from tests.support.retention import (
+    LEADER,
+    SAID,
+    Taping,
+    checked_export,
+    leader,
+    reported,
+    sentences_at_level,
+)
 
 __all__ = ["cell_side", "committee", "minio", "pair"]
 
@@ -125,7 +133,10 @@ async def test_recording_survives_bucket_faults_and_later_loss_is_reported(
         await bucket.delete(f"{SESSION}/segments/TR_cam5-00000.webm.age")
         missing = "Thiếu 1 tệp bản ghi mà bản kê có nêu: segments/TR_cam5-00000.webm.age."
         assert sentences(ok(await secretary.get(f"{LEADER}/verdict")), "broken") == missing
-        assert said(await checked_export(secretary, LEADER, tmp_path), "broken") == missing
+        assert (
+            sentences_at_level(await checked_export(secretary, LEADER, tmp_path), "broken")
+            == missing
+        )
 
         await accepted(pair)
         for side in pair:

@@ -8,7 +8,7 @@ import pytest
 
 from recording import journal
 from recording.timing import MinOffset
-from recording.track import Append, Close, Effect, TrackRecorder, joined
+from recording.track import Append, Close, Effect, TrackRecorder, merge_appends
 from signaling.client import assets
 from signaling.client.interface import RemoteTrack, rtp
 from signaling.client.publication import Publication
@@ -63,7 +63,7 @@ def content(effects: list[Effect]) -> list[object]:
         replace(effect, data=journal.records(effect.data, 0)[:2])
         if isinstance(effect, Append)
         else effect
-        for effect in joined(effects)
+        for effect in merge_appends(effects)
     ]
 
 

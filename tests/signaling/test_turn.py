@@ -13,7 +13,7 @@ URLS = ("turn:relay.example:3478?transport=udp", "turns:relay.example:443?transp
 
 
 def test_turn_credential_is_hmac_of_expiry_and_identity() -> None:
-    (server,) = turn.servers(URLS, "shared", "lan", 1000.7)
+    (server,) = turn.turn_servers(URLS, "shared", "lan", 1000.7)
     assert list(server.urls) == list(URLS)
     assert server.username == f"{1000 + turn.LIFETIME}:lan"
     digest = hmac.new(b"shared", server.username.encode(), hashlib.sha1).digest()
@@ -21,7 +21,7 @@ def test_turn_credential_is_hmac_of_expiry_and_identity() -> None:
 
 
 def test_server_list_is_empty_without_turn_urls() -> None:
-    assert turn.servers((), "", "lan", 0) == []
+    assert turn.turn_servers((), "", "lan", 0) == []
 
 
 def test_turn_config_requires_secret_and_turn_scheme() -> None:

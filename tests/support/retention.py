@@ -152,7 +152,7 @@ async def checked_export(client: httpx.AsyncClient, base: str, folder: Path) -> 
     return verify(folder / "export.zip")
 
 
-def said(findings: Findings, level: str) -> str:
+def sentences_at_level(findings: Findings, level: str) -> str:
     return " ".join(finding.sentence for finding in findings.found if finding.level == level)
 
 

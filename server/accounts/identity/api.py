@@ -14,7 +14,7 @@ from server.accounts.identity.factor_steps import (
     require_may_add_factor,
     throttle_keys,
 )
-from server.accounts.identity.installation import describe_installation, witness_of
+from server.accounts.identity.installation import countersigner_of, describe_installation
 from server.accounts.identity.me import build_me, describe_device, with_cookie, without_cookie
 from server.accounts.identity.queries import factors
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, NotSignedIn
@@ -36,7 +36,7 @@ async def installation(call: Call) -> models.Installation:
     session_id = call.request.query_params.get("session", "")
     is_id = session_id.isascii() and session_id.isalnum()
     arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
-    witness = await call.services.database.read(witness_of, *arguments)
+    witness = await call.services.database.read(countersigner_of, *arguments)
     return describe_installation(call.services, witness)
 
 

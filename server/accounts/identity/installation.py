@@ -63,7 +63,7 @@ def one_time_link_url(config: Config, token: str, query: str = "") -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Witness:
+class Countersigner:
     """The key of the committee that countersigns for the caller, and other committees' key ids."""
 
     key: models.SigningKey | None = None
@@ -72,21 +72,23 @@ class Witness:
     others: Sequence[str] = ()
 
 
-def witness_of(conn: Connection, today: date, cell_id: str | None, session_id: str = "") -> Witness:
+def countersigner_of(
+    conn: Connection, today: date, cell_id: str | None, session_id: str = ""
+) -> Countersigner:
     """Returns the countersigning committee of the session, else of the cell, else the first."""
     paired = peers.committees(conn)
     known_session = bool(session_id) and sessions.stage(conn, session_id) is not None
     if not paired:
-        return Witness()
+        return Countersigner()
     if known_session:
         committee = routing.committee_of_session(conn, session_id, today)
     else:
         committee = routing.committee_of_cell(conn, cell_id, today) if cell_id else paired[0]
     if committee is None:
-        return Witness(count=len(paired))
+        return Countersigner(count=len(paired))
     others = peer_keys.ids_of_other_committees(conn, committee.id) if known_session else ()
     name = committee.name if known_session else ""
-    return Witness(_key_of(conn, committee), name, len(paired), others)
+    return Countersigner(_key_of(conn, committee), name, len(paired), others)
 
 
 def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
@@ -100,7 +102,7 @@ def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
     )
 
 
-def describe_installation(services: Services, committee: Witness) -> models.Installation:
+def describe_installation(services: Services, committee: Countersigner) -> models.Installation:
     config, keys = services.config, services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,

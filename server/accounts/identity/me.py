@@ -7,7 +7,11 @@ from starlette.requests import HTTPConnection
 from starlette.responses import Response
 
 from server.accounts.identity import models
-from server.accounts.identity.installation import Witness, describe_installation, witness_of
+from server.accounts.identity.installation import (
+    Countersigner,
+    countersigner_of,
+    describe_installation,
+)
 from server.accounts.identity.sign_in import factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
@@ -29,7 +33,7 @@ class AccountFacts:
     phone: str
     cell_name: str | None
     cells: dict[str, str]
-    witness: Witness
+    witness: Countersigner
     factor_lasts: timedelta
     step_up_lasts: timedelta
     factors: list[models.FactorChoice]
@@ -50,7 +54,7 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         account.phone,
         cell_name,
         cells,
-        witness_of(conn, vietnam_day(now), principal.cell_id),
+        countersigner_of(conn, vietnam_day(now), principal.cell_id),
         factor_lifetime(conn, now),
         step_up_lifetime(conn, now),
         factor_choices(conn, principal.account_id or ""),

@@ -11,7 +11,7 @@ from server.base.texts import say
 from server.config import Config
 
 
-def is_idle(message: NewsMessage, now: datetime) -> bool:
+def is_obsolete(message: NewsMessage, now: datetime) -> bool:
     """Returns whether the message is obsolete: already read, expired, or its recipient left."""
     read = message.kind == "notice" and not message.has_unread
     return read or message.left_at is not None or now >= message.due_at + NEWS_LIFETIME

@@ -151,7 +151,7 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
     if message.kind == "invite" and (message := invitations.addressed(conn, message, now)) is None:
         return None
     if (isinstance(message, AddressedMessage) and _is_obsolete(conn, message)) or (
-        isinstance(message, NewsMessage) and news.is_idle(message, now)
+        isinstance(message, NewsMessage) and news.is_obsolete(message, now)
     ):
         store.drop(conn, message_id)
         return None

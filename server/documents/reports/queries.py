@@ -44,7 +44,7 @@ def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]
     return conn.execute(query.order_by(session.c.closed_at)).scalars().all()
 
 
-def unwitnessed(
+def recently_ended(
     conn: Connection, since: datetime, committee_id: str | None = None
 ) -> Sequence[str]:
     """Returns the recently ended sessions, whose end may not be countersigned yet.

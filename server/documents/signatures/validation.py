@@ -110,7 +110,7 @@ async def check_integrity(
     if not signatures:
         raise SignatureFault("unsigned")
     for sig in reader.embedded_signatures:
-        await _require_whole(sig)
+        await _require_intact(sig)
         trust.certificates += sig.other_embedded_certs
     for turn, sig in enumerate(signatures):
         _require_signer(sig.signer_cert, turn, expected.signers)
@@ -122,7 +122,7 @@ async def check_integrity(
     return reader
 
 
-async def _require_whole(sig: EmbeddedPdfSignature) -> None:
+async def _require_intact(sig: EmbeddedPdfSignature) -> None:
     no_trust = ValidationContext(trust_roots=[], allow_fetching=False)  # trust is checked later
     is_stamp = sig.sig_object_type == "/DocTimeStamp"
     validate = async_validate_pdf_timestamp if is_stamp else async_validate_pdf_signature

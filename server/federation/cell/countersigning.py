@@ -54,7 +54,7 @@ class BadCountersignature(Exception):
 
 
 @dataclass(slots=True)
-class WitnessProgress:
+class CountersignProgress:
     """How far a session's log has been read, and how much of it the committee has."""
 
     session: str
@@ -113,8 +113,8 @@ def _to_countersign(
 ) -> tuple[dict[str, PeerRow], list[str]]:
     """Returns the sessions to countersign with their committees, and the ended ones among them."""
     running = reports_queries.running(conn, committee_id)
-    ended = reports_queries.unwitnessed(conn, now - ENDED_LATELY, committee_id)
-    ids = {*running, *ended} - restores.not_to_witness(conn, [*running, *ended])
+    ended = reports_queries.recently_ended(conn, now - ENDED_LATELY, committee_id)
+    ids = {*running, *ended} - restores.not_to_countersign(conn, [*running, *ended])
     committees = routing.committees_of_sessions(conn, ids, vietnam_day(now))
     sessions = {
         session_id: committees[session_id]
@@ -129,7 +129,7 @@ class LogHeadSender:
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
-        self.followers: dict[str, WitnessProgress] = {}
+        self.followers: dict[str, CountersignProgress] = {}
         self._flags: dict[str, bool] = {}  # as last stored by this worker
 
     async def send_due(self, committee_id: str | None = None) -> datetime | None:
@@ -201,7 +201,9 @@ class LogHeadSender:
         committee = await committee_for(self.services, session_id)
         if committee is None:
             return
-        follower = self.followers.setdefault(session_id, WitnessProgress(session_id, committee.id))
+        follower = self.followers.setdefault(
+            session_id, CountersignProgress(session_id, committee.id)
+        )
         await follower.read_new_entries(self.services)
         if follower.state is None or follower.finished or follower.awaits_recording_end:
             return
@@ -235,7 +237,7 @@ class LogHeadSender:
                 follower.due_at = None
 
     async def _post_status(
-        self, follower: WitnessProgress, to: PeerAddress
+        self, follower: CountersignProgress, to: PeerAddress
     ) -> Countersignature | None:
         assert follower.state is not None
         body = build_live_status(follower.state, follower.headers, follower.keys, follower.told)
@@ -251,7 +253,7 @@ class LogHeadSender:
             return None
 
     async def _log_countersignature(
-        self, follower: WitnessProgress, answer: Countersignature, spki: bytes
+        self, follower: CountersignProgress, answer: Countersignature, spki: bytes
     ) -> None:
         """Checks the countersignature; the application logs as many as the log needs."""
         key = PublicKey.from_spki(spki)

@@ -141,7 +141,7 @@ async def set_peer_contact(call: Call[ContactBody]) -> Peer:
 
 
 async def accept_enrolment(call: Call[PeerHello]) -> PeerCard:
-    return await pairing.answer_enrolment(call.services, call.body, call.now)
+    return await pairing.answer_pairing(call.services, call.body, call.now)
 
 
 async def accept_lower_committee(call: Call[CommitteeHello]) -> PeerCard:

@@ -138,12 +138,12 @@ def validate_peer_url(url: str) -> str:
 
 async def join(services: CoreServices, actor: Actor, url: str, code: str) -> str:
     """Requests pairing with the installation at `url`, audits that and returns the peer's id."""
-    peer_id = await request_enrolment(services, url, code, actor.now)
+    peer_id = await request_pairing(services, url, code, actor.now)
     await services.database.write(actor.audit, "peer.join", url.strip())
     return peer_id
 
 
-async def request_enrolment(services: CoreServices, url: str, code: str, now: datetime) -> str:
+async def request_pairing(services: CoreServices, url: str, code: str, now: datetime) -> str:
     """Pairs with the installation at `url` and stores it as an unconfirmed peer.
 
     Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
@@ -317,7 +317,7 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
         actor.audit(conn, "peer.remove", f"{peer.name}: {reason}")
 
 
-async def answer_enrolment(services: CoreServices, hello: PeerHello, now: datetime) -> PeerCard:
+async def answer_pairing(services: CoreServices, hello: PeerHello, now: datetime) -> PeerCard:
     """Answers a peer's pairing request. The code is used up even if the rest is invalid."""
     body_id = await _use_code(services, hello.code, now)
     key = verify_card(hello, hello.code, services.keys, services.config.installation_kind)

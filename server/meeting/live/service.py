@@ -411,7 +411,7 @@ class SessionService:
 
         done = await self.log.append(session_id, actor, None, now, decided)
         if isinstance(event, e.HeadWitnessed):
-            await self._database.write(event_store.set_witnessed, session_id, event.seq)
+            await self._database.write(event_store.set_countersigned, session_id, event.seq)
         return bool(done.lines)
 
 

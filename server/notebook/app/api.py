@@ -79,7 +79,7 @@ async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
             await database.write(app_devices.forget, device.id)
             return m.AppDeviceState(known=False)
         await database.write(app_devices.touch, device.id, caller.sign_in_id, call.now)
-    summonses = await database.read(keepable, device.account_id, call.now)
+    summonses = await database.read(offline_summonses, device.account_id, call.now)
     return m.AppDeviceState(
         known=True,
         push=device.endpoint is not None,
@@ -91,11 +91,11 @@ async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
 
 
 async def list_offline(call: Call) -> m.OfflineSummonses:
-    summonses = await call.services.database.read(keepable, account_of(call), call.now)
+    summonses = await call.services.database.read(offline_summonses, account_of(call), call.now)
     return m.OfflineSummonses(summonses=summonses)
 
 
-def keepable(conn: Connection, account_id: str, now: datetime) -> list[OfflineSummons]:
+def offline_summonses(conn: Connection, account_id: str, now: datetime) -> list[OfflineSummons]:
     """Lists the summonses that may be cached offline, earliest first. Former members get none."""
     sessions = [
         session

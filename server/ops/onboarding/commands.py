@@ -17,7 +17,7 @@ from server.base.texts import say
 from server.base.user_text import one_line
 from server.config import Config
 from server.ops.onboarding import cards, inviting, sheets
-from server.ops.onboarding.importing import ListFile, check_list, counted, import_list
+from server.ops.onboarding.importing import ListFile, check_list, describe_counts, import_list
 from server.ops.onboarding.models import InvitationProgress, InvitationsBody
 from server.ops.onboarding.outcome import Outcome
 from server.store.accounts import accounts, people
@@ -57,7 +57,7 @@ def import_command(config: Config, options: Namespace) -> int:
 
 def _print_outcome(outcome: Outcome) -> None:
     summary = outcome.summary()
-    for line in (*counted(summary.counts), *summary.notes):
+    for line in (*describe_counts(summary.counts), *summary.notes):
         print(one_line(line))
     for finding in outcome.ordered()[: len(summary.findings)]:
         where = ", ".join(

@@ -19,7 +19,7 @@ from server.ops.onboarding.matching import Directory, Line
 from server.ops.onboarding.members import MemberPlan
 from server.ops.onboarding.models import ListCounts
 from server.ops.onboarding.outcome import Outcome
-from server.ops.onboarding.proposing import Asked, Proposals
+from server.ops.onboarding.proposing import EarlierProposals, Proposals
 from server.ops.onboarding.queries import rosters
 from server.ops.onboarding.queries.rosters import RosterWrites
 from server.store.accounts import accounts
@@ -143,21 +143,21 @@ class _Import:
             words = {"by": by, "n": str(n), "link": second_person.PAGE}
             access_grants.notify_accounts(conn, "list_proposes", to, words, actor.now)
         digest = sha256(self._file.data).hexdigest()[:16]
-        done = ", ".join(counted(ListCounts(**self.outcome.counts)))
+        done = ", ".join(describe_counts(ListCounts(**self.outcome.counts)))
         actor.audit(conn, "list.import", f"{self._file.name} (SHA-256 {digest}): {done}")
 
 
-def counted(counts: ListCounts) -> list[str]:
+def describe_counts(counts: ListCounts) -> list[str]:
     """Returns the non-zero counts of an import as readable phrases."""
     return [say(f"list.count.{name}", n=n) for name, n in counts.model_dump().items() if n]
 
 
-def _earlier_proposals(conn: Connection, actor: Actor) -> Asked:
+def _earlier_proposals(conn: Connection, actor: Actor) -> EarlierProposals:
     pending = approvals.find(conn, kind="listed", state="waiting")
     batches = {(row.asked_by, row.asked_at, row.cell_id): row for row in pending}
     expired = {key for key, row in batches.items() if has_lapsed(conn, row, actor.now)}
     lapsed = {row.id for row in pending if (row.asked_by, row.asked_at, row.cell_id) in expired}
-    return Asked(
+    return EarlierProposals(
         waiting=[row for row in pending if row.id not in lapsed],
         lapsed=[row for row in pending if row.id in lapsed],
         refused=approvals.find(conn, kind="listed", state="refused"),

@@ -16,7 +16,7 @@ from server.store.tables.people import CellRow
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class EarlierProposals:
     """Proposals from earlier imports, and a lookup of approvers by cell and account."""
 
     waiting: list[ApprovalRow]
@@ -28,7 +28,9 @@ class Asked:
 class Proposals:
     """Collects an import's proposed changes. `to_decide` counts the new ones per approver."""
 
-    def __init__(self, asked: Asked, actor: Actor, outcome: Outcome, writes: RosterWrites) -> None:
+    def __init__(
+        self, asked: EarlierProposals, actor: Actor, outcome: Outcome, writes: RosterWrites
+    ) -> None:
         self._asked, self._actor, self._outcome, self._writes = asked, actor, outcome, writes
         self._waiting = {_key(row.cell_id, row.change): row for row in asked.waiting}
         self._refused = {_key(row.cell_id, row.change) for row in asked.refused}

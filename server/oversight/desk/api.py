@@ -26,7 +26,7 @@ from server.federation.committee import dossiers
 from server.http.call import Call
 from server.http.files import file_stem
 from server.oversight.desk import queries, sheets
-from server.oversight.desk.figures import Kept
+from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.index_check import check_index
 from server.oversight.desk.models import Anomaly, History, SessionSummary
 from server.session.minutes.document import percent_vi
@@ -145,12 +145,12 @@ def _summarise(
     conn: Connection, call: Call, scope: AccessScope, rows: Sequence[SummaryRow]
 ) -> list[SessionSummary]:
     book, bodies = RuleBook(conn), tree_on(conn, call.actor.today).bodies
-    earlier, shown = defaultdict[Cell, list[Kept]](list), []
+    earlier, shown = defaultdict[Cell, list[StoredFigures]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
         cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
         if row.figures is not None:
-            stored = Kept.model_validate(row.figures)
+            stored = StoredFigures.model_validate(row.figures)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
                 stored = stored.measured_by(book.of_cell(cell, day))
@@ -192,7 +192,7 @@ class AnomalyThresholds:
 
 
 def find_anomalies(
-    stats: Kept, earlier: Sequence[Kept], limits: AnomalyThresholds
+    stats: StoredFigures, earlier: Sequence[StoredFigures], limits: AnomalyThresholds
 ) -> list[Anomaly]:
     """Returns a session's anomalies, given the cell's `earlier` sessions, oldest first."""
     recent = [old for old in earlier if stats.opened_at - old.opened_at <= BASELINE_PERIOD]
@@ -210,7 +210,7 @@ def _share(part: int, whole: int) -> str:
 
 
 def _attendance(
-    stats: Kept, recent: Sequence[Kept], limits: AnomalyThresholds
+    stats: StoredFigures, recent: Sequence[StoredFigures], limits: AnomalyThresholds
 ) -> Iterator[Anomaly]:
     came, expected, at = (
         stats.figures.attended,
@@ -235,7 +235,7 @@ def _attendance(
         )
 
 
-def _course(stats: Kept, limits: AnomalyThresholds) -> Iterator[Anomaly]:
+def _course(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Anomaly]:
     figures = stats.figures
     if (short := stats.least_minutes - figures.minutes) > 0:
         params = {"minutes": figures.minutes, "least": stats.least_minutes}
@@ -256,7 +256,7 @@ def _course(stats: Kept, limits: AnomalyThresholds) -> Iterator[Anomaly]:
         yield _anomaly("gaps", at, count=len(stats.gaps), seconds=whole, longest=longest)
 
 
-def _outcome(stats: Kept) -> Iterator[Anomaly]:
+def _outcome(stats: StoredFigures) -> Iterator[Anomaly]:
     claimed, reckoned = stats.figures.score_claimed, stats.figures.score_reckoned
     if claimed is not None and reckoned is not None and claimed > reckoned:
         over = claimed - reckoned

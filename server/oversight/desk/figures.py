@@ -16,7 +16,7 @@ from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
 
 
-class Kept(Model):
+class StoredFigures(Model):
     """A session's stored statistics, with the data from which anomalies are detected."""
 
     figures: SessionFigures
@@ -43,7 +43,7 @@ class Kept(Model):
         return self.model_copy(update={"least_minutes": minutes, "least_lead_hours": lead})
 
 
-def compute_figures(state: State) -> Kept:
+def compute_figures(state: State) -> StoredFigures:
     """Computes the statistics of a session that was opened and has ended."""
     opened, ended = state.opened_at, state.ended_at
     assert opened is not None
@@ -60,7 +60,7 @@ def compute_figures(state: State) -> Kept:
         lead_hours=(state.starts_at - last_upload) // timedelta(hours=1) if last_upload else None,
         **_outcome(state, ended),
     )
-    return Kept(
+    return StoredFigures(
         figures=figures,
         opened_at=opened,
         roll_at=state.roll_at,

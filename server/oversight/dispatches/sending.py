@@ -158,7 +158,7 @@ async def ask_signature(call: Call[m.RemarkBody]) -> m.SigningQuestion:
     def read(conn: Connection) -> m.SigningQuestion:
         if call.body.kind != "conclusion":
             return m.SigningQuestion(options=None)
-        return question(conn, call, _remark(conn, row, call.body))
+        return signing_question(conn, call, _remark(conn, row, call.body))
 
     return await call.services.database.read(read)
 
@@ -217,7 +217,7 @@ def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
     return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
 
 
-def question(conn: Connection, call: Call, fields: Mapping[str, Any]) -> SigningQuestion:
+def signing_question(conn: Connection, call: Call, fields: Mapping[str, Any]) -> SigningQuestion:
     if not (ids := [passkey.credential_id for passkey in _passkeys(conn, call)]):
         return SigningQuestion(options=None)
     challenge = _challenge(conn, call, fields)

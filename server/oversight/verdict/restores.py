@@ -20,7 +20,7 @@ SHOWN_AFTER = timedelta(days=45)  # so that the next monthly session's dossier n
 COUNTED_WITHIN, OFTEN = timedelta(days=365), 3
 
 
-async def witnessed_hashes(services: CoreServices, row: InboxRow) -> dict[int, str]:
+async def countersigned_hashes(services: CoreServices, row: InboxRow) -> dict[int, str]:
     """Returns the countersigned hashes that the report's log must contain, by seq.
 
     A restored cell continues a log from the end of its sealed report, and so corrects it. The

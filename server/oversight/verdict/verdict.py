@@ -41,7 +41,7 @@ from server.oversight.verdict.other_sessions import (
     check_against_other_sessions,
 )
 from server.oversight.verdict.outside import gather_outside
-from server.oversight.verdict.restores import witnessed_hashes
+from server.oversight.verdict.restores import countersigned_hashes
 from server.oversight.verdict.returns import check_returned_reports
 from server.recordings.committee import decryption_check
 from server.recordings.committee.assessment import (
@@ -141,7 +141,7 @@ async def verify_received_report(
     sent = await read(lambda conn: dispatches.find(conn, peer_id=row.peer_id, kind="permit"))
     notes = {old.sha256: old.review_note for old in await read(store.returned_reports, *session)}
     known = CommitteeEvidence(
-        await witnessed_hashes(services, row),
+        await countersigned_hashes(services, row),
         times,
         [_key_event(key) for key in keys],
         await read(directory.reused_key_ids, *session),

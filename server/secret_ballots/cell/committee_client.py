@@ -168,7 +168,7 @@ class CommitteeTrustee:
 
     async def _send_headers(self, log: Sequence[Entry], after: int) -> None:
         """Sends the log headers after entry `after` now, without logging a countersignature."""
-        if await self.services.database.read(restores.not_to_witness, [self.session]):
+        if await self.services.database.read(restores.not_to_countersign, [self.session]):
             raise _own_refusal("restored")
         state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))
         assert state is not None

@@ -19,7 +19,7 @@ from server.federation.committee.inbox import ENDED
 from server.http.call import Call
 from server.secret_ballots import protocol
 from server.secret_ballots.committee import checks
-from server.secret_ballots.committee.checks import WitnessedLog, read_witnessed
+from server.secret_ballots.committee.checks import CountersignedLog, read_countersigned
 from server.secret_ballots.queries import ballots, committee_boxes, secrets
 from server.secret_ballots.tables import CommitteeBox
 from server.session.log.events_box import COMMITTEE_TRUSTEE, BoxClosed
@@ -80,7 +80,7 @@ def _store_key(
     earlier = [box for box in others if box.motion == new.motion]
     if any(box.stage == "counted" for box in earlier):
         raise Conflict("box_counted")
-    erased = [give_up(conn, box.id) for box in earlier]
+    erased = [void_box(conn, box.id) for box in earlier]
     committee_boxes.add(conn, new)
     secrets.put(conn, keys, new.session_id, new.id, PART, secret, new.created_at)
     return new, any(erased)
@@ -179,7 +179,7 @@ async def count(call: Call[protocol.BoxEntries]) -> protocol.BoxCount:
 
 
 async def _count(
-    call: Call[protocol.BoxEntries], row: CommitteeBox, log: WitnessedLog
+    call: Call[protocol.BoxEntries], row: CommitteeBox, log: CountersignedLog
 ) -> tuple[protocol.BoxCount, list[str]]:
     """Computes our decryption share and the result. Also returns the counted ballots' hashes."""
     database, seal = call.services.database, call.services.keys.seal
@@ -212,7 +212,7 @@ async def void(call: Call[protocol.BoxRequest]) -> Done:
 
     def write(conn: Connection) -> bool:
         try:
-            return give_up(conn, _own_box(conn, call).id)
+            return void_box(conn, _own_box(conn, call).id)
         except NotFound:
             return False
 
@@ -266,14 +266,14 @@ async def _headers(call: Call[Any]) -> list[dict[str, Any]]:
     def read(conn: Connection) -> list[dict[str, Any]]:
         return [
             json.loads(text)
-            for text in committee_boxes.witnessed_headers(conn, *_subject(call)[:2])
+            for text in committee_boxes.countersigned_headers(conn, *_subject(call)[:2])
         ]
 
     return await call.services.database.read(read)
 
 
-async def _verified_log(call: Call[Any], types: Collection[str]) -> WitnessedLog:
-    return await _judged(read_witnessed, await _headers(call), call.body.entries, types)
+async def _verified_log(call: Call[Any], types: Collection[str]) -> CountersignedLog:
+    return await _judged(read_countersigned, await _headers(call), call.body.entries, types)
 
 
 async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
@@ -285,7 +285,7 @@ async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         raise BadInput("box_log_unusable") from None
 
 
-def give_up(conn: Connection, box: str) -> bool:
+def void_box(conn: Connection, box: str) -> bool:
     """Voids an uncounted box, erasing its key part and ballots. Returns whether it did."""
     row = committee_boxes.get(conn, box, lock=True)
     if row is None or row.stage not in committee_boxes.WITH_PART:
@@ -300,5 +300,5 @@ async def erase_abandoned_parts(services: CoreServices) -> None:
     """Erases the key parts of uncounted boxes that are too old or whose session has ended."""
     database = services.database
     if boxes := await database.read(committee_boxes.abandoned, ENDED, services.clock() - MAX_AGE):
-        await database.write(lambda conn: [give_up(conn, box) for box in boxes])
+        await database.write(lambda conn: [void_box(conn, box) for box in boxes])
         await database.clear_journal()

@@ -54,7 +54,7 @@ def _require(holds: object, code: str = "box_log_unusable", **params: str | int)
 
 
 @dataclass(frozen=True, slots=True)
-class WitnessedLog:
+class CountersignedLog:
     """All countersigned headers of a log, with selected events, not yet checked for lawfulness."""
 
     headers: Sequence[Mapping[str, Any]]
@@ -93,7 +93,7 @@ class WitnessedLog:
         return key if key and key.key_id == device else None
 
 
-def read_request(log: WitnessedLog, installation: str, session: str, box: str) -> Request:
+def read_request(log: CountersignedLog, installation: str, session: str, box: str) -> Request:
     """Reads a box's request, which must be the latest for a live motion of a running session."""
     requests = [entry for _, entry in log.each(e.BoxRequested)]
     [event] = (entry for entry in requests if entry.box == box)
@@ -117,7 +117,7 @@ def read_request(log: WitnessedLog, installation: str, session: str, box: str) -
     return request
 
 
-def require_allowed(log: WitnessedLog, request: Request, rules: RuleSet) -> None:
+def require_allowed(log: CountersignedLog, request: Request, rules: RuleSet) -> None:
     """Refuses a secret vote that the committee's own rules forbid, whatever the log cites."""
     items = (item for item in log.convened.items if item.id == request.motion.item)
     contents = {Content(name) for item in items for name in item.contents}
@@ -129,7 +129,7 @@ def require_allowed(log: WitnessedLog, request: Request, rules: RuleSet) -> None
 
 
 def check_election(
-    log: WitnessedLog,
+    log: CountersignedLog,
     request: Request,
     body: BoxElection,
     secret: str,
@@ -155,7 +155,7 @@ def check_election(
 
 
 def _trustee_key(
-    log: WitnessedLog, trustee: str, device: str, seq: int, cell_keys: Sequence[PublicKey]
+    log: CountersignedLog, trustee: str, device: str, seq: int, cell_keys: Sequence[PublicKey]
 ) -> PublicKey | None:
     if trustee == CELL_TRUSTEE:
         return next((key for key in cell_keys if key.key_id == device), None)
@@ -163,7 +163,11 @@ def _trustee_key(
 
 
 def counted_ballots(
-    log: WitnessedLog, request: Request, box: belenios.Box, texts: Mapping[str, str], rules: RuleSet
+    log: CountersignedLog,
+    request: Request,
+    box: belenios.Box,
+    texts: Mapping[str, str],
+    rules: RuleSet,
 ) -> list[str]:
     """Validates the cast ballots against the proven `texts`; returns each voter's last hash."""
     motion = request.address.motion
@@ -202,7 +206,7 @@ def counted_ballots(
     return [digest for _, digest in counted]
 
 
-def _check_base(log: WitnessedLog, seq: int, opened: e.VoteOpened, rules: RuleSet) -> None:
+def _check_base(log: CountersignedLog, seq: int, opened: e.VoteOpened, rules: RuleSet) -> None:
     """Checks that the voting base has only eligible voters, and omits only those away."""
     noted = {note.person: note.standing for at, note in log.each(e.StandingNoted) if at < seq}
     reasons = {
@@ -216,7 +220,7 @@ def _check_base(log: WitnessedLog, seq: int, opened: e.VoteOpened, rules: RuleSe
     _require(eligible - exempt - away <= set(opened.base) <= eligible, "box_base_differs")
 
 
-def _signed_ballot(log: WitnessedLog, request: Request, seq: int, cast: e.BoxBallot) -> Ballot:
+def _signed_ballot(log: CountersignedLog, request: Request, seq: int, cast: e.BoxBallot) -> Ballot:
     ballot, at = Ballot.from_statement(cast.ballot), request.address
     key = log.device_key(ballot.member, ballot.device, seq)
     about = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
@@ -233,7 +237,7 @@ def _signed_ballot(log: WitnessedLog, request: Request, seq: int, cast: e.BoxBal
 
 
 def other_shares(
-    log: WitnessedLog,
+    log: CountersignedLog,
     request: Request,
     box: belenios.Box,
     tally: str,
@@ -261,9 +265,9 @@ def other_shares(
     return shares
 
 
-def read_witnessed(
+def read_countersigned(
     headers: Sequence[Mapping[str, Any]], payloads: Sequence[KeyPayload], types: Collection[str]
-) -> WitnessedLog:
+) -> CountersignedLog:
     """Verifies and parses the payload of every countersigned entry of these types.
 
     Raises Conflict or BadInput, or ValueError or similar for a malformed payload.
@@ -279,4 +283,4 @@ def read_witnessed(
         if hash_payload(payload.salt, payload.body) != header["payload_hash"]:
             raise BadInput("box_entry_differs", seq=header["seq"])
         logged.append(Entry(**header, salt=payload.salt, body=payload.body).logged())
-    return WitnessedLog(headers, logged)
+    return CountersignedLog(headers, logged)

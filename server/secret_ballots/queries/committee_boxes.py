@@ -60,7 +60,7 @@ def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
     return {row.session_id: row.held for row in conn.execute(query)}
 
 
-def witnessed_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:
+def countersigned_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:
     """Returns a session's countersigned log headers as JSON texts, in order."""
     query = select(followed_header.c.header).filter_by(peer_id=peer_id, session_id=session_id)
     return list(conn.scalars(query.order_by(followed_header.c.seq)))

@@ -159,7 +159,7 @@ def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
     return set(conn.execute(query.where(of.closed_at.is_(None) | (of.closed_at > first))).scalars())
 
 
-def not_to_witness(conn: Connection, session_ids: Sequence[str]) -> set[str]:
+def not_to_countersign(conn: Connection, session_ids: Sequence[str]) -> set[str]:
     """Returns the sessions not to send for countersigning, as a restore may have lost entries."""
     query = select(recovered_session.c.session_id)
     recovered = conn.execute(query.where(recovered_session.c.session_id.in_(session_ids)))

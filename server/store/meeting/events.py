@@ -124,5 +124,5 @@ def _payload_row(line: Entry) -> dict[str, Any]:
     return {"session_id": line.session, "seq": line.seq, "salt": line.salt, "body": line.body}
 
 
-def set_witnessed(conn: Connection, session_id: str, seq: int) -> None:
+def set_countersigned(conn: Connection, session_id: str, seq: int) -> None:
     conn.execute(update(session).where(session.c.id == session_id).values(witnessed_seq=seq))

@@ -12,7 +12,7 @@ from server.federation.cell.progress import header_of
 from server.federation.protocol.models import KeyPayload
 from server.oversight.confirmations.statement import statement_of
 from server.secret_ballots.committee import checks
-from server.secret_ballots.committee.checks import read_witnessed
+from server.secret_ballots.committee.checks import read_countersigned
 from server.secret_ballots.protocol import COUNT_ENTRIES
 from server.session.log import events as e
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
@@ -43,7 +43,7 @@ def payloads(vote: SecretVote) -> list[KeyPayload]:
 
 def judge(vote: SecretVote, shown: list[KeyPayload] | None = None) -> list[str]:
     headers = [header_of(entry) for entry in vote.m.entries]
-    log = read_witnessed(headers, shown or payloads(vote), COUNT_ENTRIES)
+    log = read_countersigned(headers, shown or payloads(vote), COUNT_ENTRIES)
     request = checks.read_request(log, "installation1", "s1", vote.id)
     counted = checks.counted_ballots(log, request, vote.box, vote.texts, vote.m.state.rules)
     tally = belenios.add_up(vote.box, (vote.texts[digest] for digest in counted))
@@ -83,7 +83,7 @@ def lawful_votes() -> Iterator[BoxHall]:
 def test_committee_counts_every_valid_secret_vote() -> None:
     for m in lawful_votes():
         shown = [KeyPayload(seq=row.seq, salt=row.salt, body=row.body) for row in m.entries]
-        log = read_witnessed([header_of(row) for row in m.entries], shown, COUNT_ENTRIES)
+        log = read_countersigned([header_of(row) for row in m.entries], shown, COUNT_ENTRIES)
         request, box = checks.read_request(log, "installation1", "s1", m.box.id), m.key.public
         checks.require_allowed(log, request, m.state.rules)
         counted = checks.counted_ballots(log, request, box, m.stored, m.state.rules)

@@ -224,7 +224,7 @@ async def test_restored_partial_recording_does_not_replace_logged_recording_end(
     assert [row.event for row in await cell.events("recording-finished")] == [true_end.event]
     async with await retention.leader(cell) as secretary:
         findings = await retention.checked_export(secretary, OURS, tmp_path)
-    assert retention.said(findings, "broken") == ""
+    assert retention.sentences_at_level(findings, "broken") == ""
 
 
 async def test_cell_refuses_to_recover_recording_with_forged_manifest(pair: Pair):

@@ -169,7 +169,7 @@ async def test_failed_pairing_reports_cause_to_user_and_log(
 ):
     async def message(url: str, cause: str) -> str:
         with capture_logs() as logged, pytest.raises(Refused) as caught:
-            await pairing.request_enrolment(cell_side.services, url, "CODE", START)
+            await pairing.request_pairing(cell_side.services, url, "CODE", START)
         assert caught.value.code == "peer_away"
         (line,) = [entry for entry in logged if entry["event"] == "enrolment_failed"]
         assert cause in line["reason"]

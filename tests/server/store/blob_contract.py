@@ -15,7 +15,7 @@ async def joined(piece: BlobStream) -> bytes:
     return b"".join([chunk async for chunk in piece.chunks])
 
 
-async def keeps_what_it_was_given(blobs: Blobs) -> None:
+async def stores_overwrites_and_deletes(blobs: Blobs) -> None:
     await blobs.put(NAME, b"first")
     await blobs.put("document/a1/1.webp", b"page")
     assert await blobs.get(NAME) == b"first"
@@ -29,20 +29,20 @@ async def keeps_what_it_was_given(blobs: Blobs) -> None:
     assert await blobs.get("document/a1/1.webp") == b"page"
 
 
-async def says_what_is_missing(blobs: Blobs) -> None:
+async def missing_blob_raises(blobs: Blobs) -> None:
     for act in (blobs.get("document/none/1.webp"), blobs.read("document/none/1.webp")):
         with pytest.raises(BlobMissing):
             await act
 
 
-async def takes_no_strangers_names(blobs: Blobs) -> None:
+async def invalid_names_are_refused(blobs: Blobs) -> None:
     for name in ("../etc/passwd", "document/../../x", "/etc/passwd", "x", "document/a\x00b", ""):
         for act in (blobs.put(name, b""), blobs.get(name), blobs.read(name), blobs.delete(name)):
             with pytest.raises(ValueError, match="not a blob name"):
                 await act
 
 
-async def gives_the_part_that_is_asked_for(blobs: Blobs) -> None:
+async def reads_byte_ranges(blobs: Blobs) -> None:
     data = bytes(range(256)) * 4
     await blobs.put(NAME, data)
     for first, last, part in (
@@ -59,7 +59,7 @@ async def gives_the_part_that_is_asked_for(blobs: Blobs) -> None:
         assert (piece.size, await joined(piece)) == (1024, part), (first, last)
 
 
-async def streams_what_is_large(blobs: Blobs) -> None:
+async def streams_large_blob(blobs: Blobs) -> None:
     """Checks that a large blob is read in small chunks, which bounds memory use."""
     data = os.urandom(20 * 1024 * 1024)
     await blobs.put(NAME, data)
@@ -72,14 +72,14 @@ async def streams_what_is_large(blobs: Blobs) -> None:
     assert max(sizes) <= 8 * CHUNK
 
 
-async def survives_many_at_once(blobs: Blobs) -> None:
+async def handles_concurrent_access(blobs: Blobs) -> None:
     names = [f"document/many/{n}.webp" for n in range(40)]
     await asyncio.gather(*(blobs.put(name, name.encode()) for name in names))
     contents = await asyncio.gather(*(blobs.get(name) for name in names))
     assert contents == [name.encode() for name in names]
 
 
-async def lets_the_first_count_and_clears_one_folder(blobs: Blobs) -> None:
+async def keeps_first_write_and_clears_one_folder(blobs: Blobs) -> None:
     for name in ("key/a/own", "key/ab/own"):
         await blobs.put_if_absent(name, b"first")
         await blobs.put_if_absent(name, b"second")
@@ -99,12 +99,12 @@ async def is_ready(blobs: Blobs) -> None:
 
 
 CONTRACT = [
-    keeps_what_it_was_given,
-    says_what_is_missing,
-    takes_no_strangers_names,
-    gives_the_part_that_is_asked_for,
-    streams_what_is_large,
-    survives_many_at_once,
-    lets_the_first_count_and_clears_one_folder,
+    stores_overwrites_and_deletes,
+    missing_blob_raises,
+    invalid_names_are_refused,
+    reads_byte_ranges,
+    streams_large_blob,
+    handles_concurrent_access,
+    keeps_first_write_and_clears_one_folder,
     is_ready,
 ]

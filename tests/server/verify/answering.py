@@ -45,7 +45,7 @@ def confirmed(*who: str, way: Any = "device") -> Outside:
     return Outside(statements=dict.fromkeys(who, Statement("confirmed", way)), asked=True)
 
 
-def said(of: Answer, code: str) -> Ground:
+def ground_of(of: Answer, code: str) -> Ground:
     (ground,) = (ground for ground in of.grounds if ground.code == code)
     return ground
 

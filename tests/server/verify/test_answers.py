@@ -26,9 +26,9 @@ from tests.server.verify.answering import (
     answers,
     cast,
     confirmed,
+    ground_of,
     manifest,
     repeated,
-    said,
     seven,
     split,
 )
@@ -69,7 +69,7 @@ def test_session_with_only_one_recorded_person_is_flagged(five_to_two: Meeting):
         "0/7 người có hình, 1/7 có tiếng; mọi khóa máy chỉ do chi bộ chứng nhận."
     )
     assert (verdict.votes[0].unseen, verdict.votes[0].stands_without_doubtful) == (4, False)
-    assert "bản kê" in said(verdict.witnesses, "manifest_only").sentence
+    assert "bản kê" in ground_of(verdict.witnesses, "manifest_only").sentence
 
 
 def test_screen_share_does_not_count_as_being_on_camera(five_to_two: Meeting):
@@ -120,7 +120,7 @@ def test_result_is_confirmed_only_by_enough_voters_on_winning_side(yes, witnesse
 def test_only_confirmation_from_enrolled_device_counts_as_direct(five_to_two: Meeting, way: str):
     verdict = answers(five_to_two, confirmed(*ALL, way=way))
     assert (verdict.witnesses.tone, verdict.votes[0].confirmed) == ("open", 0)
-    assert said(verdict.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
+    assert ground_of(verdict.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
 
 
 def test_dispute_changes_only_witnesses_answer_of_verdict(five_to_two: Meeting):
@@ -233,13 +233,13 @@ def test_repeat_reversing_lost_vote_is_flagged_with_both_counts():
     assert (lawful.tone, lawful.headline) == ("doubt", "Kết quả bị đảo khi làm lại")
     assert "(3/7 tán thành, 4 không tán thành, cần 4)" in lawful.sentence
     assert "đảo ngược: 3/5, cần 3: thông qua" in lawful.sentence
-    assert said(lawful, "put_out").sentence.endswith("có thể làm đổi kết quả.")
+    assert ground_of(lawful, "put_out").sentence.endswith("có thể làm đổi kết quả.")
 
 
 def test_vote_repeated_after_real_disconnection_is_only_noted():
     lawful = answers(repeated(voided(split(3, 5), dropped=("p06", "p07")), split(5))).lawful
     assert lawful.tone == "good"
-    assert "(3/7 tán thành, 2 không tán thành, cần 4)" in said(lawful, "repeated").sentence
+    assert "(3/7 tán thành, 2 không tán thành, cần 4)" in ground_of(lawful, "repeated").sentence
 
 
 def test_passed_vote_voided_without_repeat_is_flagged():
@@ -264,7 +264,7 @@ def without(out: Iterable[str], yes: int) -> Answer:
 )
 def test_verdict_names_members_removed_before_vote_and_effect(out, yes, tone, effect):
     lawful = without(out, yes)
-    sentence = said(lawful, "put_out").sentence
+    sentence = ground_of(lawful, "put_out").sentence
     assert lawful.tone == tone
     assert effect in sentence
     assert all(f"Đảng viên {person[1:]}" in sentence for person in out)

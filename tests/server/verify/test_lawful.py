@@ -19,8 +19,8 @@ from tests.server.verify.answering import (
     answers,
     cast,
     confirmed,
+    ground_of,
     repeated,
-    said,
     seven,
     split,
 )
@@ -70,7 +70,7 @@ def test_attendance_of_half_is_flagged_regardless_of_cells_rule(came: int, tone:
     m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Xong.")
     m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
     lawful = answers(m.give("p01", "close")).lawful
-    ground = said(lawful, "quorum_low" if tone == "doubt" else "quorum")
+    ground = ground_of(lawful, "quorum_low" if tone == "doubt" else "quorum")
     assert (lawful.tone, ground.tone) == (tone, tone)
     assert f"{came}/6 đồng chí được biểu quyết có mặt" in ground.sentence
 
@@ -118,7 +118,7 @@ def test_vote_closed_before_decisive_members_could_vote_is_flagged():
 
 def test_decisive_disconnections_are_noted_without_names():
     lawful = decided(seven().drop("p06", "p07"), split(2, 5), after=0)
-    note = said(lawful, "not_voted")
+    note = ground_of(lawful, "not_voted")
     assert (lawful.tone, note.tone) == ("good", "info")
     assert "2 người mất kết nối" in note.sentence
     assert "Đảng viên" not in note.sentence
@@ -144,7 +144,7 @@ def test_lost_motion_passed_again_is_flagged_unless_really_reworded(
     m = seven().voted(**split(3))
     m.give("p01", "propose-motion", item="i2", text=text, decision="resolution")
     lawful = answers(announced(cast(m.open_vote("m2"), split(4), "m2"), "m2")).lawful
-    assert said(lawful, code).tone == tone
+    assert ground_of(lawful, code).tone == tone
 
 
 def test_ballot_from_new_device_is_noted_until_member_confirms():
@@ -183,7 +183,7 @@ def test_verdict_does_not_name_single_departed_member():
     m = seven(in_room=["p07"]).give(
         "p03", "mark-absent", person="p07", with_reason=False, reason=""
     )
-    assert "Đảng viên" not in said(decided(m, split(3, 6)), "marked_away").sentence
+    assert "Đảng viên" not in ground_of(decided(m, split(3, 6)), "marked_away").sentence
 
 
 @pytest.mark.parametrize(("dropped", "tone"), [("p05", "info"), ("p01", "doubt")])
@@ -191,7 +191,7 @@ def test_non_voters_earlier_disconnection_excuses_repeated_vote(dropped, tone: s
     m = cast(seven().open_vote(), {"p01": YES, "p02": YES, "p03": NO, "p04": NO})
     m.drop(dropped).wait(60).connect(dropped).give("p01", "void-vote", motion="m1", reason="Mạng")
     lawful = answers(repeated(m, split(3) | {"p05": YES})).lawful
-    assert said(lawful, "repeated" if tone == "info" else "chosen_anew").tone == tone
+    assert ground_of(lawful, "repeated" if tone == "info" else "chosen_anew").tone == tone
     assert "bị đảo" not in lawful.headline  # the voided vote had no result
 
 

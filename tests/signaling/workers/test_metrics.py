@@ -2,7 +2,7 @@
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from signaling.workers.control import gauge, merged
+from signaling.workers.control import gauge, merge_metrics
 
 PAGE = """# HELP rooms Rooms that exist
 # TYPE rooms gauge
@@ -14,7 +14,9 @@ sent{{kind="video"}} 2.5e+06
 
 
 def test_merged_metrics_have_worker_labels_and_one_description() -> None:
-    page = merged({1: PAGE.format(4.0), 0: PAGE.format(3.0)}) + gauge("workers", "Workers", 2)
+    page = merge_metrics({1: PAGE.format(4.0), 0: PAGE.format(3.0)}) + gauge(
+        "workers", "Workers", 2
+    )
     families = {family.name: family for family in text_string_to_metric_families(page)}
     assert [(s.labels, s.value) for s in families["rooms"].samples] == [
         ({"worker": "0"}, 3.0),

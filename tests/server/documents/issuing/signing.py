@@ -49,5 +49,5 @@ async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
     return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
 
 
-def said(verdict: Verdict, level: str) -> str:
+def sentences_at(verdict: Verdict, level: str) -> str:
     return " ".join(check["sentence"] for check in verdict.checks if check["level"] == level)

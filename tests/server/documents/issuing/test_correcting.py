@@ -9,7 +9,7 @@ from server.federation.cell import formats
 from server.federation.protocol.formats import RELEASE_0_2_0
 from server.session.minutes.document import paragraph
 from tests.server.documents.issuing.office import ISSUED, RECEIVED, by_name, reported, tended
-from tests.server.documents.issuing.signing import code, headline, said
+from tests.server.documents.issuing.signing import code, headline, sentences_at
 from tests.server.documents.issuing.voted import CANAL, adopted
 from tests.support.drafting import LABOUR, LEVY
 from tests.support.installations import SESSION, meeting_of, ok, send_once
@@ -55,9 +55,12 @@ async def test_declared_correction_is_shown_and_hidden_change_is_detected(pair, 
     assert (voted["draft"]["state"], voted["draft"]["parts"][-1]["text"]) == ("adopted", CANAL)
     assert [[row["text"] for row in change["parts"]] for change in voted["changes"]] == [[LABOUR]]
     verdict, tasks = await headline(committee, 0)
-    assert "bản số 2: Bản này sửa hình thức" in said(verdict, "note")
-    assert "“Mên” thành “Mến”" in said(verdict, "note")
-    assert ("Nghị quyết" in said(verdict, "broken") + said(verdict, "unchecked"), tasks) == (
+    assert "bản số 2: Bản này sửa hình thức" in sentences_at(verdict, "note")
+    assert "“Mên” thành “Mến”" in sentences_at(verdict, "note")
+    assert (
+        "Nghị quyết" in sentences_at(verdict, "broken") + sentences_at(verdict, "unchecked"),
+        tasks,
+    ) == (
         False,
         [""],
     )
@@ -72,8 +75,8 @@ async def test_declared_correction_is_shown_and_hidden_change_is_detected(pair, 
     ok(await scribe.issue("resolution", "Giữ nguyên văn"))
     await delivered()
     verdict, tasks = await headline(committee, 0)
-    assert f"ở điểm 2 phần II. Đúng phải là: “{LABOUR}”" in said(verdict, "broken")
-    assert ("sửa hình thức" in said(verdict, "note"), tasks) == (False, ["broken"])
+    assert f"ở điểm 2 phần II. Đúng phải là: “{LABOUR}”" in sentences_at(verdict, "broken")
+    assert ("sửa hình thức" in sentences_at(verdict, "note"), tasks) == (False, ["broken"])
 
 
 async def test_document_with_framed_additions_waits_for_committee_upgrade(pair, monkeypatch):

@@ -33,7 +33,7 @@ from tests.server.documents.issuing.office import (
     reported,
     tended,
 )
-from tests.server.documents.issuing.signing import code, headline, said
+from tests.server.documents.issuing.signing import code, headline, sentences_at
 from tests.server.federation.corrections import DOSSIER, corrected
 from tests.server.recordings.retention.destruction import ruled
 from tests.support.installations import SESSION, meeting_of, ok, review, send_once, signed_post
@@ -123,13 +123,14 @@ async def test_signed_documents_reach_committee_and_are_resent_after_restore(
         assert (verdict.unsigned, tasks) == (False, [])
         verdict, tasks = await headline(committee, 3)
         assert (verdict.unsigned, tasks) == (True, ["missing"])
-        assert "ký số của: báo cáo, phần bổ sung" in said(verdict, "note")
+        assert "ký số của: báo cáo, phần bổ sung" in sentences_at(verdict, "note")
         assert await finds(officer.request) == ["Nghị quyết"]
         await ruled(committee, "false", "signature.server_key")
         ok(await officer.post(f"{RECEIVED}/minutes/1/check"))
         verdict, tasks = await headline(committee, 0)
         refused = [
-            f"{name} ký bằng khóa giữ" in said(verdict, "unchecked") for name in (SCRIBE, CHAIR)
+            f"{name} ký bằng khóa giữ" in sentences_at(verdict, "unchecked")
+            for name in (SCRIBE, CHAIR)
         ]
         assert (refused, tasks) == ([False, True], ["unchecked"])
         before, files = (
@@ -244,7 +245,7 @@ async def test_next_signer_is_reminded_and_committee_verifies_document_records(p
     async with await committee.officer() as officer:
         assert levels(by_name(await officer.get(RECEIVED))["resolution"]) == ["broken"]
     verdict, tasks = await headline(committee, 0)
-    assert ("Nghị quyết, bản số 1" in said(verdict, "broken"), tasks) == (True, ["broken"])
+    assert ("Nghị quyết, bản số 1" in sentences_at(verdict, "broken"), tasks) == (True, ["broken"])
 
 
 async def test_summons_is_issued_with_notice_number_before_session(cell_side):

@@ -126,5 +126,5 @@ async def third_answer(officer: httpx.AsyncClient) -> dict[str, Any]:
     return ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]["witnesses"]
 
 
-def said(answer: dict[str, Any]) -> str:
+def answer_text(answer: dict[str, Any]) -> str:
     return " ".join([answer["sentence"], *(ground["sentence"] for ground in answer["grounds"])])

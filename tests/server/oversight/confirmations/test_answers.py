@@ -13,13 +13,13 @@ from tests.server.oversight.confirmations.members import (
     DOSSIER,
     WITNESSES,
     Phone,
+    answer_text,
     by_link,
     held,
     listed,
     mailed,
     opened,
     registered,
-    said,
     third_answer,
     visitor,
 )
@@ -49,7 +49,7 @@ async def test_device_confirmations_outrank_links_sent_to_cell_supplied_contacts
         assert {row["way"] for row in (await listed(officer)).values()} == {"cell_contact"}
         answer = await third_answer(officer)
         assert answer["tone"] != "good"
-        assert "chi bộ cung cấp" in said(answer)
+        assert "chi bộ cung cấp" in answer_text(answer)
 
         phones = [await Phone(http, n).enrolled(officer) for n in (1, 2, 3, 4)]
         assert (await phones[3].waiting())["statement"]["votes"][0]["own"] == "disapprove"
@@ -127,7 +127,7 @@ async def test_dispute_is_hidden_from_cell_until_officer_forwards_it(
             await by_link(http, links["6"], "confirmed"),
         ]
         assert answers[0].content == answers[1].content
-        assert "Đảng viên 07 không có tên" in said(await third_answer(officer))
+        assert "Đảng viên 07 không có tên" in answer_text(await third_answer(officer))
         members = await listed(officer)
         own, left_out = (members[n]["disputes"][0]["id"] for n in (4, 7))
         unfounded = {"id": left_out, "outcome": "unfounded", "note": "Đã chuyển đi từ trước."}

@@ -19,13 +19,13 @@ from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
     Phone,
+    answer_text,
     by_link,
     held,
     listed,
     mailed,
     opened,
     registered,
-    said,
     third_answer,
     visitor,
 )
@@ -89,7 +89,7 @@ async def test_members_without_contacts_confirm_by_sampled_call_or_device(
     async with await committee.officer() as officer, visitor(committee) as http:
         answer = await third_answer(officer)
         assert answer["tone"] not in ("good", "bad")
-        assert "chưa gửi danh sách đảng viên" in said(answer)
+        assert "chưa gửi danh sách đảng viên" in answer_text(answer)
         drawn = {n for n, row in (await listed(officer)).items() if row["sampled"]}
         assert 5 in drawn  # was put out
         assert len(drawn) in (3, 4)

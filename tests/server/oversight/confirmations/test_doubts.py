@@ -10,12 +10,12 @@ from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
     Phone,
+    answer_text,
     by_link,
     held,
     listed,
     mailed,
     registered,
-    said,
     third_answer,
     visitor,
 )
@@ -44,7 +44,7 @@ async def test_confirmation_via_cell_supplied_contact_does_not_replace_call(
         for token in (await mailed(committee, office)).values():
             ok(await by_link(http, token, "confirmed"))
         assert await to_call(officer) == {4, 5, 6}
-        assert "Còn 3 đồng chí được chọn ngẫu nhiên" in said(await third_answer(officer))
+        assert "Còn 3 đồng chí được chọn ngẫu nhiên" in answer_text(await third_answer(officer))
 
         call = {"id": (await listed(officer))[6]["id"], "answer": "confirmed"}
         ok(await officer.post(f"{WITNESSES}/call", json=call))

@@ -13,7 +13,7 @@ from python_calamine import CalamineWorkbook
 from server.base.times import VIETNAM
 from server.oversight.desk import sheets
 from server.oversight.desk.api import AnomalyThresholds, find_anomalies
-from server.oversight.desk.figures import Kept, compute_figures
+from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.desk.models import SessionFigures
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import CELL, DOSSIER
@@ -25,12 +25,14 @@ AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
 LIMITS = AnomalyThresholds(attendance=85, fall=15, speakers=20, left=20, absences=3)
 
 
-def kept(**changed: Any) -> Kept:
+def kept(**changed: Any) -> StoredFigures:
     """Returns session figures that lie exactly on every anomaly threshold, with changes."""
     figures = {"expected": 100, "attended": 85, "minutes": 90, "speakers": 17, "lead_hours": 24}
     figures |= {name: changed.pop(name) for name in SessionFigures.model_fields if name in changed}
     rest = {"opened_at": AT, "roll_at": AT, "ended_at": AT, "left": [AT] * 17} | changed
-    return Kept(figures=SessionFigures(**figures), least_minutes=90, least_lead_hours=24, **rest)
+    return StoredFigures(
+        figures=SessionFigures(**figures), least_minutes=90, least_lead_hours=24, **rest
+    )
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from server.base.times import VIETNAM
 from server.base.tree import ALWAYS, Body, Level
 from server.meeting.followup.session_summary import Absent, Roll
 from server.oversight.desk import queries as desk_queries
-from server.oversight.desk.figures import Kept
+from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.models import SessionFigures
 from server.oversight.desk.queries import UnsummarisedSession
 from server.store.bodies import tree
@@ -84,7 +84,9 @@ def report(
             kind=kind, ended_at=at, came=[], absent={"m": Absent(name=ABSENT, excused=False)}
         )
         times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
-        kept = Kept(figures=numbers, **times, least_minutes=90, least_lead_hours=24, roll=roll)
+        kept = StoredFigures(
+            figures=numbers, **times, least_minutes=90, least_lead_hours=24, roll=roll
+        )
         figures = kept.model_dump(mode="json")
     desk_queries.put(
         conn, UnsummarisedSession(session_id, PEER, cell, "", "", at, number), 1, figures

@@ -8,7 +8,7 @@ from server.verify.recording.contradictions import find_contradictions
 from tests.server.oversight.portal.room import Room
 
 
-def found(room: Room) -> list[Finding]:
+def contradictions_in(room: Room) -> list[Finding]:
     """Returns the contradictions between a recording and its session's log.
 
     By default each audio segment is distinct and has the size of real speech.
@@ -24,4 +24,4 @@ def found(room: Room) -> list[Finding]:
 
 
 def sentences(room: Room, level: str = "unchecked") -> list[str]:
-    return [row.sentence for row in found(room) if row.level == level]
+    return [row.sentence for row in contradictions_in(room) if row.level == level]

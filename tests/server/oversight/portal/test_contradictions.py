@@ -1,13 +1,13 @@
 """Recordings that contradict the session's log, or that are implausible in themselves."""
 
-from tests.server.oversight.portal.contradictions import found, sentences
+from tests.server.oversight.portal.contradictions import contradictions_in, sentences
 from tests.server.oversight.portal.room import Room
 
 
 def test_genuine_recording_has_no_contradictions_with_log() -> None:
     room = Room().goes_on(3, "p01", "p02", "p03")
     room.m.give("p05", "leave")
-    assert found(room.votes().goes_on(2, "p01", "p02").closes()) == []
+    assert contradictions_in(room.votes().goes_on(2, "p01", "p02").closes()) == []
 
 
 def test_member_recorded_but_logged_offline_during_vote_is_flagged() -> None:

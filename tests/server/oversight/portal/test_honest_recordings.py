@@ -7,7 +7,7 @@ import pytest
 from server.base.times import to_text
 from server.session.log import events as e
 from server.verify.findings import Finding
-from tests.server.oversight.portal.contradictions import found, sentences
+from tests.server.oversight.portal.contradictions import contradictions_in, sentences
 from tests.server.oversight.portal.room import Room
 
 # Start, length and time of writing in ms, of four cameras that began on an overloaded machine.
@@ -44,7 +44,7 @@ def test_camera_reconnects_yield_single_note():
     for number, segments in enumerate(RECONNECTS):
         camera(room, f"TR_{number}", *segments)
         room.goes_on(1, "p01")
-    [note] = findings = found(room.votes().closes())
+    [note] = findings = contradictions_in(room.votes().closes())
     assert "kết nối lại" in calm(findings)
     assert note.sentence.startswith("Giờ của 4 đoạn ghi")
 
@@ -57,7 +57,7 @@ def test_overlapping_segments_fail_only_if_longer_than_recorder_ran():
         )
         return room.goes_on(3, "p01").votes().closes()
 
-    assert "đồng hồ" in calm(found(track(10_000)))
+    assert "đồng hồ" in calm(contradictions_in(track(10_000)))
     assert "dài hơn thời gian máy ghi đã chạy" in sentences(track(5_000), "broken")[0]
 
 
@@ -132,4 +132,4 @@ def test_reconnect_before_vote_closes_is_only_noted():
         room.m.cast(person, "approve")
     room.m.wait(5).give("p01", "close-vote", motion="m1")
     room.m.give("p01", "announce", motion="m1")
-    assert "vẫn gửi hình, tiếng" in calm(found(room.closes()))
+    assert "vẫn gửi hình, tiếng" in calm(contradictions_in(room.closes()))

@@ -28,7 +28,15 @@ from tests.server.recordings.retention.destruction import (
 from tests.support.handover import OFFICER, handed_over, segments
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.reported import get_verdict, sentences
-from tests.support.retention import LEADER, SAID, checked_export, holding, leader, reported, said
+from tests.support.retention import (
+    LEADER,
+    SAID,
+    checked_export,
+    holding,
+    leader,
+    reported,
+    sentences_at_level,
+)
 
 
 async def test_approved_destruction_deletes_and_certifies_on_both_installations(
@@ -82,8 +90,12 @@ async def test_approved_destruction_deletes_and_certifies_on_both_installations(
             verdict = ok(await who.get(f"{base}/verdict"))
             assert (verdict["erased"], verdict["unchecked"]) == (True, 0), sentences(verdict)
             findings = await checked_export(who, base, tmp_path)
-            assert said(findings, "broken") == said(findings, "unchecked") == ""
-            assert "đã hủy theo quy định" in said(findings, "erased")
+            assert (
+                sentences_at_level(findings, "broken")
+                == sentences_at_level(findings, "unchecked")
+                == ""
+            )
+            assert "đã hủy theo quy định" in sentences_at_level(findings, "erased")
             assert holding(side, SEALED) == []
     no_forgery_counts(cell, tmp_path)
 
@@ -109,8 +121,10 @@ def no_forgery_counts(cell: Installation, folder: Path) -> None:
     for forged in forgeries:
         (folder / "forged" / DESTRUCTION).write_text(json.dumps([forged]))
         findings = verify(folder / "forged")
-        assert not said(findings, "erased"), forged
-        assert "Chứng nhận hủy" in said(findings, "broken") + said(findings, "unchecked")
+        assert not sentences_at_level(findings, "erased"), forged
+        assert "Chứng nhận hủy" in sentences_at_level(findings, "broken") + sentences_at_level(
+            findings, "unchecked"
+        )
 
 
 @pytest.mark.parametrize("owned_to", [True, False])
@@ -138,5 +152,7 @@ async def test_files_lost_before_destruction_are_certified_as_lost(
         # The committee has three of them itself, and asked in vain for the fourth.
         lost = f"{4 if owned_to else 1} tệp ở máy của chi bộ đã thiếu hoặc hỏng từ trước khi hủy"
         assert lost in await worked(cell, secretary, LEADER)
-        assert lost in said(await checked_export(secretary, LEADER, tmp_path), "broken")
+        assert lost in sentences_at_level(
+            await checked_export(secretary, LEADER, tmp_path), "broken"
+        )
     assert lost in sentences(await get_verdict(committee), "broken")

@@ -31,7 +31,14 @@ from tests.support.desk import Desk
 from tests.support.handover import OFFICER, segments
 from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok
 from tests.support.reported import get_verdict, sentences
-from tests.support.retention import SAID, Taping, checked_export, holding, reported, said
+from tests.support.retention import (
+    SAID,
+    Taping,
+    checked_export,
+    holding,
+    reported,
+    sentences_at_level,
+)
 
 VOICE = f"{OFFICER}/recording/TR_mic1-0.webm"
 
@@ -98,8 +105,8 @@ async def test_recording_is_encrypted_at_rest_and_verifiable_without_cell(
         assert (await officer.get(VOICE)).content == SAID + b"TR_mic1-0"
         findings = await checked_export(officer, OFFICER, tmp_path)
     assert findings.intact, findings.found
-    assert "2 báo cáo của máy ghi có chữ ký đúng" in said(findings, "ok")
-    assert "4 tệp bản ghi nguyên vẹn" in said(findings, "ok")
+    assert "2 báo cáo của máy ghi có chữ ký đúng" in sentences_at_level(findings, "ok")
+    assert "4 tệp bản ghi nguyên vẹn" in sentences_at_level(findings, "ok")
     with zipfile.ZipFile(tmp_path / "export.zip") as file:
         assert file.read("recording/segments/TR_mic1-00001.webm") == SAID + b"TR_mic1-1"
     verdict = await get_verdict(pair[1])

@@ -34,7 +34,7 @@ from tests.server.recordings.transcription.speaking import SAID, clip, silence
 from tests.support.handover import OFFICER, failures, handed_over, standing, worker_of
 from tests.support.installations import SESSION, Installation, introduce, ok
 from tests.support.reported import get_verdict, sentences
-from tests.support.retention import LEADER, checked_export, holding, said
+from tests.support.retention import LEADER, checked_export, holding, sentences_at_level
 from tests.support.waiting import until
 from voting.signing import canonical_bytes
 
@@ -122,9 +122,9 @@ async def test_late_speech_reaches_committee_and_is_destroyed_with_recording(
             assert await heard(turn, who, base) == [(n, 3 <= n < 9) for n in range(12)]
             assert holding(side, b"OggS") == []
             findings = await checked_export(who, base, tmp_path)
-            assert said(findings, "broken") == ""
-            assert "4 tệp bản ghi nguyên vẹn" in said(findings, "ok")
-            notes = said(findings, "note")
+            assert sentences_at_level(findings, "broken") == ""
+            assert "4 tệp bản ghi nguyên vẹn" in sentences_at_level(findings, "ok")
+            notes = sentences_at_level(findings, "note")
             assert "gửi sau, không do máy ghi thu: đồng chí Đảng viên 04" in notes
             assert "bị bỏ đi hay không" in notes
             assert not [note for note in (OVERLAP, NEWER_KEY) if note in notes]
@@ -144,7 +144,7 @@ async def test_late_speech_reaches_committee_and_is_destroyed_with_recording(
             await destruction.seconded(side)
             await destruction.worked(side, who, base)
             assert holding(side, destruction.SEALED) == []
-            assert said(await checked_export(who, base, tmp_path), "broken") == ""
+            assert sentences_at_level(await checked_export(who, base, tmp_path), "broken") == ""
     assert not list((tmp_path / "store").rglob("late-*"))
 
 
@@ -204,7 +204,7 @@ async def test_export_with_altered_late_speech_fails_verification(
 ) -> None:
     await finished(turn)
     ok(await turn.send(turn.piece(3, 6)))
-    assert said(await checked_export(leader(turn), LEADER, tmp_path), "broken") == ""
+    assert sentences_at_level(await checked_export(leader(turn), LEADER, tmp_path), "broken") == ""
     with zipfile.ZipFile(tmp_path / "export.zip") as export:
         files = {name: export.read(name) for name in export.namelist()}
     lines, audio = "recording/supplement.jsonl", "recording/segments/late-00000.ogg"
@@ -224,15 +224,17 @@ async def test_export_with_altered_late_speech_fails_verification(
         (lines, files[lines][:-9], "bị sửa tại dòng 1"),
         (lines, moved, "không có chữ ký đúng"),
     ):
-        assert fault in said(checked({name: data}), "broken")
+        assert fault in sentences_at_level(checked({name: data}), "broken")
 
     log = [json.loads(line) for line in files["log.jsonl"].splitlines()]
     next(entry for entry in log if entry["type"] == "floor-given").update(body="", salt="")
     erased = {"log.jsonl": b"".join(canonical_bytes(entry) + b"\n" for entry in log)}
-    assert "lời gửi sau" in said(checked(erased), "erased")
+    assert "lời gửi sau" in sentences_at_level(checked(erased), "erased")
     findings = checked(erased | {lines: moved})
-    assert "không có chữ ký đúng" in said(findings, "broken"), "an erasure excuses no forgery"
-    assert "2 tệp bản ghi nguyên vẹn" in said(findings, "ok")
+    assert "không có chữ ký đúng" in sentences_at_level(findings, "broken"), (
+        "an erasure excuses no forgery"
+    )
+    assert "2 tệp bản ghi nguyên vẹn" in sentences_at_level(findings, "ok")
 
 
 async def test_backup_during_upload_contains_every_listed_late_piece(turn: Turn) -> None:
@@ -253,7 +255,9 @@ async def test_overlapping_live_and_late_audio_is_played_once(turn: Turn, tmp_pa
     ok(await turn.send(turn.piece(1, 4)))
     turn.live(3, counting(3, 4), end="muted")
     assert await heard(turn, leader(turn), LEADER) == [(n, 1 <= n < 3) for n in range(4)]
-    assert OVERLAP in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
+    assert OVERLAP in sentences_at_level(
+        await checked_export(leader(turn), LEADER, tmp_path), "note"
+    )
 
 
 async def test_export_notes_device_key_certified_after_speech(turn: Turn, tmp_path: Path) -> None:
@@ -261,7 +265,9 @@ async def test_export_notes_device_key_certified_after_speech(turn: Turn, tmp_pa
     turn.sitting.meeting.wait(5).certify(SPEAKER)
     await turn.over(4)
     ok(await turn.send(turn.piece(1, 4)))
-    assert NEWER_KEY in said(await checked_export(leader(turn), LEADER, tmp_path), "note")
+    assert NEWER_KEY in sentences_at_level(
+        await checked_export(leader(turn), LEADER, tmp_path), "note"
+    )
 
 
 async def test_transcript_waits_for_late_speech_and_marks_it(turn: Turn, ears: ModelLoader) -> None:
