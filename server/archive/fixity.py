@@ -27,7 +27,7 @@ from server.recordings.storage import committee_copies, derived
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.storage.segments import read_supplement_list
 from server.recordings.transcription import storage as words
-from server.session.log import events as e
+from server.session.log.events import Checkpointed
 from server.store.archive import disposals, retention
 from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import stream_sha256
@@ -149,7 +149,7 @@ class SessionFixityCheck:
         """Checks that every recorder checkpoint named in the log is stored intact."""
         if await self.read(restores.is_recording_lost, self.session):
             return
-        if logged := {event["hash"] for event in payloads_of(self._log, e.Checkpointed.TYPE)}:
+        if logged := {event["hash"] for event in payloads_of(self._log, Checkpointed.TYPE)}:
             rows = await self.read(sessions.checkpoints, self.session)
             stored = {sha256_of(row.body.encode()) for row in rows}
             self._tally(logged <= stored, say("archive.part.checkpoint"))

@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 
 from server.demo.headless import RETRIES, RETRY_SECONDS, HeadlessMember
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.box_state import BoxAddress
 from voting import belenios
 from voting.errors import BoxInvalid
@@ -83,7 +83,7 @@ class BoxPhone:
     def read(self, motion: Motion, status: dict[str, Any]) -> belenios.Box:
         """Parses the election's parameters and checks them against the requested slip."""
         address = self._address(motion)
-        slip = _event(status["entries"], e.BoxRequested, address.box).slip
+        slip = _event(status["entries"], events.BoxRequested, address.box).slip
         about = belenios.description(
             address.installation, address.session, address.motion, motion["hash"]
         )
@@ -115,7 +115,7 @@ class BoxPhone:
         motion = motion or self.member.view["motion"]
         box, key = await self.election(motion), self.member.key
         listed = await self._get(f"boxes/{box.id}/ballots")
-        counted = _event(listed["entries"], e.BoxClosed, box.id).counted
+        counted = _event(listed["entries"], events.BoxClosed, box.id).counted
         by_hash = {belenios.digest(text): text for text in listed["ballots"].values()}
         tally = await asyncio.to_thread(
             belenios.add_up, box, [by_hash[hash_] for _, hash_ in counted]
@@ -130,7 +130,7 @@ class BoxPhone:
         """Sends this phone's decryption share, after the cell's server has sent its own."""
         motion = motion or self.member.view["motion"]
         body = await self.share(motion)
-        while e.CELL_TRUSTEE in (status := await self.status(motion))["waiting"]:
+        while events.CELL_TRUSTEE in (status := await self.status(motion))["waiting"]:
             if status["problem"]:
                 raise TimeoutError(status["problem"])
             await asyncio.sleep(POLL_SECONDS)
@@ -168,4 +168,4 @@ def _event(entries: list[dict[str, Any]], kind: Any, box: str) -> Any:
     payloads = (
         json.loads(entry["body"])["data"] for entry in entries if entry["type"] == kind.TYPE
     )
-    return e.from_data(kind.TYPE, next(data for data in payloads if data["box"] == box))
+    return events.from_data(kind.TYPE, next(data for data in payloads if data["box"] == box))

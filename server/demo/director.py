@@ -17,8 +17,8 @@ from server.demo.members import SimulatedMember
 from server.demo.models import DemoTour
 from server.demo.people import CHAIR, EXTRAS, OFFICER, TOUR_CAST, VISITORS, FictionalPerson
 from server.demo.simulation import opened
-from server.session.log import events as e
 from server.session.log.chain import Entry
+from server.session.log.events import Connected, Disconnected, VoteOpened
 from server.session.log.fold import apply, initial_state
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.session.log.state import State
@@ -68,11 +68,11 @@ class SessionWatch:
         state = apply(self._state, logged) if self._state else initial_state(self.id, logged)
         self._state, self.stage = state, state.stage
         event = logged.event
-        if isinstance(event, e.VoteOpened):
+        if isinstance(event, VoteOpened):
             self.first_vote_at = self.first_vote_at or entry.time
         visitors = {id for id in state.members if state.name(id) not in self._simulated}
         connected = {id for id in visitors if state.members[id].connected}
-        came_or_left = isinstance(event, e.Connected | e.Disconnected) and event.person in visitors
+        came_or_left = isinstance(event, Connected | Disconnected) and event.person in visitors
         if came_or_left or logged.actor in connected:
             limit = IDLE_LIMIT if connected else AWAY_LIMIT
             self.attended_until = datetime.fromisoformat(entry.time) + limit

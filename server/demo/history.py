@@ -17,7 +17,7 @@ from server.documents.issuing.signing import sign_version
 from server.documents.issuing.writing import freeze_version
 from server.documents.signatures.authority import CertificateAuthority
 from server.http.web_bundle import Bundle
-from server.session.log import events as e
+from server.session.log import events
 from server.store.accounts import people
 from server.store.caller import Actor
 from server.store.core import CoreServices
@@ -113,9 +113,9 @@ def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
         session.store_log(conn)
 
 
-def _assigned_tasks(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
+def _assigned_tasks(before: SimulatedSession) -> tuple[events.TaskLine, ...]:
     return tuple(
-        e.TaskLine(
+        events.TaskLine(
             id=f"{before.id}:{task.id}",
             member_id=task.person,
             name=before.state.name(task.person),
@@ -132,12 +132,12 @@ def _convened(
     cell_id: str,
     at: datetime,
     matter: str,
-    tasks: tuple[e.TaskLine, ...],
+    tasks: tuple[events.TaskLine, ...],
     pages: str,
-) -> e.Convened:
+) -> events.Convened:
     rules, count = rules_at(at.date()), len(NAMES)
     roster = tuple(
-        e.RosterLine(
+        events.RosterLine(
             id=f"p{n:02}",
             member_id=f"p{n:02}",
             name=name,
@@ -147,7 +147,7 @@ def _convened(
         )
         for n, name in enumerate(NAMES, 1)
     )
-    item = e.AgendaLine(
+    item = events.AgendaLine(
         id="i1",
         number=1,
         kind="vote",
@@ -156,7 +156,7 @@ def _convened(
         motion=f"Chi bộ lãnh đạo {matter} trong tháng {at.month}.",
         decision="resolution",
     )
-    return e.Convened(
+    return events.Convened(
         installation=keys.installation_id,
         seal_key=keys.seal.key_id,
         seal_spki=to_base64url(keys.seal.public.spki),
@@ -172,8 +172,8 @@ def _convened(
         roster=roster,
         items=(item,),
         documents=(),
-        authorisation=e.Authorisation(issuer="", number="", date="", valid_until=""),
-        eligibility=e.EligibilitySum(
+        authorisation=events.Authorisation(issuer="", number="", date="", valid_until=""),
+        eligibility=events.EligibilitySum(
             members=count,
             denominator=count,
             cannot_meet=0,
@@ -184,8 +184,8 @@ def _convened(
         rule_version=rules.version,
         rules=rules.to_data(),
         web_bundle=pages,
-        law=e.LAW,
-        wording=e.WORDING,
+        law=events.LAW,
+        wording=events.WORDING,
         tasks=tasks,
     )
 

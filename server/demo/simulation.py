@@ -17,7 +17,7 @@ from server.config import Config
 from server.session.law.case import CommandContext, ExternalFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.scoring import score_sheet
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.chain import GENESIS, make_entry
 from server.session.log.fold import apply, initial_state
 from server.store.composition import build_core
@@ -42,7 +42,9 @@ async def opened(config: Config) -> AsyncIterator[CoreServices]:
 class SimulatedSession:
     """Builds a session's log in memory by running commands through the session law."""
 
-    def __init__(self, first: e.Convened, starts_at: datetime, session_id: str = "") -> None:
+    def __init__(
+        self, first: log_events.Convened, starts_at: datetime, session_id: str = ""
+    ) -> None:
         self.id, self.now = session_id or new_id(), starts_at - NOTICE
         self.entries = [
             make_entry(self.id, 1, GENESIS, to_text(self.now), CHAIR, first, None, os.urandom(32))
@@ -59,7 +61,7 @@ class SimulatedSession:
         ):
             self.append(actor, event, name)
 
-    def append(self, actor: str, event: e.Event, command: str | None = None) -> None:
+    def append(self, actor: str, event: log_events.Event, command: str | None = None) -> None:
         place = self.id, self.state.seq + 1, self.state.head, to_text(self.now)
         self.entries.append(make_entry(*place, actor, event, command, os.urandom(32)))
         self.state = apply(self.state, self.entries[-1].logged())
@@ -67,9 +69,9 @@ class SimulatedSession:
     def open(self, present: Sequence[str], excused: Sequence[str] = ()) -> None:
         """Opens the session, takes the roll call and approves the agenda."""
         self.now = self.state.starts_at
-        self.append(e.SYSTEM, e.WaitingOpened())
+        self.append(log_events.SYSTEM, log_events.WaitingOpened())
         for person in (CHAIR, SECRETARY):
-            self.append(e.SYSTEM, e.Connected(person))
+            self.append(log_events.SYSTEM, log_events.Connected(person))
         self.run_command(CHAIR, "open")
         self.run_command(CHAIR, "name-secretary", person=SECRETARY)
         self.run_command(CHAIR, "start-roll-call")

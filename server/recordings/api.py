@@ -16,7 +16,7 @@ from server.http.call import Call
 from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.media import recorder_token
 from server.meeting.live.service import session_service
-from server.recordings import models as m
+from server.recordings import models
 from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.queries import status as store
@@ -26,7 +26,7 @@ from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import recogniser_api
 from server.session.law.case import ROOM
 from server.session.law.checkpoint import Checkpoint
-from server.session.log import events as e
+from server.session.log.events import RecordingFinished
 from server.session.log.state import State
 from server.store import leases
 from server.store.archive import retention
@@ -40,7 +40,7 @@ RENEW_MARGIN = 5  # seconds before the end
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
-async def list_jobs(call: Call) -> m.RecorderJobs:
+async def list_jobs(call: Call) -> models.RecorderJobs:
     """Lists the sessions that a recorder must record, each with a hidden subscriber's token.
 
     Recorders that give a name (`?recorder=`) share the sessions; an unnamed one records all.
@@ -70,7 +70,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     for state in await session_service(services).log.states(sorted(assigned)):
         session_id = state.session
         jobs.append(
-            m.RecorderJob(
+            models.RecorderJob(
                 session_id=session_id,
                 room=session_id,
                 livekit_url=services.config.livekit_internal_url.replace("http", "ws", 1),
@@ -83,7 +83,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 recipient=await services.recipients.recipient_of(services, session_id, recorder),
             )
         )
-    return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - assigned))
+    return models.RecorderJobs(jobs=jobs, elsewhere=sorted(running - assigned))
 
 
 async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
@@ -105,7 +105,7 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     return Done()
 
 
-async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
+async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
     """Record that the recorder has closed its files. Idempotent.
 
     After a restore the recorder ends whatever the backup had of a recording. That end must not
@@ -121,7 +121,7 @@ async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
         await database.write(_finish_remnant, body.session_id, values, call.now)
         return Done()
     await session_service(call.services).append_system_event(
-        body.session_id, e.RecordingFinished.TYPE, values, call.now
+        body.session_id, RecordingFinished.TYPE, values, call.now
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
     ended = {"end_statement": json.dumps(signed), "moved_at": None}
@@ -136,7 +136,7 @@ def _finish_remnant(conn: Connection, session_id: str, values: Values, now: date
         restores.mark_recording_lost(conn, session_id)
 
 
-async def show_recording(call: Call) -> m.Recording:
+async def show_recording(call: Call) -> models.Recording:
     recording = await build_recording(call.services, call.path["session_id"])
     await audit_log.log_access(call, "opened")
     return recording
@@ -149,11 +149,11 @@ async def read_file(call: Call) -> Response:
     return response
 
 
-async def show_verdict(call: Call) -> m.Verdict:
+async def show_verdict(call: Call) -> models.Verdict:
     return await verify_stored_session(call.services, call.path["session_id"], call.now)
 
 
-async def _verified_body(call: Call[Checkpoint | m.RecordingFinished]) -> SignedBody:
+async def _verified_body(call: Call[Checkpoint | models.RecordingFinished]) -> SignedBody:
     """Returns the recorder's raw request body after checking its signature and session."""
     assert isinstance(call.request, Request)
     posted = SignedBody(

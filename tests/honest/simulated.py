@@ -11,7 +11,7 @@ from typing import Literal
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.committee.inbox import store_report
 from server.recordings.queries import status as status_store
-from server.session.log import events as e
+from server.session.log import events
 from server.session.minutes.numbers import kinds_of
 from server.store.database import Connection
 from server.store.federation import outbox
@@ -158,7 +158,7 @@ async def deliver(world: World) -> None:
     """Delivers the last log entries, the report and the recording to the committee."""
     m, cell, committee = world.m, world.cell.services, world.committee.services
     numbers = tuple((kind, 1) for kind in kinds_of(m.state))
-    m.append([e.DocumentsNumbered(m.now.year, numbers)], e.SYSTEM)
+    m.append([events.DocumentsNumbered(m.now.year, numbers)], events.SYSTEM)
     await world.passes(10)
     key = cell.keys.seal
     data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)

@@ -17,7 +17,7 @@ from server.federation.cell.progress import build_live_status, event_payloads, h
 from server.federation.committee.inbox import countersign_head
 from server.session.law import system
 from server.session.law.recording import statement_events
-from server.session.log import events as e
+from server.session.log import events
 from server.store import downtime
 from server.store.database import Connection
 from tests.honest.sound import voice
@@ -37,7 +37,7 @@ class Session(Meeting):
     `time` is the true time. `now` is the log's, which follows that clock but never goes back.
     """
 
-    def __init__(self, first: e.Convened) -> None:
+    def __init__(self, first: events.Convened) -> None:
         super().__init__(first)
         self.time = self.now = self.now + timedelta(minutes=10)
         self.offset = NONE
@@ -82,7 +82,7 @@ class Recorder:
         self.disk.session = m
         self.disk.open()
         self.tracks: dict[str, Track] = {}
-        self.gaps: list[e.RecordingGap] = []
+        self.gaps: list[events.RecordingGap] = []
         self.died_at = m.time
         self._published = 0
 
@@ -120,7 +120,7 @@ class Recorder:
         span = {"from_ms": _ms(self.died_at), "to_ms": _ms(max(self.m.clock, self.died_at))}
         gap = {"track": "", "participant": "", "reason": "recorder-restart", **span}
         self.disk.record("gap", **gap)
-        self.gaps.append(e.RecordingGap(number=len(self.gaps) + 1, **gap))
+        self.gaps.append(events.RecordingGap(number=len(self.gaps) + 1, **gap))
         for person in SPEAKERS:
             self.publish(person)
 
@@ -129,7 +129,7 @@ class Recorder:
         if not m.recorder_on:
             m.tick()
             return
-        point = e.Checkpointed(
+        point = events.Checkpointed(
             hash="0" * 64,
             key_id="recorder",
             manifest_seq=disk.seq,
@@ -141,14 +141,14 @@ class Recorder:
         )
         assert m.recording
         status = replace(m.recording, at=m.clock)
-        m.append(statement_events(m.state, status, "", point, self.gaps), e.RECORDER)
+        m.append(statement_events(m.state, status, "", point, self.gaps), events.RECORDER)
 
     def finish(self) -> None:
         for person in list(self.tracks):
             self.unpublish(person)
         facts = self.disk.end(True)
         end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
-        self.m.append([e.RecordingFinished(**end)], e.RECORDER)
+        self.m.append([events.RecordingFinished(**end)], events.RECORDER)
 
 
 class World:
@@ -194,8 +194,8 @@ class World:
         answer = await countersign_head(self.committee.services, sender, body, self.committee_clock)
         self.arrived |= dict.fromkeys(range(told + 1, answer.seq + 1), m.time)
         at = to_text(answer.received_at)
-        event = e.HeadWitnessed(answer.seq, answer.head, at, answer.key_id, answer.signature)
-        m.append(system.system_events(m.state, event, m.wait(0.1).now), e.UPPER)
+        event = events.HeadWitnessed(answer.seq, answer.head, at, answer.key_id, answer.signature)
+        m.append(system.system_events(m.state, event, m.wait(0.1).now), events.UPPER)
 
     def stop_committee(self) -> None:
         self.off_since = self.off_since or self.committee_clock

@@ -11,7 +11,7 @@ from server.base.errors import Unavailable
 from server.config import Config
 from server.ops.copy_blobs import copy_blobs
 from server.ops.launch import CannotStart, check_storage
-from server.session.log import events as e
+from server.session.log.events import Event, Opened, WaitingOpened
 from server.store.blobs import open_blobs
 from server.store.core import Blobs
 from tests.interop.minio_rig import Minio, minio
@@ -147,8 +147,8 @@ async def record(site: Site, session_id: str, media: dict[str, bytes]) -> Record
     """Opens the session and writes a finished one-second video recording for it."""
     log, now = site.services.session.log, site.clock()
 
-    def opened(_state: Any, _now: Any) -> list[e.Event]:
-        return [e.WaitingOpened(), e.Opened("", 0, "", "")]
+    def opened(_state: Any, _now: Any) -> list[Event]:
+        return [WaitingOpened(), Opened("", 0, "", "")]
 
     state = (await log.append(session_id, "p01", None, now, opened)).state
     disk = SessionDisk(site.config.recording_dir, session_id, session_id)

@@ -16,14 +16,14 @@ from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
+from server.session.log import events
 from tests.releases.sessions import RELEASES, current_levels, recorded_levels
 from tests.releases.wording import recorded_sentences, sentences_of
 from tests.support.evidence import lines
 from tests.support.meeting import Meeting, convened
 
 HERE = Path(__file__).parent
-LAW, WORDING = e.LAW, e.WORDING
+LAW, WORDING = events.LAW, events.WORDING
 NEW = "(mới)"
 each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
 
@@ -61,7 +61,7 @@ def test_new_wording_version_requires_new_law_version() -> None:
 def test_release_0_2_0_convening_event_round_trips_unchanged() -> None:
     log = unpack_report((HERE / "0.2.0/report.zip").read_bytes()).files[LOG]
     first = parse_log_entries(log)[0]
-    assert e.to_data(first.logged().event) == json.loads(first.body)["data"]
+    assert events.to_data(first.logged().event) == json.loads(first.body)["data"]
 
 
 @pytest.fixture
@@ -72,11 +72,11 @@ def later_release(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
         monkeypatch.setitem(texts.catalogue(), f"{table}.wording{WORDING}.{key}", text)
         monkeypatch.setitem(texts.catalogue(), code, f"{text} {NEW}")
     monkeypatch.setitem(texts.catalogue(), "session.refused.no_conclusion.reason", "Thiếu.")
-    monkeypatch.setattr(e, "LAW", LAW + 1)
-    monkeypatch.setattr(e, "WORDING", WORDING + 1)
+    monkeypatch.setattr(events, "LAW", LAW + 1)
+    monkeypatch.setattr(events, "WORDING", WORDING + 1)
     finish_item = LAWS["finish-item"]
 
-    def stricter(case: CommandContext) -> list[e.Event]:
+    def stricter(case: CommandContext) -> list[events.Event]:
         if case.state.convened.under_law(LAW + 1) and not case.body.conclusion:
             raise Unlawful("no_conclusion")
         return finish_item.decide(case)
@@ -100,7 +100,7 @@ def levels_of_replay(m: Meeting) -> list[str]:
 @pytest.mark.usefixtures("later_release")
 def test_stricter_later_release_keeps_old_sessions_verdicts(release: Path) -> None:
     log = parse_log_entries(unpack_report((release / "report.zip").read_bytes()).files[LOG])
-    finished = [entry.logged().event for entry in log if entry.type == e.ItemFinished.TYPE]
+    finished = [entry.logged().event for entry in log if entry.type == events.ItemFinished.TYPE]
     assert not all(event.conclusion for event in finished), "the stricter law would refuse nothing"
     assert current_levels(release) == recorded_levels(release)
 
@@ -119,7 +119,7 @@ def test_new_rule_applies_only_to_sessions_of_new_law_version() -> None:
 @pytest.mark.usefixtures("later_release")
 def test_forgery_under_earlier_law_version_is_still_detected() -> None:
     m = at_first_item(LAW, WORDING)
-    m.append([e.RecessBegun()], "p04", "command-forged")  # who does not preside
+    m.append([events.RecessBegun()], "p04", "command-forged")  # who does not preside
     assert levels_of_replay(m) == ["broken"]
 
 

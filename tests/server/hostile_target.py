@@ -11,7 +11,7 @@ from server.base.keys import Keyring
 from server.http.authenticate import worker_key
 from server.http.peer_signatures import signed_headers
 from server.http.routing import PEERS, Route, Who
-from server.session.log import events as e
+from server.session.log import events
 from server.store.database import Connection
 from server.store.tables.federation import peer
 from tests.support.installations import pair_for
@@ -85,18 +85,18 @@ class Target:
         await secretary.ok("POST", f"{cell}/authorisations", permit | {"valid_until": "2099-12-31"})
         session_id = str((await secretary.ok("POST", path, body))["id"])
         await secretary.ok("POST", f"/api/sessions/{session_id}/convene")
-        begun: list[e.Event] = [
-            e.WaitingOpened(),
-            *(e.Connected(person) for person in ("p01", "p02", "p03")),
-            e.Opened("recording", 0, "", ""),
-            e.SecretaryNamed("p02"),
-            e.RollCallStarted(),
-            *(e.CheckedIn(person, "remote", "secretary") for person in ("p01", "p02", "p03")),
-            e.RollCallFinished(3, 3),
-            e.AgendaApproved(),
+        begun: list[events.Event] = [
+            events.WaitingOpened(),
+            *(events.Connected(person) for person in ("p01", "p02", "p03")),
+            events.Opened("recording", 0, "", ""),
+            events.SecretaryNamed("p02"),
+            events.RollCallStarted(),
+            *(events.CheckedIn(person, "remote", "secretary") for person in ("p01", "p02", "p03")),
+            events.RollCallFinished(3, 3),
+            events.AgendaApproved(),
         ]
         log = village.services.session.log
-        await log.append(session_id, e.SYSTEM, None, village.clock(), lambda *_: begun)
+        await log.append(session_id, events.SYSTEM, None, village.clock(), lambda *_: begun)
         return session_id
 
     def send(self, route: Route, case: Any, raw: bytes = b"") -> int:

@@ -20,7 +20,7 @@ from server.base.times import to_text
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.routes import ROUTES
-from server.session.log import events as e
+from server.session.log.events import Abandoned, DeviceCertified, ReportReviewed, ReportSealed
 from server.store.federation import peers as store
 from server.store.tables.federation import peer as peers
 from tests.server.hostile_target import Target
@@ -82,16 +82,16 @@ class Near(Target):
         key = PrivateKey.generate()
         log = self.village.services.session.log
         spki, now = to_base64url(key.public.spki), self.village.clock()
-        event = e.DeviceCertified("p01", key.key_id, spki, "", "factor", to_text(now))
+        event = DeviceCertified("p01", key.key_id, spki, "", "factor", to_text(now))
         self.runner.run(log.append(self.held, "p01", None, now, lambda *_: [event]))
         return key.key_id
 
     def returned(self) -> None:
         """Ends the session and marks its report as returned, so that it may be corrected."""
         log, now = self.village.services.session.log, self.village.clock()
-        end = e.Abandoned("Không còn ai")
-        back = e.ReportReviewed("a" * 64, "returned", "Bổ sung", to_text(now), "key", "signature")
-        sealed = e.ReportSealed("a" * 64, (), "key", "signature")
+        end = Abandoned("Không còn ai")
+        back = ReportReviewed("a" * 64, "returned", "Bổ sung", to_text(now), "key", "signature")
+        sealed = ReportSealed("a" * 64, (), "key", "signature")
         self.runner.run(log.append(self.held, "p01", None, now, lambda *_: [end, sealed, back]))
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.session.law import box_entries, system
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.box_state import Box, text_digest
 from server.session.log.decided import voters_now
 from tests.support.hall import Hall, hall
@@ -38,7 +38,7 @@ class Key:
 
 
 class BoxHall(Hall):
-    def __init__(self, first: e.Convened) -> None:
+    def __init__(self, first: log_events.Convened) -> None:
         super().__init__(first)
         self.cell_key, self.committee_key = PrivateKey.generate(), PrivateKey.generate()
         self.stored: dict[str, str] = {}
@@ -55,15 +55,18 @@ class BoxHall(Hall):
         return self.box_keys[self.box.id]
 
     def signer(self, trustee: str) -> PrivateKey:
-        servers = {e.CELL_TRUSTEE: self.cell_key, e.COMMITTEE_TRUSTEE: self.committee_key}
+        servers = {
+            log_events.CELL_TRUSTEE: self.cell_key,
+            log_events.COMMITTEE_TRUSTEE: self.committee_key,
+        }
         return servers.get(trustee) or self.keys[trustee]
 
-    def report(self, event: e.Event) -> "BoxHall":
+    def report(self, event: log_events.Event) -> "BoxHall":
         """Appends a system event as the cell's worker does; may raise Unlawful."""
-        self.wait(1).append(system.system_events(self.state, event, self.now), e.SYSTEM)
+        self.wait(1).append(system.system_events(self.state, event, self.now), log_events.SYSTEM)
         return self
 
-    def made_key(self) -> e.BoxKeyed:
+    def made_key(self) -> log_events.BoxKeyed:
         """Runs all rounds of key generation and returns the event, without logging it."""
         motion, box, rand = self.motion, self.box, self.random
         (cell, cell_text), (upper, upper_text) = belenios.make_key(rand), belenios.make_key(rand)
@@ -84,8 +87,8 @@ class BoxHall(Hall):
         for trustee in box.all_trustees:
             key = self.signer(trustee)
             statement = address.key_statement(election, trustees, trustee, key.key_id)
-            signatures.append(e.KeySignature(trustee, key.key_id, key.sign(statement)))
-        return e.BoxKeyed(motion.id, box.id, election, trustees, tuple(signatures))
+            signatures.append(log_events.KeySignature(trustee, key.key_id, key.sign(statement)))
+        return log_events.BoxKeyed(motion.id, box.id, election, trustees, tuple(signatures))
 
     def keyed(self) -> "BoxHall":
         return self.report(self.made_key())
@@ -127,22 +130,22 @@ class BoxHall(Hall):
             self.key.public, [self.stored[digest] for _, digest in self.box.counted]
         )
 
-    def share_of(self, trustee: str, tally: str | None = None) -> e.BoxShare:
+    def share_of(self, trustee: str, tally: str | None = None) -> log_events.BoxShare:
         tally, key = tally or self.sum(), self.signer(trustee)
         share = belenios.make_share(self.key.public, tally, self.key.secrets[trustee], self.random)
         address = box_entries.address_of(self.state, self.motion, self.box)
         statement = address.share_statement(text_digest(tally), share, trustee, key.key_id)
         fields = (trustee, key.key_id, text_digest(tally), share, key.sign(statement))
-        return e.BoxShare(self.motion.id, self.box.id, *fields)
+        return log_events.BoxShare(self.motion.id, self.box.id, *fields)
 
     def shared(self, *trustees: str) -> "BoxHall":
         tally = self.sum()
         for trustee in trustees:
             events = box_entries.share_events(self.state, self.share_of(trustee, tally))
-            self.wait(1).append(events, trustee if trustee in self.box.board else e.SYSTEM)
+            self.wait(1).append(events, trustee if trustee in self.box.board else log_events.SYSTEM)
         return self
 
-    def count_of(self) -> e.BoxCounted:
+    def count_of(self) -> log_events.BoxCounted:
         motion, box, tally = self.motion, self.box, self.sum()
         shares = {
             box.all_trustees.index(trustee) + 1: event.share
@@ -150,11 +153,15 @@ class BoxHall(Hall):
         }
         result = belenios.result(self.key.public, tally, shares, len(box.ballots))
         sheet = belenios.sheet(box.slip, result, len(motion.counting.voters), len(box.ballots))
-        return e.BoxCounted(motion.id, box.id, tally, result, sheet)
+        return log_events.BoxCounted(motion.id, box.id, tally, result, sheet)
 
     def counted(self) -> "BoxHall":
         """Logs the decryption shares and the count of the closed ballot box."""
-        self.shared(e.CELL_TRUSTEE, *self.box.board[: self.box.threshold], e.COMMITTEE_TRUSTEE)
+        self.shared(
+            log_events.CELL_TRUSTEE,
+            *self.box.board[: self.box.threshold],
+            log_events.COMMITTEE_TRUSTEE,
+        )
         return self.report(self.count_of())
 
     def on_devices(self, *marks: Marks) -> Any:

@@ -4,7 +4,7 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry, make_entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -31,7 +31,7 @@ def forged(entries: list[Entry], change: Callable[[Entry, dict[str, Any]], bool]
                 rewritten[-1].hash if rewritten else "0" * 64,
                 old.time,
                 old.actor,
-                e.from_data(old.type, payload["data"]),
+                events.from_data(old.type, payload["data"]),
                 payload["command"],
                 bytes.fromhex(old.salt),
             )

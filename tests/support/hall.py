@@ -15,8 +15,8 @@ from server.session.law.case import CommandContext
 from server.session.law.matters import next_to_put
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
 from server.session.log.decided import voters_now
+from server.session.log.events import AgendaLine
 from server.session.log.state import Motion
 from server.session.view.next_step import next_step
 from server.verify.chain import read_log
@@ -159,7 +159,7 @@ def hall(
     **settings: Any,
 ) -> Hall:
     """Returns a session at its only item, with all in the room unless listed as away."""
-    item = e.AgendaLine(
+    item = AgendaLine(
         id="i1",
         number=1,
         kind="vote",

@@ -20,7 +20,7 @@ from server.session.law.case import CommandContext, ExternalFacts, Lookup, Recor
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.fold import apply, fold, initial_state
 from server.session.log.state import State
@@ -33,8 +33,8 @@ from voting.signing import PrivateKey, to_base64url
 
 START = datetime(2026, 12, 3, 12, 30, tzinfo=UTC)  # 19:30 in Vietnam
 AGENDA = (
-    e.AgendaLine(id="i1", number=1, kind="report", title="Kết quả tháng 11", minutes=20),
-    e.AgendaLine(
+    log_events.AgendaLine(id="i1", number=1, kind="report", title="Kết quả tháng 11", minutes=20),
+    log_events.AgendaLine(
         id="i2",
         number=2,
         kind="vote",
@@ -43,7 +43,7 @@ AGENDA = (
         motion="Thông qua Nghị quyết tháng 12",
         decision="resolution",
     ),
-    e.AgendaLine(
+    log_events.AgendaLine(
         id="i3",
         number=3,
         kind="vote",
@@ -60,17 +60,17 @@ def convened(
     probationary: int = 1,
     exempt: int = 0,
     mode: str = "hybrid",
-    items: tuple[e.AgendaLine, ...] = AGENDA,
+    items: tuple[log_events.AgendaLine, ...] = AGENDA,
     seal: PrivateKey | None = None,
     rules: Mapping[str, RuleValue] | None = None,
     starts_at: datetime = START,
     names: Mapping[int, str] | None = None,
     **more: Any,
-) -> e.Convened:
+) -> log_events.Convened:
     """Returns a Convened event for fictional members p01 (secretary), p02 (deputy), p03, ..."""
     count = official + probationary + exempt
     people = [
-        e.RosterLine(
+        log_events.RosterLine(
             id=f"p{n:02}",
             member_id=f"member{n}",
             name=(names or {}).get(n, f"Đảng viên {n:02}"),
@@ -86,7 +86,7 @@ def convened(
     lapses = starts_at + timedelta(days=28)
     key = seal or PrivateKey.generate()
     fields: dict[str, Any] = {"mode": mode, **more}
-    return e.Convened(
+    return log_events.Convened(
         installation="installation1",
         seal_key=key.key_id,
         seal_spki=to_base64url(key.public.spki),
@@ -102,13 +102,13 @@ def convened(
         roster=tuple(people),
         items=items,
         documents=(),
-        authorisation=e.Authorisation(
+        authorisation=log_events.Authorisation(
             issuer="Đảng ủy xã Thử",
             number="12-CV/ĐU",
             date="2026-01-05",
             valid_until=f"{lapses:%Y-%m-%d}",
         ),
-        eligibility=e.EligibilitySum(
+        eligibility=log_events.EligibilitySum(
             members=count,
             denominator=count,
             cannot_meet=count,
@@ -119,15 +119,15 @@ def convened(
         rule_version=in_force.version,
         rules=in_force.to_data(),
         web_bundle="0" * 64,
-        law=e.LAW,
-        wording=e.WORDING,
+        law=log_events.LAW,
+        wording=log_events.WORDING,
     )
 
 
 class Meeting:
     """A session in memory; `entries` is its log. Every act takes one second of virtual time."""
 
-    def __init__(self, first: e.Convened, session_id: str = "s1") -> None:
+    def __init__(self, first: log_events.Convened, session_id: str = "s1") -> None:
         self.session_id = session_id
         self.now = from_text(first.starts_at) - timedelta(minutes=10)
         self.entries: list[Entry] = []
@@ -136,7 +136,7 @@ class Meeting:
         self.recording: RecorderFacts | None = None
         self.recorder_on = not first.one_room
         self.factor_at: datetime | None = None
-        self.sso: e.SingleSignOn | None = None
+        self.sso: log_events.SingleSignOn | None = None
         self.code_good = first.one_room
         self.switched_on: frozenset[tuple[str, str]] = frozenset()
         self.changed: tuple[str, ...] = ()
@@ -146,11 +146,13 @@ class Meeting:
 
     # ---- the log
 
-    def _first(self, first: e.Convened) -> State:
+    def _first(self, first: log_events.Convened) -> State:
         line = self._entry(first, "p01", None, 1, GENESIS)
         return initial_state(self.session_id, line.logged())
 
-    def _entry(self, event: e.Event, actor: str, command: str | None, seq: int, prev: str) -> Entry:
+    def _entry(
+        self, event: log_events.Event, actor: str, command: str | None, seq: int, prev: str
+    ) -> Entry:
         salt = hashlib.sha256(f"salt {seq}".encode()).digest()
         line = make_entry(
             self.session_id, seq, prev, to_text(self.now), actor, event, command, salt
@@ -158,14 +160,16 @@ class Meeting:
         self.entries.append(line)
         return line
 
-    def append(self, events: Iterable[e.Event], actor: str, command: str | None = None) -> None:
+    def append(
+        self, events: Iterable[log_events.Event], actor: str, command: str | None = None
+    ) -> None:
         """Appends events and their automatic follow-up events, as the real log writer does."""
         seq = self.state.seq
         self._append(events, actor, command)
         if self.state.seq > seq:
-            self._append(follow_up_events(self.state, self.now), e.SYSTEM, None)
+            self._append(follow_up_events(self.state, self.now), log_events.SYSTEM, None)
 
-    def _append(self, events: Iterable[e.Event], actor: str, command: str | None) -> None:
+    def _append(self, events: Iterable[log_events.Event], actor: str, command: str | None) -> None:
         for event in events:
             line = self._entry(event, actor, command, self.state.seq + 1, self.state.head)
             self.state = apply(self.state, line.logged())
@@ -265,7 +269,7 @@ class Meeting:
 
     def _statement(self, problem: str) -> "Meeting":
         assert self.recording
-        point = e.Checkpointed(
+        point = log_events.Checkpointed(
             hash="0" * 64,
             key_id="key",
             manifest_seq=1,
@@ -276,13 +280,14 @@ class Meeting:
             bytes=1,
         )
         new_events = statement_events(self.state, self.recording, problem, point, [])
-        self.append(new_events, e.RECORDER)
+        self.append(new_events, log_events.RECORDER)
         return self
 
     def tick(self) -> "Meeting":
         """Runs the application's periodic check for a silent recorder."""
         self.append(
-            system.silence(self.state, self.recording and self.recording.at, self.now), e.SYSTEM
+            system.silence(self.state, self.recording and self.recording.at, self.now),
+            log_events.SYSTEM,
         )
         return self
 
@@ -291,7 +296,9 @@ class Meeting:
     def alive(self, *people: str) -> "Meeting":
         """Marks exactly these people as connected."""
         self.wait(1)
-        self.append(system.presence_events(self.state, frozenset(people), self.now), e.SYSTEM)
+        self.append(
+            system.presence_events(self.state, frozenset(people), self.now), log_events.SYSTEM
+        )
         return self
 
     def connect(self, *people: str) -> "Meeting":
@@ -307,7 +314,9 @@ class Meeting:
         key = PrivateKey.generate()
         self.keys[person] = key
         spki = to_base64url(key.public.spki)
-        event = e.DeviceCertified(person, key.key_id, spki, "", "factor", to_text(self.now))
+        event = log_events.DeviceCertified(
+            person, key.key_id, spki, "", "factor", to_text(self.now)
+        )
         self.append([event], person)
         return self
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from recording import manifest
 from recording.disk import SessionDisk
-from server.session.log import events as e
+from server.session.log import events
 from tests.support.installations import SESSION, Installation, Pair, meeting_of
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
@@ -34,7 +34,7 @@ def recorded(
         recording.segment(track, index, person, source, after)
 
     def checkpoint() -> None:
-        point = e.Checkpointed(
+        point = events.Checkpointed(
             hash="0" * 64,
             key_id="recorder",
             manifest_seq=disk.seq,
@@ -44,7 +44,7 @@ def recorded(
             segments=disk.segments,
             bytes=disk.size,
         )
-        m.append([point], e.RECORDER)
+        m.append([point], events.RECORDER)
 
     m.give("p04", "ask-floor")
     m.item("i1").give("p01", "give-floor", person="p04")
@@ -62,7 +62,7 @@ def recorded(
     segment("TR_mic1", 1, "p01", "microphone", 40)
     facts = disk.end(True)
     finished = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
-    m.append([e.RecordingFinished(**finished)], e.RECORDER)
+    m.append([events.RecordingFinished(**finished)], events.RECORDER)
     return m
 
 

@@ -17,7 +17,7 @@ from server.base.times import to_text
 from server.federation.protocol.client import PeerClient
 from server.recordings.keys import session_keys
 from server.recordings.queries import status as status_store
-from server.session.log import events as e
+from server.session.log import events
 from server.store.database import Connection
 from server.store.federation import handovers
 from server.store.meeting import sessions
@@ -68,10 +68,10 @@ class Taping:
         body = json.dumps(position | {"state": "recording", "tracks": [], "disk_free": 2**40})
         digest, key_id = hashlib.sha256(body.encode()).hexdigest(), self.signer.key_id
         at = {"manifest_seq": disk.seq, "manifest_head": disk.head, "segments": disk.segments}
-        point = e.Checkpointed(
+        point = events.Checkpointed(
             hash=digest, key_id=key_id, nonce="", tracks=3, bytes=disk.size, **at
         )
-        self.meeting.append([point], e.RECORDER)
+        self.meeting.append([point], events.RECORDER)
         signed = {"key_id": key_id, "signature": self.signer.headers(body.encode())["X-Signature"]}
         write = self.cell.services.database.write
         await write(sessions.add_checkpoint, position | signed | {"body": body, "received_at": now})
@@ -88,7 +88,7 @@ class Taping:
         self.segment("TR_mic1", 1)
         facts = self.disk.end(True)
         totals = {name: value for name, value in facts.items() if name != "session_id"}
-        m.append([e.RecordingFinished(**totals)], e.RECORDER)
+        m.append([events.RecordingFinished(**totals)], events.RECORDER)
         await self.cell.hold(m)
         ok(await self.report_end(facts))
 
@@ -105,9 +105,9 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
     cell = pair[0]
     taping = taping or await Taping.begun(cell)
     signed = ok(await say(*pair, told(taping.meeting, 0)))
-    witnessed = {field.name: signed[field.name] for field in fields(e.HeadWitnessed)}
+    witnessed = {field.name: signed[field.name] for field in fields(events.HeadWitnessed)}
     witnessed["received_at"] = to_text(datetime.fromisoformat(witnessed["received_at"]))
-    taping.meeting.append([e.HeadWitnessed(**witnessed)], e.UPPER)
+    taping.meeting.append([events.HeadWitnessed(**witnessed)], events.UPPER)
     await taping.end()
     ok(await say(*pair, told(taping.meeting, 0)))
     await as_it_ran(pair[1], taping.meeting)

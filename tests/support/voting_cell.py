@@ -19,7 +19,7 @@ from server.demo.headless import Account, HeadlessMember
 from server.federation.cell.app_client import AppClient
 from server.federation.protocol.client import PeerClient
 from server.secret_ballots.jobs import BoxJob
-from server.session.log import events as e
+from server.session.log.events import AgendaLine
 from server.session.log.state import State
 from server.store.accounts import people, rulings
 from server.store.core import CoreServices
@@ -207,7 +207,7 @@ async def _convene(cell: Installation, members: int, decision: str) -> dict[str,
     services, now = cell.services, datetime.now(UTC)
     tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, members + 1)}
     await services.database.write(enter, tokens, now, probationary=0)
-    item = e.AgendaLine(id="i1", number=1, kind="vote", title="Mục một", minutes=30)
+    item = AgendaLine(id="i1", number=1, kind="vote", title="Mục một", minutes=30)
     item = replace(item, motion="Nội dung đã chuẩn bị", decision=decision)
     first = convened(members, 0, 0, "online", (item,), services.keys.seal, ALLOWED, now)
     await services.session.convene(SESSION, first, "p01", now)

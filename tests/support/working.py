@@ -1,10 +1,10 @@
 """A session with tasks, petitions, steps, corrected notes and a score."""
 
-from server.session.log import events as e
+from server.session.log.events import AnswerLine, TaskLine
 from tests.support.meeting import AGENDA, Meeting, meeting
 
 BROUGHT = tuple(
-    e.TaskLine(
+    TaskLine(
         id=f"s0:t{n}",
         member_id="member4",
         name="Đảng viên 04",
@@ -18,7 +18,7 @@ BROUGHT = tuple(
         (3, "Trồng cây", "2027-02-01"),
     )
 )
-ANSWER = e.AnswerLine(id="s0:k1", text="Cấp xi măng", answer="Cấp 5 tấn trong tháng 12")
+ANSWER = AnswerLine(id="s0:k1", text="Cấp xi măng", answer="Cấp 5 tấn trong tháng 12")
 TASK = {"person": "p05", "text": "Vận động làm đường", "due": "2026-12-25"}
 
 

@@ -3,8 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from server.accounts.bodies import editing, queries, reorganising, rules, staff
-from server.accounts.bodies import models as m
+from server.accounts.bodies import editing, models, queries, reorganising, rules, staff
 from server.accounts.bodies.queries import placed_cells
 from server.accounts.identity import recovery
 from server.accounts.identity.models import Invitation, ResetBody
@@ -21,11 +20,11 @@ from server.store.caller import Actor
 from server.store.database import Connection
 
 
-async def list_bodies(call: Call) -> m.ManagedBodies:
+async def list_bodies(call: Call) -> models.ManagedBodies:
     return await call.services.database.read(_bodies, call.actor)
 
 
-def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
+def _bodies(conn: Connection, actor: Actor) -> models.ManagedBodies:
     managed = administration.managed_by(conn, actor.account_id, actor.today)
     tree = managed.tree
     parents = administration.last_parents(conn) | dict(tree.parents)
@@ -33,7 +32,7 @@ def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
     renamings = queries.renamings(conn)
     ended = sorted(managed.ended, key=lambda body_id: title_order(tree.bodies[body_id].name))
     listed = [
-        m.ManagedBody.from_row(
+        models.ManagedBody.from_row(
             body,
             parent_id=parent if (parent := parents.get(body.id, "")) in managed else "",
             former_names=[change.former_name for change in renamings if change.body_id == body.id],
@@ -43,7 +42,7 @@ def _bodies(conn: Connection, actor: Actor) -> m.ManagedBodies:
         )
         for body in map(tree.bodies.__getitem__, [*_in_order(tree, managed.tops), *ended])
     ]
-    return m.ManagedBodies(root=tree.root, bodies=listed)
+    return models.ManagedBodies(root=tree.root, bodies=listed)
 
 
 def _in_order(tree: Tree, bodies: list[str]) -> Iterator[str]:
@@ -52,11 +51,11 @@ def _in_order(tree: Tree, bodies: list[str]) -> Iterator[str]:
         yield from _in_order(tree, tree.children(body_id))
 
 
-async def show_body(call: Call) -> m.BodyDetail:
+async def show_body(call: Call) -> models.BodyDetail:
     return await call.services.database.read(_detail, call.actor, call.path["body_id"])
 
 
-def _detail(conn: Connection, actor: Actor, body_id: str) -> m.BodyDetail:
+def _detail(conn: Connection, actor: Actor, body_id: str) -> models.BodyDetail:
     placed = placed_cells(conn, actor.today)
     here = sorted(
         (key for key, cell in placed.items() if cell.body_id == body_id),
@@ -65,36 +64,36 @@ def _detail(conn: Connection, actor: Actor, body_id: str) -> m.BodyDetail:
     changes, moves = queries.changes_of_body(conn, body_id), queries.cell_moves(conn)
     names = queries.authors(conn)
 
-    def shown(change: queries.TreeChange) -> m.TreeChangeShown:
+    def shown(change: queries.TreeChange) -> models.TreeChangeShown:
         day = change.day if change.document else None
-        return m.TreeChangeShown.from_row(
+        return models.TreeChangeShown.from_row(
             change, day=day, entered_by=names.get(change.entered_by, "")
         )
 
-    def cell(key: Cell) -> m.CellOfBody:
+    def cell(key: Cell) -> models.CellOfBody:
         own = [shown(move) for move in moves.get(key, ())]
-        return m.CellOfBody(peer_id=key[0], cell_id=key[1], name=placed[key].name, history=own)
+        return models.CellOfBody(peer_id=key[0], cell_id=key[1], name=placed[key].name, history=own)
 
-    return m.BodyDetail(
+    return models.BodyDetail(
         cells=[cell(key) for key in here], history=[shown(entry) for entry in changes]
     )
 
 
-async def create_body(call: Call[m.NewBodyBody]) -> m.BodyCreated:
+async def create_body(call: Call[models.NewBodyBody]) -> models.BodyCreated:
     new = call.body
     values = call.path["body_id"], new.level, new.name, new.code, _decision(call)
     body_id = await call.services.database.write(editing.create_body, call.actor, *values)
-    return m.BodyCreated(id=body_id)
+    return models.BodyCreated(id=body_id)
 
 
-async def rename_body(call: Call[m.RenameBodyBody]) -> Done:
+async def rename_body(call: Call[models.RenameBodyBody]) -> Done:
     new = call.body
     values = call.path["body_id"], new.level, new.name, new.code, _decision(call), new.revision
     await call.services.database.write(editing.rename_body, call.actor, *values)
     return Done()
 
 
-def _decision(call: Call[m.NewBodyBody]) -> rules.Decision:
+def _decision(call: Call[models.NewBodyBody]) -> rules.Decision:
     if call.body.day is not None:
         return rules.valid_decision(call.body.day, call.body.document, call.actor.today)
     if call.body.document.strip():
@@ -107,47 +106,49 @@ async def delete_body(call: Call) -> Done:
     return Done()
 
 
-async def reorganise(call: Call[reorganising.Change]) -> m.TreeChanged:
+async def reorganise(call: Call[reorganising.Change]) -> models.TreeChanged:
     write = call.services.database.write
     waits = await write(reorganising.request_change, call.actor, call.path["body_id"], call.body)
-    return m.TreeChanged(awaits_approval=waits)
+    return models.TreeChanged(awaits_approval=waits)
 
 
-async def list_staff(call: Call) -> m.Staff:
+async def list_staff(call: Call) -> models.Staff:
     return await call.services.database.read(_staff, call.actor)
 
 
-def _staff(conn: Connection, actor: Actor) -> m.Staff:
+def _staff(conn: Connection, actor: Actor) -> models.Staff:
     managed = administration.managed_by(conn, actor.account_id, actor.today)
     placements = placements_on(conn, actor.today)
     by_account: dict[str, list[administration.StaffRoleHeld]] = {}
     for role in administration.staff_in(conn, managed.bodies | managed.ended):
         by_account.setdefault(role.account_id, []).append(role)
 
-    def person(roles: list[administration.StaffRoleHeld]) -> m.StaffPerson:
+    def person(roles: list[administration.StaffRoleHeld]) -> models.StaffPerson:
         first, bodies = roles[0], managed.tree.bodies
         in_roster = first.cell_id and placements.body_of(("", first.cell_id)) in managed
-        return m.StaffPerson.from_row(
+        return models.StaffPerson.from_row(
             first,
-            roles=[m.StaffRoleShown.from_row(r, body_name=bodies[r.body_id].name) for r in roles],
+            roles=[
+                models.StaffRoleShown.from_row(r, body_name=bodies[r.body_id].name) for r in roles
+            ],
             state="active" if first.has_password else "reset" if first.was_reset else "new",
             cell_id=first.cell_id if in_roster else None,
             managed=control.administers(conn, managed, first.account_id, actor.today),
             revision=staff.person_revision(first.name, first.phone),
         )
 
-    return m.Staff(
+    return models.Staff(
         people=sorted(map(person, by_account.values()), key=lambda entry: name_order(entry.name))
     )
 
 
-async def add_staff(call: Call[m.NewStaffBody]) -> m.StaffAdded:
+async def add_staff(call: Call[models.NewStaffBody]) -> models.StaffAdded:
     values = call.path["body_id"], call.body.role, call.body.name, call.body.phone
     account_id, waits = await call.services.database.write(staff.add_staff, call.actor, *values)
-    return m.StaffAdded(account_id=account_id, awaits_approval=waits)
+    return models.StaffAdded(account_id=account_id, awaits_approval=waits)
 
 
-async def change_person(call: Call[m.StaffPersonBody]) -> Done:
+async def change_person(call: Call[models.StaffPersonBody]) -> Done:
     values = call.path["account_id"], call.body.name, call.body.phone, call.body.revision
     await call.services.database.write(staff.change_person, call.actor, *values)
     return Done()

@@ -7,8 +7,7 @@ from server.accounts.bodies import cells
 from server.accounts.bodies.queries import forget_cell, placed_cells
 from server.accounts.bodies.rules import locked_tree
 from server.accounts.identity import consent
-from server.accounts.people import members
-from server.accounts.people import models as m
+from server.accounts.people import members, models
 from server.accounts.people.approvals import write_or_ask
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.member_import import import_members
@@ -36,12 +35,12 @@ from server.store.tables.people import AuthorisationRow, RoleRow
 AUDIT_LINES = 500
 
 
-async def list_cells(call: Call) -> m.Cells:
+async def list_cells(call: Call) -> models.Cells:
     """Lists the cells that the caller belongs to, leads, administers or oversees."""
     return await call.services.database.read(_cells, call.principal, _today(call))
 
 
-def _cells(conn: Connection, principal: Principal, today: date) -> m.Cells:
+def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
     account_id, placements = principal.account_id or "", placements_on(conn, today)
     only: set[str] | None = None
     if not is_administrator(principal):
@@ -52,15 +51,15 @@ def _cells(conn: Connection, principal: Principal, today: date) -> m.Cells:
             placed = placed_cells(conn, today).items()
             only |= {key[1] for key, cell in placed if not key[0] and cell.body_id in bodies}
     ordered = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
-    return m.Cells(
+    return models.Cells(
         cells=[_cell(row, placements.body_of(("", row.id)), placements.root) for row in ordered]
     )
 
 
-async def create_cell(call: Call[m.CellBody]) -> m.Cell:
+async def create_cell(call: Call[models.CellBody]) -> models.Cell:
     actor, new = call.actor, call.body
 
-    def create(conn: Connection) -> m.Cell:
+    def create(conn: Connection) -> models.Cell:
         managed = locked_tree(conn, actor)
         if not new.body_id and len(managed.tops) != 1:
             raise BadInput("body_needed")
@@ -73,11 +72,11 @@ async def create_cell(call: Call[m.CellBody]) -> m.Cell:
     return await call.services.database.write(create)
 
 
-async def change_cell(call: Call[m.CellBody]) -> m.Cell:
+async def change_cell(call: Call[models.CellBody]) -> models.Cell:
     """Changes a cell's name, code or committee. Refuses to move it to another body."""
     actor, cell_id, new = call.actor, call.path["cell_id"], call.body
 
-    def change(conn: Connection) -> m.Cell:
+    def change(conn: Connection) -> models.Cell:
         tree, body_id = (
             locked_tree(conn, actor).tree,
             body_of_cell(conn, ("", cell_id), actor.today),
@@ -109,37 +108,37 @@ async def delete_cell(call: Call) -> Done:
     return Done()
 
 
-async def list_members(call: Call) -> m.Members:
+async def list_members(call: Call) -> models.Members:
     """Lists a cell's current members in roster order, then its former members."""
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
     listed = [_member(call, row, roles) for row in ordered]
-    return m.Members(members=listed, sessions_touched=await _affected_summonses(call))
+    return models.Members(members=listed, sessions_touched=await _affected_summonses(call))
 
 
-async def _affected_summonses(call: Call) -> list[m.SummonedOtherwise]:
+async def _affected_summonses(call: Call) -> list[models.SummonedOtherwise]:
     """Lists upcoming sessions whose summons no longer matches the roster, as an early warning."""
     affected = []
     read, sessions = call.services.database.read, call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
         names = await sessions.roster_changes(row.id)
         if names:
-            affected.append(m.SummonedOtherwise.from_row(row, names=list(names)))
+            affected.append(models.SummonedOtherwise.from_row(row, names=list(names)))
     return affected
 
 
-async def create_member(call: Call[m.MemberBody]) -> m.Member:
+async def create_member(call: Call[models.MemberBody]) -> models.Member:
     member_id = await write_or_ask(call, members.create_member, call.path["cell_id"])
     return await _member_view(call, member_id)
 
 
-async def change_member(call: Call[m.MemberBody]) -> m.Member:
+async def change_member(call: Call[models.MemberBody]) -> models.Member:
     member_id = call.path["member_id"]
     await write_or_ask(call, members.change_member, member_id)
     return await _member_view(call, member_id)
 
 
-async def request_account(call: Call) -> m.Member:
+async def request_account(call: Call) -> models.Member:
     """Repeats the request that the member's entry waits for, or asks to manage their account."""
     member_id = call.path["member_id"]
     await call.services.database.write(consent.ask_again, call.actor, member_id)
@@ -151,7 +150,7 @@ async def delete_member(call: Call) -> Done:
     return Done()
 
 
-async def change_roles(call: Call[m.RolesBody]) -> m.Member:
+async def change_roles(call: Call[models.RolesBody]) -> models.Member:
     member_id, wanted = call.path["member_id"], set(call.body.roles)
     waiting = await call.services.database.write(
         members.change_roles, call.actor, member_id, wanted, call.body.revision
@@ -159,26 +158,28 @@ async def change_roles(call: Call[m.RolesBody]) -> m.Member:
     return (await _member_view(call, member_id)).model_copy(update={"roles_waiting": waiting})
 
 
-async def preview_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
+async def preview_csv(call: Call[models.CsvBody]) -> models.CsvPreview:
     return await _import(call, keep=False)
 
 
-async def import_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
+async def import_csv(call: Call[models.CsvBody]) -> models.CsvPreview:
     return await _import(call, keep=True)
 
 
-async def list_authorisations(call: Call) -> m.Authorisations:
-    def read(conn: Connection) -> m.Authorisations:
+async def list_authorisations(call: Call) -> models.Authorisations:
+    def read(conn: Connection) -> models.Authorisations:
         authorisations = []
         for row in store.authorisations(conn, call.path["cell_id"]):
             revoked = permits.revocation_of(conn, row.cell_id, row.number)
-            authorisations.append(m.Authorisation.from_row(row, revoked_at=revoked and revoked.at))
-        return m.Authorisations(authorisations=authorisations)
+            authorisations.append(
+                models.Authorisation.from_row(row, revoked_at=revoked and revoked.at)
+            )
+        return models.Authorisations(authorisations=authorisations)
 
     return await call.services.database.read(read)
 
 
-async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisation:
+async def create_authorisation(call: Call[models.AuthorisationBody]) -> models.Authorisation:
     actor, body = call.actor, call.body
     document = validate_document(body, actor.today)
     if body.valid_until < body.date:
@@ -202,21 +203,21 @@ async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisati
         actor.audit(conn, "authorisation.create", subject)
 
     await call.services.database.write(create)
-    return m.Authorisation.from_row(row)
+    return models.Authorisation.from_row(row)
 
 
-async def show_eligibility(call: Call) -> m.EligibilityView:
+async def show_eligibility(call: Call) -> models.EligibilityView:
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
     current = [row for row in in_roster_order(rows, roles) if row.left_at is None]
     rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], _today(call))
     return eligibility_view(current, rules, _today(call))
 
 
-async def show_audit(call: Call) -> m.Audit:
+async def show_audit(call: Call) -> models.Audit:
     rows = await call.services.database.read(store.audit_lines, AUDIT_LINES)
-    return m.Audit(
+    return models.Audit(
         lines=[
-            m.AuditLine(at=row.at, who=row.name or "", action=row.action, subject=row.subject)
+            models.AuditLine(at=row.at, who=row.name or "", action=row.action, subject=row.subject)
             for row in rows
         ]
     )
@@ -226,14 +227,14 @@ def _today(call: Call) -> date:
     return call.now.astimezone(VIETNAM).date()
 
 
-async def _import(call: Call[m.CsvBody], *, keep: bool) -> m.CsvPreview:
+async def _import(call: Call[models.CsvBody], *, keep: bool) -> models.CsvPreview:
     cell_id = call.path["cell_id"]
     return await import_members(call.services.database, call.actor, cell_id, call.body, keep=keep)
 
 
-def _cell(row: CountedCell, body_id: str, root: str) -> m.Cell:
+def _cell(row: CountedCell, body_id: str, root: str) -> models.Cell:
     below_root = "" if body_id == root else body_id
-    return m.Cell.from_row(row, revision=_cell_revision(row), body_id=below_root)
+    return models.Cell.from_row(row, revision=_cell_revision(row), body_id=below_root)
 
 
 def _cell_revision(row: CountedCell) -> str:
@@ -246,8 +247,8 @@ def _roster(conn: Connection, cell_id: str) -> tuple[list[MemberWithFactor], lis
     return sorted(rows, key=lambda row: name_order(row.name)), list(roles)
 
 
-async def _member_view(call: Call, member_id: str) -> m.Member:
-    def read(conn: Connection) -> m.Member:
+async def _member_view(call: Call, member_id: str) -> models.Member:
+    def read(conn: Connection) -> models.Member:
         row = store.member_by_id(conn, member_id)
         if row is None:
             raise NotFound()
@@ -257,11 +258,11 @@ async def _member_view(call: Call, member_id: str) -> m.Member:
     return await call.services.database.read(read)
 
 
-def _member(call: Call, row: MemberWithFactor, roles: list[RoleRow]) -> m.Member:
+def _member(call: Call, row: MemberWithFactor, roles: list[RoleRow]) -> models.Member:
     with_record = leads(call.principal, row.cell_id)
     if not with_record:
         row = replace(row, admitted_on=None, official_on=None, transferred_to="")
-    return m.Member.from_row(
+    return models.Member.from_row(
         row,
         roles=members.held_roles(row, roles),
         account_waits=row.waiting_account_id is not None,

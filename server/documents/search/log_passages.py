@@ -6,8 +6,8 @@ from datetime import date
 from server.base.search_terms import Kind, Passage
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.session.log import events as e
 from server.session.log.decided import adopted_texts
+from server.session.log.events import LoggedEvent, PetitionMade, TaskGiven
 from server.session.log.state import State
 from voting.decision import DecisionKind
 
@@ -15,7 +15,7 @@ _NOTES: dict[str, Kind] = {"task": "task", "conclusion": "conclusion"}
 DISTINCT = 12  # characters; a shorter text may occur in the minutes by chance
 
 
-def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
+def passages_of(state: State, log: Sequence[LoggedEvent]) -> list[Passage]:
     """Returns a session's searchable passages, omitting minutes lines that repeat them."""
     passages = [
         passage
@@ -68,16 +68,16 @@ def _drafts(state: State) -> Iterator[Passage]:
                 yield Passage("opinion", change.new.text, change.at, state.name(change.person))
 
 
-def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
+def _work(state: State, log: Sequence[LoggedEvent]) -> Iterator[Passage]:
     """Yields search passages for tasks and petitions that were not withdrawn."""
     for entry in log:
         match entry.event:
-            case e.TaskGiven(task, person, text, due) if task in state.work.tasks:
+            case TaskGiven(task, person, text, due) if task in state.work.tasks:
                 dated = say(
                     "desk.task_passage", text=text, due=f"{date.fromisoformat(due):%d/%m/%Y}"
                 )
                 yield Passage("task", dated, entry.time, state.name(person))
-            case e.PetitionMade(petition, by, text) if petition in state.work.petitions:
+            case PetitionMade(petition, by, text) if petition in state.work.petitions:
                 yield Passage("petition", text, entry.time, state.name(by))
             case _:
                 pass

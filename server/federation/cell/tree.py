@@ -19,7 +19,7 @@ from server.federation.cell.formats import exchange_formats
 from server.federation.cell.tree_mirror import OwnClaim, TreeMirror, build_claim
 from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.peers.formats import announced_formats
-from server.federation.protocol import tree as m
+from server.federation.protocol import tree as tree_protocol
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import TREE
 from server.federation.protocol.tree import BindingRuling
@@ -84,14 +84,23 @@ async def sync_tree(
         own = await read(build_claim, to, vietnam_day(services.clock()))
     claim = own.claim
     stored = await read(key_values.get, PREFIX + to.id)
-    query = m.TreeQuestion(
+    query = tree_protocol.TreeQuestion(
         nonce=services.new_id(), digest=claim.digest(), version=stored[0] if stored else ""
     )
     try:
-        if stored and (await client.post_model(address(to), m.PATH, query, m.TreeAnswer)).same:
+        if (
+            stored
+            and (
+                await client.post_model(
+                    address(to), tree_protocol.PATH, query, tree_protocol.TreeAnswer
+                )
+            ).same
+        ):
             return
         query = query.model_copy(update={"claim": claim})
-        answer = await client.post_model(address(to), m.PATH, query, m.TreeAnswer)
+        answer = await client.post_model(
+            address(to), tree_protocol.PATH, query, tree_protocol.TreeAnswer
+        )
     except PeerRefused as refusal:
         if refusal.is_unknown_route and (await exchange_formats(services, client, to)).lacks(TREE):
             return  # it was rolled back
@@ -101,11 +110,15 @@ async def sync_tree(
     await services.database.write(_apply, actor, to, query.digest, tree)
 
 
-def _verified(answer: m.TreeAnswer, to: Peer, receiver: str, nonce: str) -> m.TreeAbove:
-    if not PublicKey.from_text(to.spki).verify(m.statement(answer.body), answer.signature):
+def _verified(
+    answer: tree_protocol.TreeAnswer, to: Peer, receiver: str, nonce: str
+) -> tree_protocol.TreeAbove:
+    if not PublicKey.from_text(to.spki).verify(
+        tree_protocol.statement(answer.body), answer.signature
+    ):
         raise PeerUnavailable("the tree is not signed by the committee")
     try:
-        tree = m.TreeAbove.model_validate_json(answer.body, extra="ignore")
+        tree = tree_protocol.TreeAbove.model_validate_json(answer.body, extra="ignore")
     except ValidationError as error:
         raise PeerUnavailable("unreadable tree") from error
     if (tree.receiver, tree.nonce) != (receiver, nonce):
@@ -113,7 +126,9 @@ def _verified(answer: m.TreeAnswer, to: Peer, receiver: str, nonce: str) -> m.Tr
     return tree
 
 
-def _apply(conn: Connection, actor: Actor, to: Peer, digest: str, answer: m.TreeAbove) -> None:
+def _apply(
+    conn: Connection, actor: Actor, to: Peer, digest: str, answer: tree_protocol.TreeAbove
+) -> None:
     bodies.lock_tree(conn)
     own = build_claim(conn, to, actor.today)
     if own.claim.digest() != digest:

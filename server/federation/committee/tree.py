@@ -11,7 +11,7 @@ from server.base.texts import say
 from server.base.tree import ALWAYS, Tree
 from server.federation.committee import tree_matching
 from server.federation.committee.tree_matching import Matches, match_bodies
-from server.federation.protocol import tree as m
+from server.federation.protocol import tree as tree_protocol
 from server.federation.protocol.register import MAX_CELLS
 from server.federation.protocol.tree import BindingRuling
 from server.http.call import Call
@@ -25,20 +25,22 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 
 
-async def compare_tree(call: Call[m.TreeQuestion]) -> m.TreeAnswer:
+async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.TreeAnswer:
     """Places the cells that a peer claims and returns our signed tree. Idempotent."""
     database, keys, query = call.services.database, call.services.keys, call.body
     peer_id = call.principal.peer_id or ""
     if query.claim is None:
         version = await database.read(_version, keys, peer_id, query.digest, call.actor.today)
-        return m.TreeAnswer(same=version == query.version)
+        return tree_protocol.TreeAnswer(same=version == query.version)
     _require_consistent(query.claim)
     tree = await database.write(_answer, keys, call.actor, peer_id, query.claim, query.nonce)
     body = tree.model_dump_json()
-    return m.TreeAnswer(same=False, body=body, signature=keys.seal.sign(m.statement(body)))
+    return tree_protocol.TreeAnswer(
+        same=False, body=body, signature=keys.seal.sign(tree_protocol.statement(body))
+    )
 
 
-def _require_consistent(claim: m.Claim) -> None:
+def _require_consistent(claim: tree_protocol.Claim) -> None:
     seen = {""}
     for body in claim.bodies:
         if body.id in seen or body.parent not in seen:
@@ -77,8 +79,13 @@ def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str
 
 
 def _answer(
-    conn: Connection, keys: Keyring, actor: Actor, peer_id: str, claim: m.Claim, nonce: str
-) -> m.TreeAbove:
+    conn: Connection,
+    keys: Keyring,
+    actor: Actor,
+    peer_id: str,
+    claim: tree_protocol.Claim,
+    nonce: str,
+) -> tree_protocol.TreeAbove:
     store.lock_tree(conn)
     today = actor.today
     tree = store.tree_on(conn, today)
@@ -96,14 +103,14 @@ def _answer(
         raise BadInput("register_full", most=MAX_CELLS)
     placed |= _place(conn, actor, tree, peer_id, new)
     cells = {
-        cell_id: m.Placement(body=at[0], since=at[1])
+        cell_id: tree_protocol.Placement(body=at[0], since=at[1])
         for cell_id, at in placed.items()
         if cell_id in claim.cells
     }
     tree_matching.remember(conn, peer_id, claim, matches, actor.now)
     shown = _shown(tree, {paired, *(at.body for at in cells.values())}, claim, matches)
     bodies = _describe(conn, tree, shown, today)
-    return m.TreeAbove(
+    return tree_protocol.TreeAbove(
         receiver=peer_id,
         nonce=nonce,
         version=_version(conn, keys, peer_id, claim.digest(), today),
@@ -146,19 +153,21 @@ def _above(tree: Tree, bodies: Collection[str]) -> set[str]:
     return {upper for body_id in bodies for upper in tree.chain(body_id)}
 
 
-def _shown(tree: Tree, holding: set[str], claim: m.Claim, matches: Matches) -> set[str]:
+def _shown(tree: Tree, holding: set[str], claim: tree_protocol.Claim, matches: Matches) -> set[str]:
     """Returns the bodies to show a peer: those above its cells, and those it already knows."""
     known = {b.known_as for b in claim.bodies if matches.joined.get(b.id) == b.known_as}
     shown = _above(tree, holding | {tree.heir(body_id) for body_id in known})
     return shown | {body_id for body_id in matches.joined.values() if tree.heir(body_id) in shown}
 
 
-def _describe(conn: Connection, tree: Tree, shown: set[str], today: date) -> list[m.BodyAbove]:
+def _describe(
+    conn: Connection, tree: Tree, shown: set[str], today: date
+) -> list[tree_protocol.BodyAbove]:
     book, history, described = rulings.RuleBook(conn), TreeHistory(conn), []
     for body in (tree.bodies[body_id] for body_id in sorted(shown)):
         period, heir = history.parent_period(body.id, today), tree.heir(body.id)
         described.append(
-            m.BodyAbove.from_row(
+            tree_protocol.BodyAbove.from_row(
                 body,
                 parent=tree.parents.get(body.id, ""),
                 moved_on=period.since if period else body.since,

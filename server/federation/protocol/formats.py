@@ -7,7 +7,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.release import VERSION
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 
 Name = Annotated[str, Field(pattern=r"^[a-z0-9_.-]{1,60}$")]
@@ -60,8 +60,8 @@ ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}
 
 def own_formats() -> Formats:
     versions = {
-        "law": e.LAW,
-        "wording": e.WORDING,
+        "law": events.LAW,
+        "wording": events.WORDING,
         **PASSED_SIGNATURES.versions,
         **SET_APART.versions,
         **REGISTER.versions,
@@ -75,14 +75,14 @@ def own_formats() -> Formats:
         **HEALTH.versions,
         **MONTHLY_SUMMARY.versions,
     }
-    return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
+    return Formats(release=VERSION, versions=versions, entry_types=sorted(events.BY_TYPE))
 
 
 def formats_of_log(log: bytes) -> Formats:
     """Returns the formats that a committee must support to verify a report with this log."""
     entries = [Entry(**json.loads(line)) for line in log.splitlines()]
     convened = entries[0].logged().event
-    assert isinstance(convened, e.Convened)
+    assert isinstance(convened, events.Convened)
     versions = {"law": convened.law, "wording": convened.wording}
     types = sorted({entry.type for entry in entries})
     return Formats(release=VERSION, versions=versions, entry_types=types)

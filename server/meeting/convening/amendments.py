@@ -20,7 +20,7 @@ from server.meeting.convening.queries import summonses
 from server.session.law.case import Events
 from server.session.law.convened import amend_summons
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.state import State, standing
 from server.session.minutes.amendments import amendment_changes
 from server.store.caller import Actor
@@ -63,7 +63,7 @@ async def amend(
     """Amends the summons on behalf of member `by` and summons added members. Idempotent."""
     before = await sessions.state(session_id)
     prepared = await database.read(preparation_of, before)
-    author = _pseudonyms(prepared, before).get(by, e.CONVENER)
+    author = _pseudonyms(prepared, before).get(by, events.CONVENER)
 
     def decided(state: State, _person: str) -> Events:
         if state.amendments != before.amendments:  # `prepared` may be older than that one
@@ -101,7 +101,7 @@ def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Ev
     return amend_summons(state, author, event)
 
 
-def _amendment(prepared: Preparation, state: State, reason: str) -> e.SummonsAmended:
+def _amendment(prepared: Preparation, state: State, reason: str) -> events.SummonsAmended:
     """Builds the SummonsAmended event; its `chair` is empty if nobody can preside."""
     people, noted = _pseudonyms(prepared, state), with_noted_standings(prepared, state)
     summoned = {line.id: line for line in state.convened.roster}
@@ -113,7 +113,7 @@ def _amendment(prepared: Preparation, state: State, reason: str) -> e.SummonsAme
             line = replace(line, suspended=was.suspended, prosecuted=was.prosecuted)
         lines.append(line)
     chair, *others = [people[row.id] for row in noted.presiding] or [""]
-    return e.SummonsAmended(
+    return events.SummonsAmended(
         reason=reason,
         roster=tuple(lines),
         chair=chair,

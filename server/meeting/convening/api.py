@@ -13,8 +13,7 @@ from server.base.model import Done
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening import attachments
-from server.meeting.convening import models as m
+from server.meeting.convening import attachments, models
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.kinds import validate_participants
 from server.meeting.convening.notifications import queue_schedule
@@ -49,7 +48,7 @@ from server.store.meeting import sessions
 from server.store.tables.meeting import DocumentRow
 
 
-async def list_sessions(call: Call) -> m.Sessions:
+async def list_sessions(call: Call) -> models.Sessions:
     """Lists the caller's sessions: upcoming ones soonest first, then ended ones newest first."""
     viewer, database = call.principal, call.services.database
     assert viewer.account_id is not None
@@ -69,13 +68,13 @@ async def list_sessions(call: Call) -> m.Sessions:
     }
     coming = [item.model_copy(update=replies.get(item.id)) for item in coming]
     latest = await database.read(latest_signed_resolution, over)
-    return m.Sessions(sessions=[*coming, *over], latest_resolution=latest)
+    return models.Sessions(sessions=[*coming, *over], latest_resolution=latest)
 
 
 _HELD = (Stage.WAITING, *RUNNING)
 
 
-async def create_session(call: Call[m.SessionBody]) -> m.SessionDetail:
+async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail:
     body, session_id = call.body, call.services.new_id()
     values, day = validate_session(body), vietnamese_day(body.starts_at)
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
@@ -92,7 +91,7 @@ async def create_session(call: Call[m.SessionBody]) -> m.SessionDetail:
     return await _detail(call, session_id)
 
 
-async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
+async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail:
     body, session_id = call.body, call.path["session_id"]
     values, day = validate_session(body), vietnamese_day(body.starts_at)
 
@@ -135,7 +134,7 @@ async def delete_draft(call: Call) -> Done:
     return Done()
 
 
-async def show_session(call: Call) -> m.SessionDetail:
+async def show_session(call: Call) -> models.SessionDetail:
     """Returns a session's details and marks the caller's summons as seen."""
     session_id, member_id = call.path["session_id"], call.principal.member_id
     if member_id is not None:
@@ -165,7 +164,7 @@ async def download_document(call: Call) -> Response:
     return await attachments.file_response(call)
 
 
-async def mark_read(call: Call[m.ReadBody]) -> Done:
+async def mark_read(call: Call[models.ReadBody]) -> Done:
     document, member_id = await attachments.find_attachment(call), call.principal.member_id
     if not 1 <= call.body.page <= document.pages:
         raise BadInput("page_unknown", pages=document.pages)
@@ -177,7 +176,7 @@ async def mark_read(call: Call[m.ReadBody]) -> Done:
     return Done()
 
 
-async def convene(call: Call) -> m.SessionDetail:
+async def convene(call: Call) -> models.SessionDetail:
     """Summons the members, starts the log and notifies the upper committee. Safe to retry."""
     services, session_id = call.services, call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
@@ -202,14 +201,14 @@ async def convene(call: Call) -> m.SessionDetail:
     return await _detail(call, session_id)
 
 
-async def reply(call: Call[m.ReplyBody]) -> Done:
+async def reply(call: Call[models.ReplyBody]) -> Done:
     """Records whether the caller will attend; an absence needs a reason."""
     session_id, member_id = call.path["session_id"], call.principal.member_id or ""
     await call.services.database.write(record_reply, session_id, member_id, call.body, call.now)
     return Done()
 
 
-async def _detail(call: Call, session_id: str) -> m.SessionDetail:
+async def _detail(call: Call, session_id: str) -> models.SessionDetail:
     services = call.services
     stage = await services.database.read(sessions.stage, session_id)
     begun = stage is not None and stage != "draft"

@@ -37,7 +37,7 @@ from server.meeting.convening.queries import summonses
 from server.meeting.convening.views import require_session_revision, session_detail
 from server.session.law import convened as law
 from server.session.law.case import Events
-from server.session.log import events as e
+from server.session.log.events import Rescheduled
 from server.session.log.stages import Stage
 from server.session.log.state import ScheduleChange, State
 from server.store.database import Connection
@@ -65,11 +65,11 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     if ahead and (obstacles := [*crowded, *reschedule_obstacles(prepared, before)]):
         raise Conflict("cannot_reschedule", why=" ".join(obstacles))
 
-    def event_of(state: State) -> e.Rescheduled:
+    def event_of(state: State) -> Rescheduled:
         if body.revision is not None:  # nor may another move have come since the check above
             require_revision(len(before.moves), len(state.moves))
         rules = prepared.rules if prepared.rules.version != state.rules.version else None
-        return e.Rescheduled(
+        return Rescheduled(
             to_text(body.starts_at),
             place,
             reason,

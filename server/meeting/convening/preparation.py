@@ -36,7 +36,7 @@ from server.meeting.convening.queries import drafts
 from server.meeting.followup.open_tasks import answers_for, tasks_for
 from server.session.law.convened import needs_late_reason
 from server.session.law.kinds import content_bars, kind_bars
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.resolution import ResolutionText
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
@@ -74,8 +74,8 @@ class Preparation:
     cell_members: int
     group_months: frozenset[int]
     drafts: Mapping[str, ResolutionText]  # by agenda item, until the session is convened
-    tasks: tuple[e.TaskLine, ...] = ()  # what a draft would bring back
-    answers: tuple[e.AnswerLine, ...] = ()
+    tasks: tuple[events.TaskLine, ...] = ()  # what a draft would bring back
+    answers: tuple[events.AnswerLine, ...] = ()
 
     @property
     def applicable_rules(self) -> RuleSet:
@@ -293,11 +293,11 @@ def rule_violations(prepared: Preparation) -> list[str]:
     return violations
 
 
-def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> e.Convened:
+def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> events.Convened:
     """Builds Convened, the log's first event. The caller must have checked for obstacles."""
     session, names = prepared.session, prepared.pseudonyms
     chair, *others = [names[row.id] for row in prepared.presiding]
-    return e.Convened(
+    return events.Convened(
         installation=keys.installation_id,
         seal_key=keys.seal.key_id,
         seal_spki=to_base64url(keys.seal.public.spki),
@@ -318,8 +318,8 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> e.C
         rule_version=prepared.rules.version,
         rules=prepared.rules.to_data(),
         web_bundle=web_bundle,
-        law=e.LAW,
-        wording=e.WORDING,
+        law=events.LAW,
+        wording=events.WORDING,
         tasks=prepared.tasks,
         answers=prepared.answers,
         kind=session.kind,
@@ -358,9 +358,9 @@ def changes_blocking_opening(prepared: Preparation, state: State) -> list[str]:
     return members_changed_since(prepared, state, fields)
 
 
-def roster_line(prepared: Preparation, row: MemberRow, person: str) -> e.RosterLine:
+def roster_line(prepared: Preparation, row: MemberRow, person: str) -> events.RosterLine:
     office = next((role for role in TITLES if prepared.holds_role(row, role)), None)
-    return e.RosterLine(
+    return events.RosterLine(
         id=person,
         member_id=row.id,
         name=row.name,
@@ -375,8 +375,8 @@ def roster_line(prepared: Preparation, row: MemberRow, person: str) -> e.RosterL
     )
 
 
-def _agenda_line(row: AgendaItemRow) -> e.AgendaLine:
-    return e.AgendaLine(
+def _agenda_line(row: AgendaItemRow) -> events.AgendaLine:
+    return events.AgendaLine(
         id=row.id,
         number=row.number,
         kind=row.kind,
@@ -388,9 +388,9 @@ def _agenda_line(row: AgendaItemRow) -> e.AgendaLine:
     )
 
 
-def document_line(row: DocumentRow) -> e.DocumentLine:
+def document_line(row: DocumentRow) -> events.DocumentLine:
     """Converts an attachment's row to its form in the log."""
-    return e.DocumentLine(
+    return events.DocumentLine(
         id=row.id,
         item_id=row.item_id,
         name=row.name,
@@ -403,10 +403,10 @@ def document_line(row: DocumentRow) -> e.DocumentLine:
     )
 
 
-def authorisation_line(row: AuthorisationRow | None) -> e.Authorisation:
+def authorisation_line(row: AuthorisationRow | None) -> events.Authorisation:
     if row is None:  # only when the rules of the day ask for none
-        return e.Authorisation(issuer="", number="", date="", valid_until="")
-    return e.Authorisation(
+        return events.Authorisation(issuer="", number="", date="", valid_until="")
+    return events.Authorisation(
         issuer=row.issuer,
         number=row.number,
         date=row.date.isoformat(),
@@ -414,9 +414,9 @@ def authorisation_line(row: AuthorisationRow | None) -> e.Authorisation:
     )
 
 
-def eligibility_sum(prepared: Preparation) -> e.EligibilitySum:
+def eligibility_sum(prepared: Preparation) -> events.EligibilitySum:
     view = eligibility_view(list(prepared.members), prepared.rules, prepared.day)
-    return e.EligibilitySum(
+    return events.EligibilitySum(
         members=view.members,
         denominator=view.denominator,
         cannot_meet=view.cannot_meet,

@@ -14,7 +14,7 @@ from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening import models as m
+from server.meeting.convening import models
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
 from server.meeting.convening.models import SessionListed
 from server.meeting.convening.preparation import (
@@ -43,7 +43,7 @@ from voting.paper import Slip
 SESSIONS_BACK = 6
 
 
-async def session_detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
+async def session_detail(call: Call, session_id: str, state: State | None) -> models.SessionDetail:
     """Returns the session's details as the caller may see them; `state` is None for a draft."""
     at_once = call.services.config.sessions_at_once
     return await call.services.database.read(
@@ -58,7 +58,7 @@ def _detail(
     now: datetime,
     state: State | None,
     at_once: int,
-) -> m.SessionDetail:
+) -> models.SessionDetail:
     """Builds a session's details. Leaders see every summons, a member only their own."""
     session = store.session_by_id(conn, session_id)
     if session is None:
@@ -74,7 +74,7 @@ def _detail(
     ]
     agenda = store.agenda(conn, session_id)
     own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
-    return m.SessionDetail.model_validate(
+    return models.SessionDetail.model_validate(
         {
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "items": agenda_items(agenda),
@@ -119,8 +119,8 @@ def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str
     return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in barred if why]
 
 
-def _move(state: State, move: ScheduleChange) -> m.Rescheduling:
-    return m.Rescheduling(
+def _move(state: State, move: ScheduleChange) -> models.Rescheduling:
+    return models.Rescheduling(
         starts_at=move.starts_at,
         place=move.place,
         by=state.name(move.by) or say("course.convener"),
@@ -132,8 +132,8 @@ def _move(state: State, move: ScheduleChange) -> m.Rescheduling:
     )
 
 
-def _withdrawal(state: State, gone: AttachmentWithdrawal) -> m.WithdrawnDocument:
-    return m.WithdrawnDocument(
+def _withdrawal(state: State, gone: AttachmentWithdrawal) -> models.WithdrawnDocument:
+    return models.WithdrawnDocument(
         id=gone.document.id,
         name=gone.document.name,
         sha256=gone.document.sha256,
@@ -171,10 +171,10 @@ def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
 
 def session_list_item(
     row: ListedSession, known: tuple[str, str | None], viewer: Principal
-) -> m.SessionListed:
+) -> models.SessionListed:
     """Builds a session list entry. `known` is the committee's receipt and answer, as JSON."""
     receipt, answer = known
-    return m.SessionListed.from_row(
+    return models.SessionListed.from_row(
         row,
         cancelled=_cancelled(row),
         i_chair=("secretary", row.cell_id) in viewer.roles and row.kind != "group",
@@ -183,13 +183,13 @@ def session_list_item(
     )
 
 
-def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> m.Summons:
+def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> models.Summons:
     own = [mail for mail in news if mail.member_id == row.member_id]
     sent = [mail.sent_at for mail in own if mail.sent_at]
     errors = dict.fromkeys(mail.error for mail in own if mail.error)
     timely = [mail for mail in own if not is_too_late(mail.kind, mail.starts_at, now)]
     unconfirmed = " ".join(mail.error for mail in timely if mail.state == "unknown")
-    return m.Summons.from_row(
+    return models.Summons.from_row(
         row,
         unconfirmed=unconfirmed,
         reached_at=max(sent, default=None),

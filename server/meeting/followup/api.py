@@ -8,7 +8,6 @@ from server.base.access_scope import Cell
 from server.base.names import title_order
 from server.base.texts import say
 from server.http.call import Call
-from server.meeting.followup import models as m
 from server.meeting.followup import queries
 from server.meeting.followup.calendar import (
     MONTHS_BACK,
@@ -16,6 +15,7 @@ from server.meeting.followup.calendar import (
     calendar_duties,
     next_congress,
 )
+from server.meeting.followup.models import Calendars, CellCalendar, CellDuties
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
 from server.meeting.followup.queries import CalendarEntry
 from server.meeting.followup.session_summary import Roll
@@ -24,10 +24,10 @@ from server.store.accounts.rulings import RuleBook, rules_of_cell
 from server.store.database import Connection
 
 
-async def show_calendar(call: Call) -> m.CellCalendar:
+async def show_calendar(call: Call) -> CellCalendar:
     cell_id = call.path["cell_id"]
 
-    def read(conn: Connection) -> m.CellCalendar:
+    def read(conn: Connection) -> CellCalendar:
         sittings = [
             _calendar_session(row) for row in queries.own_sessions(conn, cell_id, _since(call))
         ]
@@ -35,7 +35,7 @@ async def show_calendar(call: Call) -> m.CellCalendar:
         congress = next_congress(sittings, rules, call.actor.today)
         tasks = [task.line for task in open_tasks(conn, cell_id)]
         current = {member.id for member in people.current_members(conn, cell_id)}
-        return m.CellCalendar(
+        return CellCalendar(
             duties=[*calendar_duties(sittings, rules, call.now), *congress],
             tasks=tasks,
             orphaned=[task.id for task in tasks if task.member_id not in current],
@@ -45,17 +45,17 @@ async def show_calendar(call: Call) -> m.CellCalendar:
     return await call.services.database.read(read)
 
 
-async def list_calendars(call: Call) -> m.Calendars:
+async def list_calendars(call: Call) -> Calendars:
     """Lists the duties of each cell that the officer may fully see, most missed first."""
 
-    def read(conn: Connection) -> list[m.CellDuties]:
+    def read(conn: Connection) -> list[CellDuties]:
         today = call.actor.today
         scope = assignments.access_scope(conn, call.principal.account_id or "", today)
         book, by_cell = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
         for row in queries.followed_sessions(conn, scope, _since(call)):
             by_cell[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [
-            m.CellDuties(
+            CellDuties(
                 peer_id=cell[0],
                 cell_id=cell[1],
                 name=name,
@@ -70,7 +70,7 @@ async def list_calendars(call: Call) -> m.Calendars:
     )  # it names absentees
     cells.sort(key=lambda cell: title_order(cell.name))
     cells.sort(key=lambda cell: -sum(duty.urgency == "missed" for duty in cell.duties))
-    return m.Calendars(cells=cells)
+    return Calendars(cells=cells)
 
 
 def _since(call: Call) -> datetime:

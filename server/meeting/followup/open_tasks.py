@@ -9,7 +9,7 @@ from server.base.times import VIETNAM
 from server.meeting.followup import queries
 from server.meeting.followup.models import PetitionListed
 from server.meeting.followup.queries import EndedSessionEntry
-from server.session.log import events as e
+from server.session.log import events
 from server.store.database import Connection
 from server.store.federation.dispatches import answers_to_petitions
 from server.store.tables.meeting import CellSession
@@ -18,14 +18,14 @@ from voting.kinds import REGULAR
 
 @dataclass(frozen=True, slots=True)
 class GivenTask:
-    line: e.TaskLine
+    line: events.TaskLine
     kind: str  # of the session that gave it
     voted: bool  # it follows from a passed motion
     outcome: Literal["open", "done", "dropped"] = "open"
 
 
-def event_of(row: EndedSessionEntry) -> e.Event:
-    return e.from_data(row.type, json.loads(row.body)["data"])
+def event_of(row: EndedSessionEntry) -> events.Event:
+    return events.from_data(row.type, json.loads(row.body)["data"])
 
 
 def _day(row: EndedSessionEntry) -> str:
@@ -42,13 +42,15 @@ def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
     rows = queries.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
     people = queries.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, GivenTask] = {}
-    reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's latest review of a task
+    reviews: dict[
+        tuple[str, str], events.TaskReviewed
+    ] = {}  # each session's latest review of a task
     for row in rows:
         session = row.session_id
         match event_of(row):
-            case e.TaskGiven(name, person, text, due, motion):
+            case events.TaskGiven(name, person, text, due, motion):
                 member_id, who = people[session, person]
-                line = e.TaskLine(
+                line = events.TaskLine(
                     id=f"{session}:{name}",
                     member_id=member_id,
                     name=who,
@@ -57,9 +59,9 @@ def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
                     given_on=_day(row),
                 )
                 tasks[line.id] = GivenTask(line, row.kind, voted=motion is not None)
-            case e.TaskWithdrawn(name):
+            case events.TaskWithdrawn(name):
                 tasks.pop(f"{session}:{name}", None)
-            case e.TaskReviewed() as review:
+            case events.TaskReviewed() as review:
                 reviews[session, review.task] = review
             case _:
                 pass
@@ -77,7 +79,7 @@ def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
 
 def tasks_for(
     conn: Connection, session: CellSession, members: Collection[str]
-) -> tuple[e.TaskLine, ...]:
+) -> tuple[events.TaskLine, ...]:
     """Returns the open tasks that this session must review.
 
     The cell's committee reviews its own, a monthly session all others, a group its members'.
@@ -99,9 +101,9 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
     petitions: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
     for row in queries.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
         session, event = row.session_id, event_of(row)
-        if isinstance(event, e.PetitionWithdrawn):
+        if isinstance(event, events.PetitionWithdrawn):
             petitions.pop((session, event.petition), None)
-        elif isinstance(event, e.PetitionMade):
+        elif isinstance(event, events.PetitionMade):
             listed = PetitionListed(
                 id=f"{session}:{event.id}",
                 text=event.text,
@@ -112,17 +114,19 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
     return list(petitions.values())
 
 
-def answers_for(conn: Connection, session: CellSession) -> tuple[e.AnswerLine, ...]:
+def answers_for(conn: Connection, session: CellSession) -> tuple[events.AnswerLine, ...]:
     """Returns the answers to petitions not yet read out, for this kind of session."""
     kind, cell_id = session.kind, session.cell_id
     if kind not in (*REGULAR, "committee"):
         return ()
     answers = [
-        e.AnswerLine(id=petition.id, text=petition.text, answer=petition.answer)
+        events.AnswerLine(id=petition.id, text=petition.text, answer=petition.answer)
         for made_in, petition in list_petitions(conn, cell_id)
         if petition.answer and (made_in == "committee") == (kind == "committee")
     ]
     rows = queries.log_entries(conn, cell_id, ("convened",)) if answers else ()
     convenings = (event_of(row) for row in rows if row.stage == "closed")
-    read = {line for first in convenings if isinstance(first, e.Convened) for line in first.answers}
+    read = {
+        line for first in convenings if isinstance(first, events.Convened) for line in first.answers
+    }
     return tuple(line for line in answers if line not in read)

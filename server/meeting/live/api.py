@@ -20,7 +20,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.log.events import SheetPhotographed
 from server.session.log.stages import ENDED, Stage
-from server.session.view import models as m
+from server.session.view import models
 from server.session.view.draft_models import DraftTextShown
 from server.session.view.drafts import version_view
 from server.session.view.motions import still_to_vote
@@ -33,7 +33,7 @@ from voting.wording import read
 MAX_BALLOT_BODY = 2 * 1024 * 1024  # bytes
 
 
-async def show_view(call: Call) -> m.SessionView:
+async def show_view(call: Call) -> models.SessionView:
     session = session_service(call.services)
     viewer = await session.viewer(call.path["session_id"], call.principal)
     return await session.view(call.path["session_id"], viewer, call.now)
@@ -43,12 +43,12 @@ async def live(call: Call, socket: WebSocket) -> None:
     await live_socket.serve_websocket(call, socket, session_service(call.services))
 
 
-async def show_chain(call: Call) -> m.ChainView:
+async def show_chain(call: Call) -> models.ChainView:
     """Returns the headers of all log entries and the signed head, for clients to verify."""
     session, session_id = session_service(call.services), call.path["session_id"]
     lines = await session.log.entries(session_id)
     state = await session.state(session_id)
-    return m.ChainView(
+    return models.ChainView(
         installation=state.convened.installation,
         session=session_id,
         headers=[header_of(entry) for entry in lines[: state.seq]],
@@ -66,7 +66,7 @@ async def show_draft_version(call: Call) -> DraftTextShown:
     return version_view(state, draft, numbers[call.path["version"]])
 
 
-async def certify_device(call: Call[m.DeviceKeyBody]) -> m.DeviceCertificate:
+async def certify_device(call: Call[models.DeviceKeyBody]) -> models.DeviceCertificate:
     session_id = call.path["session_id"]
     return await session_service(call.services).certify_device_key(
         session_id, call.body, call.principal, call.now
@@ -76,7 +76,7 @@ async def certify_device(call: Call[m.DeviceKeyBody]) -> m.DeviceCertificate:
 def command_handler(command: str) -> Handler:
     """Builds the HTTP handler that executes the named session command."""
 
-    async def give_command(call: Call[Command]) -> m.Ack:
+    async def give_command(call: Call[Command]) -> models.Ack:
         session, session_id = session_service(call.services), call.path["session_id"]
         return await session.execute_command(
             session_id, command, call.body, call.principal, call.now
@@ -85,7 +85,7 @@ def command_handler(command: str) -> Handler:
     return give_command
 
 
-async def media_token(call: Call) -> m.MediaToken:
+async def media_token(call: Call) -> models.MediaToken:
     session, session_id = session_service(call.services), call.path["session_id"]
     person = await session.person(session_id, call.principal)
     state = await session.state(session_id)
@@ -98,13 +98,13 @@ async def media_token(call: Call) -> m.MediaToken:
     return _media(call, session_id, identity)
 
 
-def _media(call: Call, session_id: str, identity: str) -> m.MediaToken:
+def _media(call: Call, session_id: str, identity: str) -> models.MediaToken:
     config = call.services.config
     token = member_token(config, session_id, identity)
-    return m.MediaToken(url=config.livekit_url, token=token, ice_servers=[])
+    return models.MediaToken(url=config.livekit_url, token=token, ice_servers=[])
 
 
-async def remind(call: Call[m.ReminderBody]) -> Done:
+async def remind(call: Call[models.ReminderBody]) -> Done:
     """Reminds one connected member that they have not voted yet."""
     body = call.body
     services, session_id = call.services, call.path["session_id"]
@@ -120,11 +120,11 @@ async def remind(call: Call[m.ReminderBody]) -> Done:
     return Done()
 
 
-async def pair_room(call: Call) -> m.RoomPairing:
+async def pair_room(call: Call) -> models.RoomPairing:
     return await hall.create_pairing_code(call)
 
 
-async def list_rooms(call: Call) -> m.PairedRooms:
+async def list_rooms(call: Call) -> models.PairedRooms:
     return await hall.list_hall_devices(call)
 
 
@@ -132,11 +132,11 @@ async def end_room(call: Call) -> Done:
     return await hall.unpair_hall_device(call)
 
 
-async def join_as_room(call: Call[m.PairBody]) -> m.RoomDevice:
+async def join_as_room(call: Call[models.PairBody]) -> models.RoomDevice:
     return await hall.pair_hall_device(call)
 
 
-async def show_room(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
+async def show_room(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
     return await hall.hall_device_view(call)
 
 

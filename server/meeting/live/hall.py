@@ -23,7 +23,7 @@ from server.session.law.case import ROOM, CommandContext, RequiredRole, check_ro
 from server.session.law.refusal import Unlawful
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
-from server.session.view import models as m
+from server.session.view import models
 from server.store.database import Connection
 from server.store.meeting import sessions as store
 from server.store.tables.meeting import RoomDeviceRow
@@ -35,7 +35,7 @@ def code_hash(code: str) -> str:
     return hashlib.sha256(code.encode()).hexdigest()
 
 
-async def create_pairing_code(call: Call) -> m.RoomPairing:
+async def create_pairing_code(call: Call) -> models.RoomPairing:
     """A one-time code that makes a device the meeting room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
     state, person = await _require_chair_or_secretary(call)
@@ -61,7 +61,7 @@ async def create_pairing_code(call: Call) -> m.RoomPairing:
         store.add_pairing(conn, row, call.now)
 
     await services.database.write(add)
-    return m.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
+    return models.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
 
 
 async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
@@ -73,13 +73,13 @@ async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
     return state, person
 
 
-async def list_hall_devices(call: Call) -> m.PairedRooms:
+async def list_hall_devices(call: Call) -> models.PairedRooms:
     """The paired hall devices, and who paired each."""
     state, _ = await _require_chair_or_secretary(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
-    return m.PairedRooms(
+    return models.PairedRooms(
         devices=[
-            m.PairedRoom(id=row.id, at=row.paired_at, by=state.name(row.person or ""))
+            models.PairedRoom(id=row.id, at=row.paired_at, by=state.name(row.person or ""))
             for row in rows
             if row.paired_at and is_pairing_valid(state, row.person)
         ]
@@ -95,7 +95,7 @@ async def unpair_hall_device(call: Call) -> Done:
     return Done()
 
 
-async def pair_hall_device(call: Call[m.PairBody]) -> m.RoomDevice:
+async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
     """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
     services = call.services
     tries = [slow.key(services.keys, slow.LINK, "pairing", client_address(call.request))]
@@ -108,7 +108,7 @@ async def pair_hall_device(call: Call[m.PairBody]) -> m.RoomDevice:
     return await _screen(call, row)
 
 
-async def hall_device_view(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
+async def hall_device_view(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
     """What a paired device shows now, with a fresh token for its camera and microphone."""
     return await _screen(call, await _paired_device(call, call.body.key))
 
@@ -138,7 +138,7 @@ async def _session_of(call: Call, row: RoomDeviceRow) -> State:
     return state
 
 
-async def _screen(call: Call, row: RoomDeviceRow) -> m.RoomDevice:
+async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
     services, config = call.services, call.services.config
     device, session_id = row.id, row.session_id
     state = await _session_of(call, row)
@@ -146,9 +146,9 @@ async def _screen(call: Call, row: RoomDeviceRow) -> m.RoomDevice:
     if state.stage in COUNTED:
         code = room_code(services.keys, session_id, call.now)
         picture = qr_svg(f"{config.public_url}/phien/{session_id}/phong?ma={code}", sized=True)
-    return m.RoomDevice(
+    return models.RoomDevice(
         key=f"{device}.{_mac(services.keys, device)}",
-        media=m.MediaToken(
+        media=models.MediaToken(
             url=config.livekit_url,
             token=member_token(config, session_id, f"{ROOM}.{device}"),
             ice_servers=[],

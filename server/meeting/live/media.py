@@ -21,7 +21,7 @@ from server.meeting.live.context import person_of
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests
 from server.session.law.case import ROOM
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
 from server.session.log.state import State
@@ -150,15 +150,15 @@ def _takes_part(state: State, person: str) -> bool:
 
 
 _FOR_THE_ENGINE = (
-    e.Muted,
-    e.AllMuted,
-    e.Removed,
-    e.GuestAnswered,
-    e.StandingNoted,
-    e.SummonsAmended,
-    e.Closed,
-    e.Adjourned,
-    e.Abandoned,
+    events.Muted,
+    events.AllMuted,
+    events.Removed,
+    events.GuestAnswered,
+    events.StandingNoted,
+    events.SummonsAmended,
+    events.Closed,
+    events.Adjourned,
+    events.Abandoned,
 )
 _ENGINE_TYPES = frozenset(event.TYPE for event in _FOR_THE_ENGINE)
 
@@ -190,7 +190,9 @@ class MediaReconciler:
         self._task: asyncio.Task[None] | None = None
         self._now = asyncio.Event()
         self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
-        self._orders: list[tuple[str, e.Muted | e.AllMuted]] = []  # by session, not yet applied
+        self._orders: list[
+            tuple[str, events.Muted | events.AllMuted]
+        ] = []  # by session, not yet applied
         self._refused: set[str] = set()  # rooms in which the engine does not do what we ask
         self._has_rooms = True  # until the first listing
         self.down = False
@@ -218,7 +220,7 @@ class MediaReconciler:
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Triggers a reconciliation at once if these log entries affect the media room."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
-            if isinstance(event, e.Muted | e.AllMuted):
+            if isinstance(event, events.Muted | events.AllMuted):
                 self._orders.append((session_id, event))
             self._now.set()
 
@@ -335,8 +337,8 @@ class MediaReconciler:
         self._orders = [order for order in self._orders if order not in mine]
 
 
-def _source_to_mute(order: e.Muted | e.AllMuted, person: str) -> int | None:
-    if isinstance(order, e.AllMuted):
+def _source_to_mute(order: events.Muted | events.AllMuted, person: str) -> int | None:
+    if isinstance(order, events.AllMuted):
         return None if person in order.spared else _SOURCE_OF["microphone"]
     return _SOURCE_OF[order.source] if person == order.person else None
 

@@ -37,10 +37,10 @@ from server.session.law.opening import logged_sso, require_factor
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
-from server.session.view import models as m
+from server.session.view import models
 from server.session.view.context import ViewContext, Viewer
 from server.session.view.editions import ViewVersion
 from server.session.view.shared_parts import SharedViewParts
@@ -84,7 +84,7 @@ class SessionService:
         self._database = database
         self._clock = clock
         self._new_id = new_id
-        self._heads: dict[str, m.Head] = {}  # the last one signed of each session
+        self._heads: dict[str, models.Head] = {}  # the last one signed of each session
         self._said: dict[str, RecorderFacts] = {}  # latest recorder status, even if unstored
 
     async def start(self) -> None:
@@ -114,7 +114,7 @@ class SessionService:
         names, _ = await self._database.read(changes_since_convening, state)
         return names
 
-    async def view(self, session_id: str, viewer: Viewer, now: datetime) -> m.SessionView:
+    async def view(self, session_id: str, viewer: Viewer, now: datetime) -> models.SessionView:
         state = await self.log.state(session_id)
         context = await self._view_context(session_id)
         return view(state, context, viewer, now, self.head(state))
@@ -141,14 +141,14 @@ class SessionService:
             trouble=self._database.trouble,
         )
 
-    def head(self, state: State) -> m.Head:
+    def head(self, state: State) -> models.Head:
         """Returns the signed log head, cached so that all members get the same signature."""
         head = self._heads.get(state.session)
         if head is None or head.seq != state.seq:
             head = self._heads[state.session] = sign_head(self.keys, state)
         return head
 
-    async def headers(self, session_id: str, after_seq: int = 0) -> list[m.EventHeader]:
+    async def headers(self, session_id: str, after_seq: int = 0) -> list[models.EventHeader]:
         return [header_of(entry) for entry in await self.log.entries(session_id, after_seq)]
 
     def subscribe(self, session_id: str) -> AbstractContextManager[SessionSubscription]:
@@ -163,7 +163,7 @@ class SessionService:
 
     async def execute_command(
         self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
-    ) -> m.Ack:
+    ) -> models.Ack:
         """Executes one session command and acknowledges it once its events are durable."""
         known = self.log.cached(session_id) or await self.log.state(session_id)
         actor = self._person_in(known, caller)
@@ -232,7 +232,7 @@ class SessionService:
             await self._database.write(slow.record_success, tries, now)
         return good
 
-    def _ack(self, session_id: str, seq: int, body: Command) -> m.Ack:
+    def _ack(self, session_id: str, seq: int, body: Command) -> models.Ack:
         entry = self.log.cached_entries(session_id, seq - 1, seq)[0]
         subject = body.command_id
         if isinstance(body, requests.CastBallot):
@@ -240,8 +240,8 @@ class SessionService:
         return sign_ack(self.keys, entry, subject)
 
     async def certify_device_key(
-        self, session_id: str, body: m.DeviceKeyBody, caller: Principal, now: datetime
-    ) -> m.DeviceCertificate:
+        self, session_id: str, body: models.DeviceKeyBody, caller: Principal, now: datetime
+    ) -> models.DeviceCertificate:
         """Certifies a device key for this session, on a fresh second factor or vouching."""
         person = await self.person(session_id, caller)
         try:
@@ -266,7 +266,7 @@ class SessionService:
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
             return [
-                e.DeviceCertified(
+                events.DeviceCertified(
                     person, key.key_id, spki, body.label, by, factor_at, logged_sso(case)
                 )
             ]
@@ -300,7 +300,7 @@ class SessionService:
             if state.stage in ENDED:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
-        done = await self.log.append(session_id, e.SYSTEM, None, now, decided, notify)
+        done = await self.log.append(session_id, events.SYSTEM, None, now, decided, notify)
         self.media.apply_entries(session_id, done.lines)
 
     async def revoke_keys(
@@ -318,14 +318,14 @@ class SessionService:
                 return []
             return revocations(state, person, keys, by)
 
-        actor = person if by == "member" else e.SYSTEM
+        actor = person if by == "member" else events.SYSTEM
         await self.log.append(session_id, actor, None, now, decided)
         await self.hub.gather_now(session_id)
 
     async def convene(
         self,
         session_id: str,
-        convened: e.Convened,
+        convened: events.Convened,
         actor: str,
         now: datetime,
         beside: Callable[[Connection, State], None] | None = None,
@@ -353,7 +353,7 @@ class SessionService:
         Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
         """
         before = await self.log.state(session_id)
-        outside = e.CONVENER if before.convened.kind == "group" else None
+        outside = events.CONVENER if before.convened.kind == "group" else None
         actor = before.person_of(member_id or "") or joins_as or outside
         if actor is None:
             raise NotFound
@@ -392,7 +392,7 @@ class SessionService:
         def decided(state: State, _now: datetime) -> Events:
             return statement_events(state, facts, checkpoint.problem, point, gaps)
 
-        await self.log.append(session_id, e.RECORDER, None, now, decided)
+        await self.log.append(session_id, events.RECORDER, None, now, decided)
 
     async def append_system_event(
         self, session_id: str, event_type: str, payload: dict[str, Any], now: datetime
@@ -402,15 +402,17 @@ class SessionService:
         Returns False if it is a duplicate or too frequent. Raises Unlawful if it contradicts the
         log, ValueError for a malformed payload.
         """
-        event = e.from_data(event_type, payload)
-        by_upper = isinstance(event, e.HeadWitnessed | e.ReportReceived | e.ReportReviewed)
-        actor = e.UPPER if by_upper else e.SYSTEM
+        event = events.from_data(event_type, payload)
+        by_upper = isinstance(
+            event, events.HeadWitnessed | events.ReportReceived | events.ReportReviewed
+        )
+        actor = events.UPPER if by_upper else events.SYSTEM
 
         def decided(state: State, time: datetime) -> Events:
             return system.system_events(state, event, time)
 
         done = await self.log.append(session_id, actor, None, now, decided)
-        if isinstance(event, e.HeadWitnessed):
+        if isinstance(event, events.HeadWitnessed):
             await self._database.write(event_store.set_countersigned, session_id, event.seq)
         return bool(done.lines)
 
@@ -421,10 +423,10 @@ def session_service(services: Services) -> SessionService:
     return services.session
 
 
-def _single_sign_on(caller: Principal) -> e.SingleSignOn | None:
+def _single_sign_on(caller: Principal) -> events.SingleSignOn | None:
     if not caller.sso_issuer:
         return None
-    return e.SingleSignOn(caller.sso_issuer, "provider" if caller.provider_factor else "local")
+    return events.SingleSignOn(caller.sso_issuer, "provider" if caller.provider_factor else "local")
 
 
 def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:

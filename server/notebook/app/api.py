@@ -17,7 +17,7 @@ from server.base.model import Done
 from server.base.texts import say
 from server.config import Config
 from server.http.call import Call
-from server.notebook.app import models as m
+from server.notebook.app import models
 from server.notebook.app.models import OfflinePaper, OfflineSummons
 from server.session.law.showing import concerns_people
 from server.session.log.stages import Stage
@@ -30,12 +30,14 @@ KEPT_FOR = timedelta(days=7)  # after the session
 _WITH_SUMMONS = {str(stage) for stage in Stage} - {Stage.ABANDONED}
 
 
-async def show_offer(call: Call) -> m.AppOffer:
+async def show_offer(call: Call) -> models.AppOffer:
     services = call.services
-    return m.AppOffer(push_key=push.public_key(services.keys) if services.config.push else None)
+    return models.AppOffer(
+        push_key=push.public_key(services.keys) if services.config.push else None
+    )
 
 
-async def choose(call: Call[m.AppChoiceBody]) -> Done:
+async def choose(call: Call[models.AppChoiceBody]) -> Done:
     body, account_id, sign_in_id = call.body, account_of(call), call.principal.sign_in_id or ""
     device_id = token_hash(body.key)
     if body.push:
@@ -53,7 +55,7 @@ async def choose(call: Call[m.AppChoiceBody]) -> Done:
     return Done()
 
 
-def _require_usable(config: Config, subscription: m.PushSubscription) -> None:
+def _require_usable(config: Config, subscription: models.PushSubscription) -> None:
     if config.push is None:
         raise Conflict("push_off")
     if config.push.service_of(subscription.endpoint) is None:
@@ -65,7 +67,7 @@ def _require_usable(config: Config, subscription: m.PushSubscription) -> None:
         raise BadInput("push_key_unusable") from None
 
 
-async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
+async def check_device(call: Call[models.AppDeviceBody]) -> models.AppDeviceState:
     """Tells a device which cached summonses are still valid.
 
     The device moves to its owner's new sign-in, and is forgotten if another account signs in.
@@ -73,26 +75,26 @@ async def check_device(call: Call[m.AppDeviceBody]) -> m.AppDeviceState:
     database, caller = call.services.database, call.principal
     device = await database.read(app_devices.by_id, token_hash(call.body.key), call.now)
     if device is None:
-        return m.AppDeviceState(known=False)
+        return models.AppDeviceState(known=False)
     if caller.complete and caller.sign_in_id:
         if caller.account_id != device.account_id:
             await database.write(app_devices.forget, device.id)
-            return m.AppDeviceState(known=False)
+            return models.AppDeviceState(known=False)
         await database.write(app_devices.touch, device.id, caller.sign_in_id, call.now)
     summonses = await database.read(offline_summonses, device.account_id, call.now)
-    return m.AppDeviceState(
+    return models.AppDeviceState(
         known=True,
         push=device.endpoint is not None,
         valid=[
-            m.StillValid.from_row(summons, papers=[paper.id for paper in summons.papers])
+            models.StillValid.from_row(summons, papers=[paper.id for paper in summons.papers])
             for summons in summonses
         ],
     )
 
 
-async def list_offline(call: Call) -> m.OfflineSummonses:
+async def list_offline(call: Call) -> models.OfflineSummonses:
     summonses = await call.services.database.read(offline_summonses, account_of(call), call.now)
-    return m.OfflineSummonses(summonses=summonses)
+    return models.OfflineSummonses(summonses=summonses)
 
 
 def offline_summonses(conn: Connection, account_id: str, now: datetime) -> list[OfflineSummons]:

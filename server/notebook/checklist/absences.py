@@ -8,8 +8,7 @@ from server.base.times import hour_vi
 from server.http.call import Call
 from server.meeting.convening.queries import summonses
 from server.meeting.convening.replies import BEFORE_ROLL, record_reply
-from server.notebook.checklist import models as m
-from server.notebook.checklist import replies
+from server.notebook.checklist import models, replies
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.accounts import accounts, people
@@ -20,29 +19,29 @@ from server.store.tables.meeting import CellSession
 from voting.electorate import may_vote
 
 
-async def show_absences(call: Call) -> m.Absences:
+async def show_absences(call: Call) -> models.Absences:
     state = await _convened(call)
     rows = await call.services.database.read(store.summonses, state.session)
     forecast = replies.forecast(state, rows)
     voters = {
         person for person, member in state.members.items() if may_vote(member.standing, state.rules)
     }
-    return m.Absences(
+    return models.Absences(
         title=state.convened.title,
         starts_at=state.starts_at,
         open=state.stage in BEFORE_ROLL,
         requests=[
-            m.AbsenceRequest.from_row(row, counts=row.person in voters)
+            models.AbsenceRequest.from_row(row, counts=row.person in voters)
             for row in rows
             if row.reply == "absent"
         ],
-        others=[m.Summoned.from_row(row) for row in rows if row.reply != "absent"],
+        others=[models.Summoned.from_row(row) for row in rows if row.reply != "absent"],
         forecast=forecast,
         effect=replies.effect_sentence(forecast, sum(map(replies.is_waiting, rows))),
     )
 
 
-async def answer_absences(call: Call[m.AbsenceAnswerBody]) -> m.Absences:
+async def answer_absences(call: Call[models.AbsenceAnswerBody]) -> models.Absences:
     """Accepts or refuses absence requests. Answers none if any changed since it was read."""
     decision = "accepted" if call.body.accepted else "refused"
 
@@ -64,7 +63,7 @@ async def answer_absences(call: Call[m.AbsenceAnswerBody]) -> m.Absences:
     return await show_absences(call)
 
 
-async def enter_reply(call: Call[m.PhonedReplyBody]) -> m.Absences:
+async def enter_reply(call: Call[models.PhonedReplyBody]) -> models.Absences:
     """Records a telephoned reply to a summons. The member is notified and can change it."""
     body = call.body
 

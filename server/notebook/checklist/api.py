@@ -10,8 +10,8 @@ from server.base.times import VIETNAM, from_text, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
 from server.notebook.attention import Attention, Source
-from server.notebook.checklist import models as m
 from server.notebook.checklist import schedule
+from server.notebook.checklist.models import MonthNote, MonthSession, MonthView
 from server.notebook.checklist.progress import (
     is_fully_signed,
     load_progress,
@@ -48,7 +48,7 @@ SOURCES: list[Source] = [
 ]
 
 
-async def show_month(call: Call) -> m.MonthView:
+async def show_month(call: Call) -> MonthView:
     cell_id, now, read = call.path["cell_id"], call.now, call.services.database.read
     sessions = await read(cell_sessions, cell_id)
     held = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
@@ -80,7 +80,7 @@ async def show_month(call: Call) -> m.MonthView:
         *await read(needs_attention, cell_id, call.actor.today),
     ]
     attention.sort(key=lambda line: not line.urgent)
-    return m.MonthView(
+    return MonthView(
         month=month_of(schedule.day_of(month)),
         is_new=all(row.stage == "draft" for row in sessions),
         session=await _session_card(call, current) if current else None,
@@ -88,7 +88,7 @@ async def show_month(call: Call) -> m.MonthView:
         step=next_step(tasks, progress),
         next_starts_at=upcoming.starts_at,
         called_off=upcoming.broken_off.id if upcoming.broken_off else None,
-        attention=[m.MonthNote(**asdict(line)) for line in attention],
+        attention=[MonthNote(**asdict(line)) for line in attention],
     )
 
 
@@ -107,14 +107,14 @@ async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
     return Upcoming(starts_at, schedule.last_regular(sessions) is not None, replaced)
 
 
-async def _session_card(call: Call, session: SessionRow) -> m.MonthSession:
+async def _session_card(call: Call, session: SessionRow) -> MonthSession:
     counts = None
     if session.stage in GATHERING:
         rows = await call.services.database.read(convening.summonses, session.id)
         counts = reply_counts(rows, call.principal.member_id, call.now)
         if session.starts_at <= call.now:
             counts = counts.model_copy(update={"to_remind": 0})
-    return m.MonthSession.from_row(session, replies=counts)
+    return MonthSession.from_row(session, replies=counts)
 
 
 def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Attention:

@@ -11,8 +11,7 @@ from server.base.model import Done
 from server.base.names import name_order
 from server.base.texts import say
 from server.http.call import Call
-from server.notebook.notices import models as m
-from server.notebook.notices import queries
+from server.notebook.notices import models, queries
 from server.notebook.notices.models import NoticeReader
 from server.store.accounts import accounts, people, permissions
 from server.store.database import Connection
@@ -24,11 +23,11 @@ RETRY_PERIOD = timedelta(minutes=10)  # the same notice within it is a repeated 
 MAX_RECEIVED = 200
 
 
-async def list_sent(call: Call) -> m.SentNotices:
+async def list_sent(call: Call) -> models.SentNotices:
     return await call.services.database.read(_sent, call.path["cell_id"])
 
 
-def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
+def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
     """Lists a cell's notices with read receipts, and the committee's, for leaders to pass on."""
     rows = [
         row
@@ -40,20 +39,22 @@ def _sent(conn: Connection, cell_id: str) -> m.SentNotices:
     order = {name: name_order(name) for name in {reader.name for reader in everybody}}
     for reader in sorted(everybody, key=lambda reader: order[reader.name]):
         readers[reader.notice_id].append(NoticeReader.from_row(reader))
-    return m.SentNotices(
+    return models.SentNotices(
         notices=[
-            m.SentNotice.from_row(row, from_committee=bool(row.peer_id), recipients=readers[row.id])
+            models.SentNotice.from_row(
+                row, from_committee=bool(row.peer_id), recipients=readers[row.id]
+            )
             for row in rows
         ]
     )
 
 
-async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
+async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
     body, cell_id = call.body, call.path["cell_id"]
     if not body.title:
         raise BadInput("notice_untitled")
 
-    def write(conn: Connection) -> m.SentNotices:
+    def write(conn: Connection) -> models.SentNotices:
         people.lock_cell(conn, cell_id)
         chosen = _recipients(conn, call)
         own = [row for row in queries.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id]
@@ -72,7 +73,7 @@ async def send(call: Call[m.NoticeBody]) -> m.SentNotices:
     return await call.services.database.write(write)
 
 
-def _recipients(conn: Connection, call: Call[m.NoticeBody]) -> set[str]:
+def _recipients(conn: Connection, call: Call[models.NoticeBody]) -> set[str]:
     """Returns the member ids of a notice's recipients, never including its author."""
     present = {member.id for member in people.current_members(conn, call.path["cell_id"])}
     chosen = present if call.body.members is None else set(call.body.members)
@@ -84,7 +85,7 @@ def _recipients(conn: Connection, call: Call[m.NoticeBody]) -> set[str]:
 
 
 def _is_repeated(
-    conn: Connection, call: Call[m.NoticeBody], row: CellNoticeRow, chosen: set[str]
+    conn: Connection, call: Call[models.NoticeBody], row: CellNoticeRow, chosen: set[str]
 ) -> bool:
     return (
         call.now - row.sent_at < RETRY_PERIOD
@@ -93,8 +94,8 @@ def _is_repeated(
     )
 
 
-async def remind(call: Call) -> m.SentNotices:
-    def write(conn: Connection) -> m.SentNotices:
+async def remind(call: Call) -> models.SentNotices:
+    def write(conn: Connection) -> models.SentNotices:
         row = _locked(conn, call)
         if row.withdrawn_at:
             raise Conflict("notice_withdrawn")
@@ -106,8 +107,8 @@ async def remind(call: Call) -> m.SentNotices:
     return await call.services.database.write(write)
 
 
-async def withdraw(call: Call) -> m.SentNotices:
-    def write(conn: Connection) -> m.SentNotices:
+async def withdraw(call: Call) -> models.SentNotices:
+    def write(conn: Connection) -> models.SentNotices:
         row = _locked(conn, call)
         if row.peer_id:
             raise Forbidden("notice_of_committee")
@@ -125,23 +126,23 @@ def _locked(conn: Connection, call: Call) -> CellNoticeRow:
     return row
 
 
-async def list_unread(call: Call) -> m.Notices:
+async def list_unread(call: Call) -> models.Notices:
     """Lists the caller's unread notices, oldest first."""
-    return m.Notices(notices=await call.services.database.read(_inbox, call, True))
+    return models.Notices(notices=await call.services.database.read(_inbox, call, True))
 
 
-async def list_all(call: Call) -> m.Notices:
+async def list_all(call: Call) -> models.Notices:
     """Lists the caller's read and unread notices, newest first."""
     notices = await call.services.database.read(_inbox, call, False)
-    return m.Notices(notices=notices[::-1])
+    return models.Notices(notices=notices[::-1])
 
 
-def _inbox(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
+def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
     account_id = call.principal.account_id or ""
     rows = list(accounts.unseen_notices(conn, account_id))
     rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_RECEIVED)
     of_system = [
-        m.Notice(
+        models.Notice(
             id=row.id,
             text=say(f"notice.{row.code}", **row.params),
             at=row.created_at,
@@ -151,7 +152,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
         for row in rows
     ]
     of_senders = [
-        m.Notice(
+        models.Notice(
             id=row.id,
             text=row.title,
             at=row.sent_at,
@@ -164,7 +165,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[m.Notice]:
     return sorted(of_system + of_senders, key=lambda notice: notice.at)
 
 
-async def mark_seen(call: Call[m.SeenBody]) -> Done:
+async def mark_seen(call: Call[models.SeenBody]) -> Done:
     """Marks system notices as read. A notice from a person is marked when it is opened."""
     account_id = call.principal.account_id or ""
     await call.services.database.write(
@@ -173,10 +174,10 @@ async def mark_seen(call: Call[m.SeenBody]) -> Done:
     return Done()
 
 
-async def open_notice(call: Call) -> m.NoticeText:
+async def open_notice(call: Call) -> models.NoticeText:
     """Returns a notice's text to a recipient and marks it as read."""
 
-    def write(conn: Connection) -> m.NoticeText:
+    def write(conn: Connection) -> models.NoticeText:
         row = notices.get(conn, call.path["notice_id"])
         if row is None:
             raise NotFound
@@ -188,6 +189,6 @@ async def open_notice(call: Call) -> m.NoticeText:
         if row.withdrawn_at:
             raise NotFound("notice_withdrawn")
         queries.mark_read(conn, row.id, member_id, call.now)
-        return m.NoticeText.from_row(row)
+        return models.NoticeText.from_row(row)
 
     return await call.services.database.write(write)

@@ -13,8 +13,7 @@ from server.base.names import name_order, title_order
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import MEMBER_NOTICES
 from server.http.call import Call
-from server.notebook.notices import models as m
-from server.notebook.notices import queries
+from server.notebook.notices import models, queries
 from server.notebook.notices.models import NoticeReader, NoticeReport, keep_readings
 from server.notebook.notices.tables import NoticeReportRow
 from server.oversight.dispatches.sender import Sender
@@ -28,19 +27,19 @@ MAX_LISTED = 100
 MAX_PER_DAY = 20  # to the cells of one officer
 
 
-async def list_sent(call: Call) -> m.CommitteeNotices:
+async def list_sent(call: Call) -> models.CommitteeNotices:
     return await call.services.database.read(_sent, call)
 
 
-def _sent(conn: Connection, call: Call) -> m.CommitteeNotices:
+def _sent(conn: Connection, call: Call) -> models.CommitteeNotices:
     """Lists notices sent to the officer's cells, or by the officer's Party body to lower cells."""
     sender, notices = Sender(conn, call), []
     for copy in queries.latest_dispatched(conn, sender.scope, MAX_LISTED):
         dispatch = _dispatch(conn, copy)
         origin = {"id": copy.about, "author": dispatch.by, "sent_at": dispatch.at}
         state = {"withdrawn": copy.withdrawn, "from_above": _is_from_above(sender, copy)}
-        notices.append(m.CommitteeNotice.from_row(dispatch, **origin, **state))
-    return m.CommitteeNotices(notices=notices)
+        notices.append(models.CommitteeNotice.from_row(dispatch, **origin, **state))
+    return models.CommitteeNotices(notices=notices)
 
 
 def _is_from_above(sender: Sender, copy: queries.NoticeDispatch) -> bool:
@@ -51,7 +50,7 @@ def _dispatch(conn: Connection, copy: queries.NoticeDispatch) -> Dispatch:
     return parse_dispatch(dispatches.find(conn, id=copy.id)[0])
 
 
-async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
+async def send(call: Call[models.CommitteeNoticeBody]) -> models.CommitteeNotices:
     """Sends a notice to the chosen cells atomically. The same text is sent only once a day."""
     body = call.body
     if not body.title:
@@ -59,7 +58,7 @@ async def send(call: Call[m.CommitteeNoticeBody]) -> m.CommitteeNotices:
     identity = repr((call.actor.today, call.principal.account_id, body.title, body.text))
     notice_id = call.services.keys.mac("member-notice", identity.encode())[:32]
 
-    def write(conn: Connection) -> m.CommitteeNotices:
+    def write(conn: Connection) -> models.CommitteeNotices:
         sender = Sender(conn, call)
         to = sender.address(body.cells, body.bodies)
         earlier = queries.dispatched(conn, about=notice_id)
@@ -83,8 +82,8 @@ def _copies(conn: Connection, call: Call) -> tuple[Sender, list[queries.NoticeDi
     raise NotFound
 
 
-async def list_readers(call: Call) -> m.NoticeAtCells:
-    def read(conn: Connection) -> m.NoticeAtCells:
+async def list_readers(call: Call) -> models.NoticeAtCells:
+    def read(conn: Connection) -> models.NoticeAtCells:
         sender, copies = _copies(conn, call)
         reports = queries.reports(conn, call.path["notice_id"])
         own, below = {}, defaultdict[str, list[queries.NoticeDispatch]](list)
@@ -99,7 +98,7 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
             for cell, copy in own.items()
         ]
         bodies = [_at_body(sender.name_of(branch), below[branch], reports) for branch in below]
-        return m.NoticeAtCells(
+        return models.NoticeAtCells(
             cells=sorted(cells, key=lambda row: title_order(row.name)),
             bodies=sorted(bodies, key=lambda row: title_order(row.name)),
         )
@@ -109,9 +108,9 @@ async def list_readers(call: Call) -> m.NoticeAtCells:
 
 def _at_body(
     name: str, copies: list[queries.NoticeDispatch], reports: dict[str, NoticeReportRow]
-) -> m.NoticeAtBody:
+) -> models.NoticeAtBody:
     readers = [who for copy in copies if copy.id in reports for who in reports[copy.id].recipients]
-    return m.NoticeAtBody(
+    return models.NoticeAtBody(
         name=name,
         cells=len(copies),
         received=sum(copy.received for copy in copies),
@@ -122,9 +121,9 @@ def _at_body(
 
 def _at_cell(
     conn: Connection, copy: queries.NoticeDispatch, name: str, report: NoticeReportRow | None
-) -> m.NoticeAtCell:
+) -> models.NoticeAtCell:
     readers = [NoticeReader.model_validate(row) for row in report.recipients] if report else []
-    return m.NoticeAtCell(
+    return models.NoticeAtCell(
         name=name,
         received=copy.received,
         older=report is None and not has_announced(conn, copy.peer_id, MEMBER_NOTICES),
@@ -147,8 +146,8 @@ async def remind(call: Call) -> Done:
     return Done()
 
 
-async def withdraw(call: Call) -> m.CommitteeNotices:
-    def write(conn: Connection) -> m.CommitteeNotices:
+async def withdraw(call: Call) -> models.CommitteeNotices:
+    def write(conn: Connection) -> models.CommitteeNotices:
         sender, copies = _copies(conn, call)
         if any(_is_from_above(sender, copy) for copy in copies):
             raise Forbidden("notice_from_above")

@@ -3,8 +3,7 @@
 from server.accounts.messages.queue import enqueue_news
 from server.base.errors import NotFound
 from server.http.call import Call
-from server.notebook.opinions import exchange, queries
-from server.notebook.opinions import models as m
+from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CellOpinionRow
 from server.store.accounts import accounts, people
 from server.store.database import Connection
@@ -13,23 +12,23 @@ from server.store.federation import routing
 LINK = {"link": "/y-kien"}
 
 
-async def list_own(call: Call) -> m.OwnOpinions:
+async def list_own(call: Call) -> models.OwnOpinions:
     return await call.services.database.read(_own, call)
 
 
-def _own(conn: Connection, call: Call) -> m.OwnOpinions:
+def _own(conn: Connection, call: Call) -> models.OwnOpinions:
     rows = queries.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
     committee = routing.committee_of_cell(conn, call.path["cell_id"], call.actor.today)
-    return m.OwnOpinions(
-        opinions=[m.Opinion.from_row(row) for row in rows],
+    return models.OwnOpinions(
+        opinions=[models.Opinion.from_row(row) for row in rows],
         committee_page=f"{committee.url}/gop-y" if committee and committee.url else "",
     )
 
 
-async def send(call: Call[m.OpinionBody]) -> m.OwnOpinions:
+async def send(call: Call[models.OpinionBody]) -> models.OwnOpinions:
     cell_id, member_id = call.path["cell_id"], call.principal.member_id or ""
 
-    def write(conn: Connection) -> m.OwnOpinions:
+    def write(conn: Connection) -> models.OwnOpinions:
         people.lock_cell(conn, cell_id)
         row = CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
         exchange.submit(conn, row, queries.at_cell(conn, cell_id, member_id=member_id))
@@ -38,18 +37,20 @@ async def send(call: Call[m.OpinionBody]) -> m.OwnOpinions:
     return await call.services.database.write(write)
 
 
-async def list_received(call: Call) -> m.Opinions:
+async def list_received(call: Call) -> models.Opinions:
     return await call.services.database.read(_received, call.path["cell_id"])
 
 
-def _received(conn: Connection, cell_id: str) -> m.Opinions:
-    return m.Opinions(opinions=[m.Opinion.from_row(row) for row in queries.at_cell(conn, cell_id)])
+def _received(conn: Connection, cell_id: str) -> models.Opinions:
+    return models.Opinions(
+        opinions=[models.Opinion.from_row(row) for row in queries.at_cell(conn, cell_id)]
+    )
 
 
-async def answer(call: Call[m.OpinionAnswerBody]) -> m.Opinions:
+async def answer(call: Call[models.OpinionAnswerBody]) -> models.Opinions:
     cell_id = call.path["cell_id"]
 
-    def write(conn: Connection) -> m.Opinions:
+    def write(conn: Connection) -> models.Opinions:
         opinions = queries.at_cell(conn, cell_id, id=call.path["opinion_id"])
         if not opinions:
             raise NotFound

@@ -14,8 +14,7 @@ from server.base.settings.messages import mail_address
 from server.base.user_text import paragraphs
 from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, queries
-from server.notebook.opinions import models as m
+from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.confirmations.member_api import require_challenge
 from server.oversight.enrolment.devices import independent_devices, verify_proof
@@ -30,7 +29,7 @@ class Writer:
     device_id: str | None  # None: came by a link
 
 
-async def _writer(call: Call[m.OpinionCaller], purpose: str, **signed: str) -> Writer:
+async def _writer(call: Call[models.OpinionCaller], purpose: str, **signed: str) -> Writer:
     body, database, device_id = call.body, call.services.database, None
     if body.token:
         member_id = await database.read(exchange.linked_member, body.token, call.now)
@@ -62,16 +61,16 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     ]
 
 
-def _own(conn: Connection, writer: Writer) -> m.CommitteeOpinions:
-    opinions = [m.Opinion.from_row(row) for row in _visible(conn, writer)]
-    return m.CommitteeOpinions(member_name=writer.member.name, opinions=opinions)
+def _own(conn: Connection, writer: Writer) -> models.CommitteeOpinions:
+    opinions = [models.Opinion.from_row(row) for row in _visible(conn, writer)]
+    return models.CommitteeOpinions(member_name=writer.member.name, opinions=opinions)
 
 
-async def list_own(call: Call[m.OpinionCaller]) -> m.CommitteeOpinions:
+async def list_own(call: Call[models.OpinionCaller]) -> models.CommitteeOpinions:
     return await call.services.database.read(_own, await _writer(call, "opinions"))
 
 
-async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
+async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpinions:
     """Submits an opinion to the committee, even if the cell has removed the member."""
     writer = await _writer(call, "opinion", text=call.body.text)
     row = CommitteeOpinionRow(
@@ -83,7 +82,7 @@ async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
         device_id=writer.device_id,
     )
 
-    def write(conn: Connection) -> m.CommitteeOpinions:
+    def write(conn: Connection) -> models.CommitteeOpinions:
         queries.lock_registered_member(conn, row.member_id)
         exchange.submit(conn, row, _visible(conn, writer))
         return _own(conn, writer)
@@ -91,7 +90,7 @@ async def send(call: Call[m.CommitteeOpinionBody]) -> m.CommitteeOpinions:
     return await call.services.database.write(write)
 
 
-async def ask_for_link(call: Call[m.OpinionLinkBody]) -> Done:
+async def ask_for_link(call: Call[models.OpinionLinkBody]) -> Done:
     """Sends an access link to a verified contact. The response never reveals whether it did."""
     typed = call.body.contact.strip()
     email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""

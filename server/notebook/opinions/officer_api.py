@@ -4,25 +4,26 @@ from server.accounts.access.audit_log import log_cross_session_access
 from server.base.errors import NotFound
 from server.federation.queries import register
 from server.http.call import Call
-from server.notebook.opinions import exchange, queries
-from server.notebook.opinions import models as m
+from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.enrolment.devices import independent_devices
 from server.store.accounts import assignments
 from server.store.database import Connection
 
 
-async def list_tasks(call: Call) -> m.OpinionTasks:
+async def list_tasks(call: Call) -> models.OpinionTasks:
     """Lists opinions from the officer's assigned cells. Access grants do not cover opinions."""
 
-    def read(conn: Connection) -> m.OpinionTasks:
+    def read(conn: Connection) -> models.OpinionTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
         rows = queries.of_cells(conn, scope)
         cells = {(row.peer_id, row.cell_id) for row in rows}
         names = {cell: entry.name for cell in cells if (entry := register.cell(conn, *cell))}
-        return m.OpinionTasks(
+        return models.OpinionTasks(
             opinions=[
-                m.OpinionTask.from_row(row, cell_name=names.get((row.peer_id, row.cell_id), ""))
+                models.OpinionTask.from_row(
+                    row, cell_name=names.get((row.peer_id, row.cell_id), "")
+                )
                 for row in rows
             ]
         )
@@ -42,22 +43,22 @@ def _cell(call: Call) -> tuple[str, str]:
     return call.path["peer_id"], call.path["cell_id"]
 
 
-async def open_opinion(call: Call) -> m.OpenedOpinion:
+async def open_opinion(call: Call) -> models.OpenedOpinion:
     """Returns an opinion and records this in the officer's access log, which no cell sees."""
 
-    def read(conn: Connection) -> m.OpenedOpinion:
+    def read(conn: Connection) -> models.OpenedOpinion:
         row = _find(conn, call)
         if row.device_id is None:
-            return m.OpenedOpinion.from_row(row, way="verified_contact")
+            return models.OpenedOpinion.from_row(row, way="verified_contact")
         own = row.device_id in independent_devices(conn, *_cell(call))
-        return m.OpenedOpinion.from_row(row, way="device" if own else "doubted_device")
+        return models.OpenedOpinion.from_row(row, way="device" if own else "doubted_device")
 
     opened = await call.services.database.read(read)
     await log_cross_session_access(call, "opinion", opened.id)
     return opened
 
 
-async def answer(call: Call[m.OpinionAnswerBody]) -> m.OpenedOpinion:
+async def answer(call: Call[models.OpinionAnswerBody]) -> models.OpenedOpinion:
     def write(conn: Connection) -> None:
         row = _find(conn, call)
         if exchange.record_answer(conn, call, row):

@@ -10,8 +10,7 @@ from server.accounts.people.cited_documents import validate_document
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.http.call import Call
-from server.notebook.record import models as m
-from server.notebook.record import queries
+from server.notebook.record import models, queries
 from server.notebook.record.reading import may_change, read_record, require_member
 from server.store.accounts import people
 from server.store.database import Connection
@@ -21,17 +20,17 @@ MAX_WAITING = 3  # unanswered requests of one member
 OWN_PAGE = "/ho-so-cua-toi"
 
 
-async def show_own_records(call: Call) -> m.OwnRecords:
+async def show_own_records(call: Call) -> models.OwnRecords:
     ids = await call.services.database.read(queries.memberships, call.principal.account_id or "")
-    return m.OwnRecords(records=await _logged_and_read(call, ids))
+    return models.OwnRecords(records=await _logged_and_read(call, ids))
 
 
-async def show_record(call: Call) -> m.MemberRecord:
+async def show_record(call: Call) -> models.MemberRecord:
     (record,) = await _logged_and_read(call, [call.path["member_id"]])
     return record
 
 
-async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[m.MemberRecord]:
+async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[models.MemberRecord]:
     """Returns member records after committing the access log, so no read goes unlogged."""
     database = call.services.database
     for member_id in member_ids:
@@ -41,7 +40,7 @@ async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[m.Memb
     return [await database.read(read_record, member_id, call.actor) for member_id in member_ids]
 
 
-async def request_correction(call: Call[m.RecordRequestBody]) -> Done:
+async def request_correction(call: Call[models.RecordRequestBody]) -> Done:
     member_id, text = call.body.member_id, _required(call.body.text)
 
     def write(conn: Connection) -> None:
@@ -60,7 +59,7 @@ async def request_correction(call: Call[m.RecordRequestBody]) -> Done:
     return Done()
 
 
-async def answer_request(call: Call[m.RecordAnswerBody]) -> Done:
+async def answer_request(call: Call[models.RecordAnswerBody]) -> Done:
     by = {"answered_by": call.principal.account_id, "answered_at": call.now}
     values = {"answer": _required(call.body.text), **by}
 
@@ -74,7 +73,7 @@ async def answer_request(call: Call[m.RecordAnswerBody]) -> Done:
     return Done()
 
 
-async def add_entry(call: Call[m.RecordEntryBody]) -> Done:
+async def add_entry(call: Call[models.RecordEntryBody]) -> Done:
     body = call.body
     values = {"kind": body.kind, "title": _required(body.title)}
     values |= validate_document(body, call.actor.today)

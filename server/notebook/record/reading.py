@@ -11,11 +11,10 @@ from server.meeting.followup.open_tasks import event_of
 from server.meeting.followup.session_summary import Roll
 from server.notebook.attention import Attention
 from server.notebook.dues.queries import paid_months
-from server.notebook.record import models as m
-from server.notebook.record import queries
+from server.notebook.record import models, queries
 from server.notebook.record.models import RecordAttendance, RecordDecision
 from server.notebook.tasks.listing import cell_tasks
-from server.session.log import events as e
+from server.session.log.events import CountAnnounced, MotionProposed
 from server.store.accounts import people, permissions
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -26,7 +25,7 @@ from voting.paper import CLASSES, Verdict
 _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 
 
-def read_record(conn: Connection, member_id: str, reader: Actor) -> m.MemberRecord:
+def read_record(conn: Connection, member_id: str, reader: Actor) -> models.MemberRecord:
     """Builds a member's record.
 
     A former member gets their own data, but none of the cell's work. The caller must have checked
@@ -39,15 +38,15 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> m.MemberReco
     tasks = [] if former else cell_tasks(conn, member.cell_id, reader.today)
     decisions = [*session_decisions(conn, member), *_entered(conn, member_id)]
     dues = sorted(paid_months(conn, member_id).items(), reverse=True)
-    return m.MemberRecord(
+    return models.MemberRecord(
         standing=_standing(conn, member),
         attendance=[row.model_copy(update={"title": ""}) if former else row for row in attendance],
-        dues=[m.RecordDues(month=month, mark=mark) for month, mark in dues],
+        dues=[models.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],
         decisions=sorted(decisions, key=lambda decision: decision.date, reverse=True),
-        requests=[m.RecordRequest.from_row(row) for row in queries.requests(conn, member_id)],
+        requests=[models.RecordRequest.from_row(row) for row in queries.requests(conn, member_id)],
         readers=[
-            m.RecordReader.from_row(row, own=row.account_id == member.account_id)
+            models.RecordReader.from_row(row, own=row.account_id == member.account_id)
             for row in (queries.readers(conn, member_id) if own else ())
         ],
         may_change=may_change(conn, member, reader.account_id),
@@ -81,11 +80,11 @@ def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Atten
     ]
 
 
-def _standing(conn: Connection, member: MemberRow) -> m.RecordStanding:
+def _standing(conn: Connection, member: MemberRow) -> models.RecordStanding:
     cell = people.cell_by_id(conn, member.cell_id)
     assert cell is not None
     roles = permissions.roles_held(conn, member.account_id or "")
-    return m.RecordStanding.from_row(
+    return models.RecordStanding.from_row(
         member,
         cell_name=cell.name,
         offices=[office for office in permissions.LEADERS if (office, member.cell_id) in roles],
@@ -93,9 +92,9 @@ def _standing(conn: Connection, member: MemberRow) -> m.RecordStanding:
     )
 
 
-def _entered(conn: Connection, member_id: str) -> list[m.RecordDecision]:
+def _entered(conn: Connection, member_id: str) -> list[models.RecordDecision]:
     return [
-        m.RecordDecision.from_row(
+        models.RecordDecision.from_row(
             row,
             source=say("record.document", number=row.number, issuer=row.issuer, by=row.entered_by),
             entry_id=row.id,
@@ -129,9 +128,9 @@ def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecisio
         conn, member.cell_id, ("motion-proposed", "count-announced")
     ):
         event = event_of(row)
-        if isinstance(event, e.MotionProposed) and event.matter:
+        if isinstance(event, MotionProposed) and event.matter:
             matters[row.session_id, event.motion] = event.matter
-        elif isinstance(event, e.CountAnnounced):
+        elif isinstance(event, CountAnnounced):
             matter = matters.get((row.session_id, event.motion))
             if matter is None:
                 continue

@@ -9,7 +9,7 @@ from server.meeting.live.writer import SessionLog
 from server.session.law.agenda import end_turn
 from server.session.law.case import Events
 from server.session.law.closing import void_pending_vote
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
 from server.session.log.state import State
@@ -48,9 +48,9 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
     def decided(state: State, _now: datetime) -> Events:
         if state.stage in ENDED:
             return []
-        return [*void_pending_vote(state, reason), *end_turn(state), e.Abandoned(reason)]
+        return [*void_pending_vote(state, reason), *end_turn(state), events.Abandoned(reason)]
 
-    done = await log.append(session_id, e.SYSTEM, None, now, decided)
+    done = await log.append(session_id, events.SYSTEM, None, now, decided)
     return done.lines
 
 

@@ -11,7 +11,7 @@ from server.meeting.followup.open_tasks import event_of, list_petitions
 from server.meeting.followup.queries import EndedSessionEntry
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.ledger import DuesCount, count
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.tables.people import MemberRow
@@ -32,7 +32,7 @@ class HeldSession:
     members: int
     attended: int
     excused: int
-    score: e.ScoreClaimed | None  # if the cell agreed to it
+    score: log_events.ScoreClaimed | None  # if the cell agreed to it
     resolutions: int  # that passed
 
 
@@ -88,22 +88,22 @@ def _session(log: Sequence[EndedSessionEntry]) -> HeldSession:
     events = [event_of(row) for row in log]
     for event in events:
         match event:
-            case e.ScoreClaimed():
+            case log_events.ScoreClaimed():
                 claim, score = event, None
-            case e.ScoreAgreed():
+            case log_events.ScoreAgreed():
                 score = claim
-            case e.MotionProposed() if _is_resolution(event):
+            case log_events.MotionProposed() if _is_resolution(event):
                 resolutions.add(event.motion)
-            case e.VoteAnnounced(passed=True) | e.CountAnnounced(passed=True):
+            case log_events.VoteAnnounced(passed=True) | log_events.CountAnnounced(passed=True):
                 passed.add(event.motion)
             case _:
                 pass
-    closed = next(event for event in events if isinstance(event, e.Closed))
+    closed = next(event for event in events if isinstance(event, log_events.Closed))
     attendance = closed.members, closed.attended, closed.absent_with_reason
     return HeldSession(_day(log[0]), log[0].kind, *attendance, score, len(resolutions & passed))
 
 
-def _is_resolution(motion: e.MotionProposed) -> bool:
+def _is_resolution(motion: log_events.MotionProposed) -> bool:
     """Checks if a motion is on a whole resolution, rather than on one point or amendment."""
     if motion.draft:
         return motion.draft.amendment is None and motion.draft.part is None
@@ -114,11 +114,11 @@ def _tasks(rows: Iterable[EndedSessionEntry], year: int) -> Counter[str]:
     outcomes: dict[str, str] = {}
     for row in rows:
         match event_of(row):
-            case e.TaskGiven(name) if _day(row).year == year:
+            case log_events.TaskGiven(name) if _day(row).year == year:
                 outcomes[f"{row.session_id}:{name}"] = "ongoing"
-            case e.TaskWithdrawn(name):
+            case log_events.TaskWithdrawn(name):
                 outcomes.pop(f"{row.session_id}:{name}", None)
-            case e.TaskReviewed(task, outcome) if task in outcomes:
+            case log_events.TaskReviewed(task, outcome) if task in outcomes:
                 outcomes[task] = outcome
             case _:
                 pass

@@ -13,8 +13,7 @@ from server.documents.issuing.files import TYPES
 from server.documents.render.pdf import render_pdf
 from server.http.call import Call
 from server.notebook.record.queries import log_reading
-from server.notebook.review import assessments, queries, summary
-from server.notebook.review import models as m
+from server.notebook.review import assessments, models, queries, summary
 from server.notebook.review.figures import YearFigures, load_figures
 from server.notebook.review.tables import YearlyReviewRow
 from server.session.minutes.document import Document
@@ -42,11 +41,11 @@ def _cell_and_year(call: Call) -> tuple[str, int]:
     return call.path["cell_id"], int(call.path["year"])
 
 
-async def show_review(call: Call) -> m.YearReview:
+async def show_review(call: Call) -> models.YearReview:
     return await call.services.database.read(_review, call)
 
 
-def _review(conn: Connection, call: Call) -> m.YearReview:
+def _review(conn: Connection, call: Call) -> models.YearReview:
     cell_id, year = _cell_and_year(call)
     review, session = (
         queries.review(conn, cell_id, year),
@@ -54,7 +53,7 @@ def _review(conn: Connection, call: Call) -> m.YearReview:
     )
     rows, due_on = queries.assessments(conn, cell_id, year), review.due_on if review else None
     listed = [
-        m.Assessed(
+        models.Assessed(
             member_id=member.id,
             name=member.name,
             on_paper=member.id in rows and rows[member.id].on_paper,
@@ -62,19 +61,19 @@ def _review(conn: Connection, call: Call) -> m.YearReview:
         )
         for member in assessments.assessed_members(conn, cell_id)
     ]
-    return m.YearReview(
+    return models.YearReview(
         year=year,
         due_on=due_on,
         barred=assessments.is_barred(conn, cell_id, call.actor.today),
         people=listed,
-        session=m.ReviewSession.from_row(session, closed=bool(session.opened_at))
+        session=models.ReviewSession.from_row(session, closed=bool(session.opened_at))
         if session
         else None,
         revision=revision_of(due_on),
     )
 
 
-async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
+async def set_deadline(call: Call[models.ReviewDeadlineBody]) -> models.YearReview:
     """Opens the review, or moves its deadline."""
     (cell_id, year), today = _cell_and_year(call), call.actor.today
     if not today <= call.body.due_on <= today + LATEST_DEADLINE:
@@ -95,7 +94,7 @@ async def set_deadline(call: Call[m.ReviewDeadlineBody]) -> m.YearReview:
     return await show_review(call)
 
 
-async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
+async def note_paper(call: Call[models.PaperReceivedBody]) -> models.YearReview:
     """Sets or clears the mark that a member handed in their self-assessment on paper."""
     (cell_id, year), body = _cell_and_year(call), call.body
 
@@ -111,11 +110,11 @@ async def note_paper(call: Call[m.PaperReceivedBody]) -> m.YearReview:
     return await show_review(call)
 
 
-async def read_assessment(call: Call) -> m.HandedAssessment:
+async def read_assessment(call: Call) -> models.HandedAssessment:
     """Returns a submitted self-assessment, never a draft. The member can see who read it."""
     cell_id, year = _cell_and_year(call)
 
-    def read(conn: Connection) -> m.HandedAssessment:
+    def read(conn: Connection) -> models.HandedAssessment:
         member = people.member_by_id(conn, call.path["member_id"])
         if member is None or member.cell_id != cell_id or member.left_at:
             raise NotFound
@@ -127,22 +126,22 @@ async def read_assessment(call: Call) -> m.HandedAssessment:
         if not row.handed:
             raise NotFound("assessment_erased")
         log_reading(conn, member.id, call.principal.account_id or "", call.now)
-        text = m.AssessmentText.model_validate(row.handed)
-        return m.HandedAssessment(name=member.name, handed_at=row.handed_at, text=text)
+        text = models.AssessmentText.model_validate(row.handed)
+        return models.HandedAssessment(name=member.name, handed_at=row.handed_at, text=text)
 
     return await call.services.database.write(read)
 
 
-async def show_summary(call: Call) -> m.YearSummary:
+async def show_summary(call: Call) -> models.YearSummary:
     return (await call.services.database.read(_summary, call))[0]
 
 
-def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
+def _summary(conn: Connection, call: Call) -> tuple[models.YearSummary, YearFigures]:
     cell_id, year = _cell_and_year(call)
     figures = load_figures(conn, cell_id, year, call.actor.today)
     changed = queries.changed_sections(conn, cell_id, year)
     sections = [
-        m.SummarySection(
+        models.SummarySection(
             key=key,
             heading=summary.text(f"heading.{key}"),
             text=changed.get(key, drafted),
@@ -151,10 +150,10 @@ def _summary(conn: Connection, call: Call) -> tuple[m.YearSummary, YearFigures]:
         for key, drafted in summary.drafted_sections(figures).items()
     ]
     revision = revision_of([section.text for section in sections])
-    return m.YearSummary(sections=sections, revision=revision), figures
+    return models.YearSummary(sections=sections, revision=revision), figures
 
 
-async def save_summary(call: Call[m.YearSummaryBody]) -> m.YearSummary:
+async def save_summary(call: Call[models.YearSummaryBody]) -> models.YearSummary:
     """Saves edited sections of the yearly summary. Unedited ones stay generated from the data."""
     cell_id, year = _cell_and_year(call)
 

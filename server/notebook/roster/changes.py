@@ -17,7 +17,7 @@ from server.base.model import Done
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup.open_tasks import open_tasks
-from server.notebook.roster import models as m
+from server.notebook.roster import models
 from server.notebook.roster.proposals import open_proposals
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
@@ -26,21 +26,21 @@ from server.store.meeting import convening
 from server.store.tables.people import MemberRow
 
 
-async def list_changes(call: Call) -> m.RosterChanges:
+async def list_changes(call: Call) -> models.RosterChanges:
     cell_id = call.path["cell_id"]
 
-    def read(conn: Connection) -> m.RosterChanges:
+    def read(conn: Connection) -> models.RosterChanges:
         waiting = {row.proposal: view for row, view in waiting_offices(conn, cell_id, call.now)}
         names = {member.id: member.name for member in people.members(conn, cell_id)}
         cell = people.cell_by_id(conn, cell_id)
-        return m.RosterChanges(
+        return models.RosterChanges(
             issuer=cell.committee if cell else "",
             proposals=[
                 proposal.model_copy(update={"waiting": waiting.get(proposal.id)})
                 for proposal in open_proposals(conn, cell_id, call.actor.today)
             ],
             answered=[
-                m.AnsweredChange.from_row(
+                models.AnsweredChange.from_row(
                     row,
                     name=names.get(row.member_id or "", ""),
                     document=offices.cited(row) if row.date else "",
@@ -55,17 +55,17 @@ async def list_changes(call: Call) -> m.RosterChanges:
 
 def waiting_offices(
     conn: Connection, cell_id: str, now: datetime
-) -> list[tuple[offices.OfficeChange, m.WaitingOffice]]:
+) -> list[tuple[offices.OfficeChange, models.WaitingOffice]]:
     waiting = []
     for row, change in offices.waiting_changes(conn, cell_id):
         if not has_lapsed(conn, row, now):
             approvers = deciders(conn, cell_id, row.asked_by, row.account_id)
             names = sorted(accounts.name_of(conn, account_id) for account_id in approvers)
-            waiting.append((change, m.WaitingOffice.from_row(row, deciders=names)))
+            waiting.append((change, models.WaitingOffice.from_row(row, deciders=names)))
     return waiting
 
 
-async def confirm_change(call: Call[m.ConfirmChangeBody]) -> Done:
+async def confirm_change(call: Call[models.ConfirmChangeBody]) -> Done:
     """Applies a proposed roster change. A change of office awaits a second person's approval."""
     actor, body, cell_id = call.actor, call.body, call.path["cell_id"]
     document = validate_document(body, actor.today)
@@ -92,7 +92,7 @@ async def confirm_change(call: Call[m.ConfirmChangeBody]) -> Done:
     return Done()
 
 
-async def dismiss_change(call: Call[m.DismissChangeBody]) -> Done:
+async def dismiss_change(call: Call[models.DismissChangeBody]) -> Done:
     if len(call.body.reason) < 3:
         raise BadInput("bad_reason")
 
@@ -107,7 +107,7 @@ async def dismiss_change(call: Call[m.DismissChangeBody]) -> Done:
     return Done()
 
 
-def _locked_proposal(conn: Connection, call: Call) -> m.RosterProposal:
+def _locked_proposal(conn: Connection, call: Call) -> models.RosterProposal:
     cell = members.locked_cell(conn, call.path["cell_id"])
     for proposal in open_proposals(conn, cell.id, call.actor.today):
         if proposal.id == call.path["proposal_id"]:
@@ -119,8 +119,8 @@ def _change_member(
     conn: Connection,
     actor: Actor,
     cell_id: str,
-    proposal: m.RosterProposal,
-    body: m.ConfirmChangeBody,
+    proposal: models.RosterProposal,
+    body: models.ConfirmChangeBody,
 ) -> str:
     """Applies an admission, full membership or expulsion, and returns the member's id."""
     on: date = body.on or body.date
@@ -146,7 +146,11 @@ def _change_member(
 
 
 def _record(
-    conn: Connection, call: Call, proposal: m.RosterProposal, member_id: str | None, **answer: Any
+    conn: Connection,
+    call: Call,
+    proposal: models.RosterProposal,
+    member_id: str | None,
+    **answer: Any,
 ) -> None:
     row = RosterChangeRow(
         id=call.services.new_id(),
@@ -161,27 +165,28 @@ def _record(
     people_queries.add_change(conn, row)
 
 
-async def show_handover(call: Call) -> m.SecretaryHandover:
+async def show_handover(call: Call) -> models.SecretaryHandover:
     cell_id, read = call.path["cell_id"], call.services.database.read
     secretary = await read(_secretary, cell_id)
     signatures = await open_signatures(call.services, secretary.id) if secretary else []
 
-    def view(conn: Connection) -> m.SecretaryHandover:
+    def view(conn: Connection) -> models.SecretaryHandover:
         if (cell := people.cell_by_id(conn, cell_id)) is None:
             raise NotFound()
         waiting = waiting_offices(conn, cell_id, call.now)
-        return m.SecretaryHandover(
+        return models.SecretaryHandover(
             secretary=secretary.name if secretary else "",
             issuer=cell.committee,
             successors=[
-                m.Successor.from_row(member, can_sign_in=offices.can_sign_in(conn, member))
+                models.Successor.from_row(member, can_sign_in=offices.can_sign_in(conn, member))
                 for member in in_roster_order(_others(conn, cell_id), ())
                 if members.may_lead(member)
             ],
             signatures=signatures,
             tasks=[task.line for task in open_tasks(conn, cell_id)],
             sessions=[
-                m.SessionAhead.from_row(row) for row in convening.upcoming_sessions(conn, cell_id)
+                models.SessionAhead.from_row(row)
+                for row in convening.upcoming_sessions(conn, cell_id)
             ],
             waiting=next((shown for row, shown in waiting if row.kind == "secretary"), None),
         )
@@ -189,7 +194,7 @@ async def show_handover(call: Call) -> m.SecretaryHandover:
     return await read(view)
 
 
-async def hand_over(call: Call[m.SuccessorBody]) -> Done:
+async def hand_over(call: Call[models.SuccessorBody]) -> Done:
     """Requests a change of secretary, linked to any open proposal from that member's election."""
     actor, cell_id, member_id = call.actor, call.path["cell_id"], call.body.member_id
     document = validate_document(call.body, actor.today)

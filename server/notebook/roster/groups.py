@@ -7,20 +7,20 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.names import title_order
 from server.base.revisions import require_revision, revision_of
 from server.http.call import Call
-from server.notebook.roster import models as m
+from server.notebook.roster.models import PartyGroup, PartyGroupBody, PartyGroups
 from server.store.accounts import people
 from server.store.database import Connection
 
 
-async def list_groups(call: Call) -> m.PartyGroups:
+async def list_groups(call: Call) -> PartyGroups:
     return await call.services.database.read(_groups, call.path["cell_id"])
 
 
-async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
+async def save_group(call: Call[PartyGroupBody]) -> PartyGroups:
     """Creates a group, or overwrites the one that the path names."""
     body, cell_id, group_id = call.body, call.path["cell_id"], call.path.get("group_id")
 
-    def write(conn: Connection) -> m.PartyGroups:
+    def write(conn: Connection) -> PartyGroups:
         locked_cell(conn, cell_id)
         others = {group.id: group for group in _groups(conn, cell_id).groups}
         if group_id is not None:
@@ -38,13 +38,13 @@ async def save_group(call: Call[m.PartyGroupBody]) -> m.PartyGroups:
     return await call.services.database.write(write)
 
 
-async def delete_group(call: Call) -> m.PartyGroups:
+async def delete_group(call: Call) -> PartyGroups:
     cell_id = call.path["cell_id"]
     await call.services.database.write(people_queries.delete_group, cell_id, call.path["group_id"])
     return await list_groups(call)
 
 
-def _validate_group(conn: Connection, row: PartyGroupRow, others: list[m.PartyGroup]) -> None:
+def _validate_group(conn: Connection, row: PartyGroupRow, others: list[PartyGroup]) -> None:
     current = {member.id: member for member in people.current_members(conn, row.cell_id)}
     if not row.name:
         raise BadInput("group_name_missing")
@@ -59,7 +59,7 @@ def _validate_group(conn: Connection, row: PartyGroupRow, others: list[m.PartyGr
             raise Conflict("group_member_taken", name=current[min(both)].name, group=other.name)
 
 
-def _groups(conn: Connection, cell_id: str) -> m.PartyGroups:
+def _groups(conn: Connection, cell_id: str) -> PartyGroups:
     free = {member.id: member for member in people.current_members(conn, cell_id)}
     groups = []
     for row in sorted(
@@ -70,7 +70,5 @@ def _groups(conn: Connection, cell_id: str) -> m.PartyGroups:
         head_id = head.id if head and head.kind == "official" else ""
         ids = sorted(here.keys() - {head_id})
         revision = revision_of(row.name, head_id, ids)
-        groups.append(
-            m.PartyGroup.from_row(row, head_id=head_id, member_ids=ids, revision=revision)
-        )
-    return m.PartyGroups(groups=groups)
+        groups.append(PartyGroup.from_row(row, head_id=head_id, member_ids=ids, revision=revision))
+    return PartyGroups(groups=groups)

@@ -16,7 +16,7 @@ from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of
 from server.meeting.followup.queries import EndedSessionEntry
 from server.notebook.roster.models import RosterProposal
-from server.session.log import events as e
+from server.session.log.events import CountAnnounced, MotionProposed, VoteAnnounced
 from server.store.accounts import people
 from server.store.database import Connection
 from server.store.tables.people import MemberRow
@@ -92,22 +92,22 @@ def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterPr
 
 def _passed_votes(
     conn: Connection, cell_id: str
-) -> Iterator[tuple[EndedSessionEntry, e.MotionProposed, ChangeKind, str]]:
+) -> Iterator[tuple[EndedSessionEntry, MotionProposed, ChangeKind, str]]:
     """Yields passed votes that change the roster, with the affected member's pseudonym, if any."""
-    motions: dict[tuple[str, str], e.MotionProposed] = {}
+    motions: dict[tuple[str, str], MotionProposed] = {}
     types = ("motion-proposed", "vote-announced", "count-announced")
     for row in followup_queries.log_entries(conn, cell_id, types):
         event = event_of(row)
-        if isinstance(event, e.MotionProposed):
+        if isinstance(event, MotionProposed):
             motions[row.session_id, event.motion] = event
-        elif isinstance(event, e.VoteAnnounced | e.CountAnnounced) and event.passed:
+        elif isinstance(event, VoteAnnounced | CountAnnounced) and event.passed:
             if (motion := motions.get((row.session_id, event.motion))) is None:
                 continue
             if kind := _BY_DECISION.get(motion.decision):
                 yield row, motion, kind, ""
             elif motion.matter and (kind := _BY_PURPOSE.get(motion.matter.purpose)):
                 names = motion.matter.names
-                if kind in LEADERS and isinstance(event, e.CountAnnounced):
+                if kind in LEADERS and isinstance(event, CountAnnounced):
                     rows = zip(names, event.verdicts, strict=False)
                     names = tuple(name for name, verdict in rows if verdict == Verdict.ELECTED)
                 if names:
@@ -126,7 +126,7 @@ def _named_in(text: str, members: Sequence[MemberRow]) -> MemberRow | None:
     return named[0] if len(named) == 1 else None
 
 
-def _id(row: EndedSessionEntry, motion: e.MotionProposed) -> str:
+def _id(row: EndedSessionEntry, motion: MotionProposed) -> str:
     return f"{row.session_id}.{motion.motion}"
 
 

@@ -14,7 +14,7 @@ from server.http.call import Call
 from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import event_of
 from server.notebook.score import queries
-from server.session.log import events as e
+from server.session.log.events import ScoreClaimed
 from server.session.log.stages import ENDED
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
@@ -111,7 +111,7 @@ def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
     ):
         if row.kind not in REGULAR:
             continue
-        if isinstance(event := event_of(row), e.ScoreClaimed):
+        if isinstance(event := event_of(row), ScoreClaimed):
             judged = (line for line in event.lines if not line.whole)
             claimed = {row.key: row.points for row in judged if row.key not in _ALWAYS_MEASURED}
         else:

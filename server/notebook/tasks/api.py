@@ -5,24 +5,24 @@ from server.base.model import Done
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup.open_tasks import list_petitions, open_tasks, tasks_for
-from server.notebook.tasks import models as m
 from server.notebook.tasks import queries
 from server.notebook.tasks.listing import cell_tasks, own_open_tasks
+from server.notebook.tasks.models import CellTasks, MyTasks, ReviewedTasks, TaskReportBody
 from server.store.accounts import people, permissions
 from server.store.database import Connection
 from server.store.meeting import convening
 
 
-async def list_my_tasks(call: Call) -> m.MyTasks:
+async def list_my_tasks(call: Call) -> MyTasks:
     account_id, database = call.principal.account_id or "", call.services.database
     tasks = await database.read(own_open_tasks, account_id, call.actor.today)
     signatures = []
     for member_id in await database.read(permissions.former_signers, account_id):
         signatures += await open_signatures(call.services, member_id, signable=True)
-    return m.MyTasks(tasks=tasks, signatures=signatures)
+    return MyTasks(tasks=tasks, signatures=signatures)
 
 
-async def report_progress(call: Call[m.TaskReportBody]) -> Done:
+async def report_progress(call: Call[TaskReportBody]) -> Done:
     body, member_id = call.body, call.principal.member_id or ""
     if not body.text and body.state != "done":
         raise BadInput("task_report_empty")
@@ -38,15 +38,15 @@ async def report_progress(call: Call[m.TaskReportBody]) -> Done:
     return Done()
 
 
-async def list_cell_tasks(call: Call) -> m.CellTasks:
+async def list_cell_tasks(call: Call) -> CellTasks:
     cell_id = call.path["cell_id"]
 
-    def read(conn: Connection) -> m.CellTasks:
+    def read(conn: Connection) -> CellTasks:
         tasks = [
             task for task in cell_tasks(conn, cell_id, call.actor.today) if task.outcome == "open"
         ]
         current = {member.id for member in people.current_members(conn, cell_id)}
-        return m.CellTasks(
+        return CellTasks(
             tasks=tasks,
             orphaned=[task.id for task in tasks if task.member_id not in current],
             petitions=[petition for _, petition in reversed(list_petitions(conn, cell_id))],
@@ -55,7 +55,7 @@ async def list_cell_tasks(call: Call) -> m.CellTasks:
     return await call.services.database.read(read)
 
 
-async def list_reviewed_tasks(call: Call) -> m.ReviewedTasks:
+async def list_reviewed_tasks(call: Call) -> ReviewedTasks:
     """Lists the tasks that a session reviews, with the progress reports made before it ended."""
     session_id, database = call.path["session_id"], call.services.database
     session = await database.read(convening.session_by_id, session_id)
@@ -67,4 +67,4 @@ async def list_reviewed_tasks(call: Call) -> m.ReviewedTasks:
         lines = (await call.services.session.state(session_id)).convened.tasks
     ids = {line.id for line in lines}
     tasks = await database.read(cell_tasks, session.cell_id, call.actor.today, session.closed_at)
-    return m.ReviewedTasks(tasks=[task for task in tasks if task.id in ids])
+    return ReviewedTasks(tasks=[task for task in tasks if task.id in ids])

@@ -13,8 +13,7 @@ from server.base.threads import in_long_task_pool, in_thread_pool
 from server.base.user_text import one_line, shorten
 from server.http.call import Call
 from server.http.files import file_stem
-from server.ops.onboarding import cards, inviting, sheets, stored_lists
-from server.ops.onboarding import models as m
+from server.ops.onboarding import cards, inviting, models, sheets, stored_lists
 from server.ops.onboarding.queries import list_imports as store
 from server.oversight.desk.sheets import SHEET_FORMATS
 from server.store.blobs import translate_os_errors
@@ -22,12 +21,12 @@ from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 
 
-async def show_list(call: Call) -> m.LatestList:
+async def show_list(call: Call) -> models.LatestList:
     row = await call.services.database.read(store.find, account_id=_account(call))
-    return m.LatestList(latest=m.ListImport.from_row(row) if row else None)
+    return models.LatestList(latest=models.ListImport.from_row(row) if row else None)
 
 
-async def upload_list(call: Call) -> m.LatestList:
+async def upload_list(call: Call) -> models.LatestList:
     """Stores an uploaded member list for the worker to check. Nothing is imported yet.
 
     The form has the `file`, and optionally the default `kind` of membership.
@@ -55,7 +54,7 @@ async def upload_list(call: Call) -> m.LatestList:
     return await show_list(call)
 
 
-async def confirm_list(call: Call[m.ListConfirmation]) -> m.LatestList:
+async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList:
     """Queues a checked member list for import. A repeated request changes nothing."""
 
     def confirm(conn: Connection) -> None:
@@ -81,12 +80,12 @@ async def download_template(_call: Call) -> Response:
     return _download(say("list.template_name"), "xlsx", await in_thread_pool(sheets.template))
 
 
-async def show_invitations(call: Call) -> m.InvitationProgress:
+async def show_invitations(call: Call) -> models.InvitationProgress:
     read, config = call.services.database.read, call.services.config
     return await read(inviting.progress, config, call.actor, call.path["body_id"])
 
 
-async def invite(call: Call[m.InvitationsBody]) -> m.InvitationsMade:
+async def invite(call: Call[models.InvitationsBody]) -> models.InvitationsMade:
     services, body_id = call.services, call.path["body_id"]
     return await services.database.write(
         inviting.invite, services.config, services.keys, call.actor, body_id, call.body

@@ -17,7 +17,7 @@ from server.base.names import title_order
 from server.base.texts import say
 from server.base.user_text import shorten
 from server.config import Config
-from server.ops.onboarding import models as m
+from server.ops.onboarding import models
 from server.store.accounts import accounts
 from server.store.bodies.administration import managed_by
 from server.store.bodies.tree import tree_on
@@ -38,8 +38,8 @@ def invite(
     keys: Keyring,
     actor: Actor,
     body_id: str,
-    request: m.InvitationsBody,
-) -> m.InvitationsMade:
+    request: models.InvitationsBody,
+) -> models.InvitationsMade:
     """Invites a batch of people under the rules for a single invitation. Raises Refused."""
     if request.way not in usable_ways(config):
         raise Conflict(f"invitations_no_{request.way}")
@@ -70,7 +70,7 @@ def invite(
         )
     }
     if not invited:
-        return m.InvitationsMade(invited=0, more=False)
+        return models.InvitationsMade(invited=0, more=False)
     _write_links(conn, keys, actor, request.way, invited)
     words = {"by": accounts.name_of(conn, actor.account_id)}
     to = [invitee.account_id for invitee in invited.values()]
@@ -78,7 +78,7 @@ def invite(
     _involve_second_persons(conn, actor, invited, cells)
     body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{request.way}")
     actor.audit(conn, "invite.list", say("invitations.audit", body=body, n=len(invited), way=way))
-    return m.InvitationsMade(invited=len(invited), more=len(candidates) > AT_ONCE)
+    return models.InvitationsMade(invited=len(invited), more=len(candidates) > AT_ONCE)
 
 
 def _stages(*, again: bool) -> tuple[Stage, ...]:
@@ -136,7 +136,9 @@ def _involve_second_persons(
             access_grants.notify_accounts(conn, "invited_by_outsider", leaders, words, actor.now)
 
 
-def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.InvitationProgress:
+def progress(
+    conn: Connection, config: Config, actor: Actor, body_id: str
+) -> models.InvitationProgress:
     tree, now = tree_on(conn, actor.today), actor.now
     tallies = store.tallies(conn, tree.subtree([body_id]), actor.today, now)
     stages, failures = Counter[Stage](), Counter[str]()
@@ -152,17 +154,17 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
             people[part] += tally.n
             come_in[part] += tally.n * (tally.stage == "in")
     ways, since = usable_ways(config), now - second_person.WAITS
-    return m.InvitationProgress(
+    return models.InvitationProgress(
         people=stages.total(),
-        stages=[m.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],
-        failures=[m.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
+        stages=[models.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],
+        failures=[models.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
         awaiting_approval=store.count_awaiting_approval(conn, actor.account_id or "", since),
         ways=ways,
         reach=[
             _reach(tallies, *options) for options in product(ways, (False, True), (False, True))
         ],
         parts=[
-            m.PartProgress(
+            models.PartProgress(
                 is_cell=part[0],
                 id=part[1],
                 name=part[2],
@@ -175,7 +177,7 @@ def progress(conn: Connection, config: Config, actor: Actor, body_id: str) -> m.
     )
 
 
-def _reach(tallies: list[Tally], way: Way, leaders_only: bool, again: bool) -> m.Reach:
+def _reach(tallies: list[Tally], way: Way, leaders_only: bool, again: bool) -> models.Reach:
     stages = _stages(again=again)
     n = sum(
         tally.n
@@ -184,4 +186,4 @@ def _reach(tallies: list[Tally], way: Way, leaders_only: bool, again: bool) -> m
         and (tally.leads or not leaders_only)
         and (way == "card" or (tally.by_email if way == "email" else tally.by_sms))
     )
-    return m.Reach(way=way, leaders_only=leaders_only, again=again, n=n)
+    return models.Reach(way=way, leaders_only=leaders_only, again=again, n=n)

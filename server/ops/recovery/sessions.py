@@ -41,7 +41,7 @@ from server.federation.cell.reports import package_blob, store_report_files
 from server.federation.protocol.models import ReportReceipt, ReportStatus
 from server.federation.protocol.recovery_models import HeldSession
 from server.ops.recovery import queries
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.chain import Entry
 from server.session.minutes.numbers import register_years
 from server.store.accounts.rulings import rules_of_cell
@@ -76,7 +76,9 @@ async def recover_report(
     """
     session_id, read = held.session_id, services.database.read
     local = await read(events.entries_after, session_id, 0)
-    sealed = {event.sha256 for event in _events(local) if isinstance(event, e.ReportSealed)}
+    sealed = {
+        event.sha256 for event in _events(local) if isinstance(event, log_events.ReportSealed)
+    }
     if held.reports[-1] in sealed:
         return False
     if sealed - set(held.reports):
@@ -109,7 +111,7 @@ async def recover_report(
         reports_queries.put_files(conn, session_id, files)
         _put_earlier_deliveries(conn, services, committee_id, entries)
         for event in _events(entries):
-            if isinstance(event, e.DocumentsNumbered):
+            if isinstance(event, log_events.DocumentsNumbered):
                 for kind, taken in event.numbers:
                     register.keep(conn, session_id, state.convened.cell_id, event.year, kind, taken)
         restores.mark_recovered(conn, session_id, services.clock())
@@ -118,9 +120,14 @@ async def recover_report(
     return True
 
 
-def _events(entries: Sequence[Entry]) -> list[e.Event]:
+def _events(entries: Sequence[Entry]) -> list[log_events.Event]:
     """Returns the log's events about the numbering and delivery of reports."""
-    types = (e.DocumentsNumbered, e.ReportSealed, e.ReportReceived, e.ReportReviewed)
+    types = (
+        log_events.DocumentsNumbered,
+        log_events.ReportSealed,
+        log_events.ReportReceived,
+        log_events.ReportReviewed,
+    )
     names = {cls.TYPE for cls in types}
     return [entry.logged().event for entry in entries if entry.type in names and entry.body]
 
@@ -144,20 +151,24 @@ def _put_earlier_deliveries(
 ) -> None:
     """Rebuilds the outbox rows of earlier report versions from logged receipts and reviews."""
     session_id, logged = entries[0].session, _events(entries)
-    receipts = {event.sha256: event for event in logged if isinstance(event, e.ReportReceived)}
-    reviews = {event.sha256: event for event in logged if isinstance(event, e.ReportReviewed)}
+    receipts = {
+        event.sha256: event for event in logged if isinstance(event, log_events.ReportReceived)
+    }
+    reviews = {
+        event.sha256: event for event in logged if isinstance(event, log_events.ReportReviewed)
+    }
     queries.forget_reports(conn, session_id)
     for version, (sha256, logged_receipt) in enumerate(receipts.items(), 1):
         message_id, review = services.new_id(), reviews.get(sha256)
         ids = {"session_id": session_id, "sha256": sha256}
-        receipt = ReportReceipt.model_validate(e.to_data(logged_receipt) | ids)
+        receipt = ReportReceipt.model_validate(log_events.to_data(logged_receipt) | ids)
         queued = min(from_text(logged_receipt.received_at), services.clock() - timedelta(seconds=1))
         about = message_id, committee_id, "report", session_id, queued
         outbox.queue(conn, *about, sha256=sha256, blob=package_blob(session_id, version))
         outbox.acknowledge(conn, message_id, receipt.model_dump_json())
         outbox.finish(conn, message_id)
         if review:
-            status = ReportStatus.model_validate(e.to_data(review) | ids)
+            status = ReportStatus.model_validate(log_events.to_data(review) | ids)
             reports_queries.put_review(conn, message_id, status.model_dump_json())
 
 

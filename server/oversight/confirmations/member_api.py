@@ -8,8 +8,7 @@ from server.base.keys import token_hash
 from server.base.model import Done
 from server.federation.queries import register
 from server.http.call import Call
-from server.oversight.confirmations import models as m
-from server.oversight.confirmations import queries
+from server.oversight.confirmations import models, queries
 from server.oversight.confirmations.answering import record_answer
 from server.oversight.confirmations.links import is_of_earlier_holder
 from server.oversight.confirmations.statement import MemberStatement
@@ -33,8 +32,8 @@ def require_challenge(call: Call, challenge: str) -> None:
         raise Forbidden("confirmation_page_old")
 
 
-async def show_challenge(call: Call) -> m.DeviceChallenge:
-    return m.DeviceChallenge(committee=call.services.config.name, challenge=_challenge(call))
+async def show_challenge(call: Call) -> models.DeviceChallenge:
+    return models.DeviceChallenge(committee=call.services.config.name, challenge=_challenge(call))
 
 
 def _linked(
@@ -49,12 +48,12 @@ def _linked(
     return confirmation, link.way
 
 
-async def open_link(call: Call[m.ConfirmationToken]) -> m.LinkedStatement:
+async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatement:
     """Returns the statement behind a confirmation link. Read-only, as mail scanners open links."""
 
-    def read(conn: Connection) -> m.LinkedStatement:
+    def read(conn: Connection) -> models.LinkedStatement:
         confirmation, _ = _linked(conn, call.body.token, call.now)
-        return m.LinkedStatement(
+        return models.LinkedStatement(
             committee=call.services.config.name,
             challenge=_challenge(call),
             id=confirmation.id,
@@ -66,7 +65,7 @@ async def open_link(call: Call[m.ConfirmationToken]) -> m.LinkedStatement:
     return await call.services.database.read(read)
 
 
-async def answer_by_link(call: Call[m.LinkAnswerBody]) -> Done:
+async def answer_by_link(call: Call[models.LinkAnswerBody]) -> Done:
     def write(conn: Connection) -> None:
         confirmation, way = _linked(conn, call.body.token, call.now, lock=True)
         shown = MemberStatement.model_validate(confirmation.statement).for_link()
@@ -77,17 +76,19 @@ async def answer_by_link(call: Call[m.LinkAnswerBody]) -> Done:
     return Done()
 
 
-async def list_own(call: Call[m.OwnStatementsBody]) -> m.OwnStatements:
+async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements:
     """Lists the statements that a member can still confirm on their device, with their votes."""
     body = call.body
     require_challenge(call, body.challenge)
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
 
-    def read(conn: Connection) -> m.OwnStatements:
+    def read(conn: Connection) -> models.OwnStatements:
         unexpired = queries.of_member(conn, body.member_id, call.now)
         rows = [row for row in unexpired if _speaks_for(conn, device, row)]
-        return m.OwnStatements(
-            statements=[m.OwnStatement.from_row(row, answer=_own_answer(conn, row)) for row in rows]
+        return models.OwnStatements(
+            statements=[
+                models.OwnStatement.from_row(row, answer=_own_answer(conn, row)) for row in rows
+            ]
         )
 
     return await call.services.database.read(read)
@@ -103,7 +104,7 @@ def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow
     return device.enrolled_at < member.identity_since or not is_of_earlier_holder(request, member)
 
 
-def _own_answer(conn: Connection, request: ConfirmationRow) -> m.Reply | None:
+def _own_answer(conn: Connection, request: ConfirmationRow) -> models.Reply | None:
     own = [reply for reply in queries.answers_to(conn, request.id) if reply.way == "device"]
     if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):
         return "disputed"
@@ -111,7 +112,7 @@ def _own_answer(conn: Connection, request: ConfirmationRow) -> m.Reply | None:
     return "confirmed" if confirmed else None
 
 
-async def answer_on_device(call: Call[m.DeviceAnswerBody]) -> Done:
+async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
     body, database = call.body, call.services.database
     stored = await database.read(queries.get, body.id)
     if stored is None or stored.member_id is None:

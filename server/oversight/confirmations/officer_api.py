@@ -15,8 +15,7 @@ from server.base.texts import say
 from server.base.times import hour_vi
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
-from server.oversight.confirmations import models as m
-from server.oversight.confirmations import queries
+from server.oversight.confirmations import models, queries
 from server.oversight.confirmations.answering import record_answer, refresh_verdict
 from server.oversight.confirmations.links import send_link
 from server.oversight.confirmations.statement import MemberStatement
@@ -37,12 +36,14 @@ MAX_REMINDERS = 3
 NOTE_MIN = 5  # characters
 
 
-async def list_witnesses(call: Call) -> m.Witnesses:
+async def list_witnesses(call: Call) -> models.Witnesses:
     await access_dossier(call)
     return await call.services.database.read(_witnesses, call)
 
 
-async def _change(call: Call, act: Callable[[Connection, ReceivedReport], None]) -> m.Witnesses:
+async def _change(
+    call: Call, act: Callable[[Connection, ReceivedReport], None]
+) -> models.Witnesses:
     """Applies a change to a session's confirmations. Needs an assigned officer, not a grant."""
     report = await access_dossier(call)
 
@@ -64,14 +65,14 @@ def _follows_cell(conn: Connection, call: Call) -> bool:
     return assignments.access_scope(conn, me, call.actor.today, cell).assigned_to(cell)
 
 
-def _witnesses(conn: Connection, call: Call) -> m.Witnesses:
+def _witnesses(conn: Connection, call: Call) -> models.Witnesses:
     hearing = load_hearing(conn, call.path["session_id"])
     refusal, follows = _reminder_refusal(hearing, call.now), _follows_cell(conn, call)
     members = [_witness(conn, call, member, hearing) for member in hearing.members]
     if not follows:  # the numbers are today's, from a register that this reader may not open
         hidden = {"phone": "", "phone_verified": False, "demo_link": ""}
         members = [member.model_copy(update=hidden) for member in members]
-    return m.Witnesses(
+    return models.Witnesses(
         asked_at=hearing.round.asked_at if hearing.round else None,
         obstacles=[ground.sentence for ground in obstacles(hearing, call.services.config)],
         members=members,
@@ -84,11 +85,11 @@ def _witnesses(conn: Connection, call: Call) -> m.Witnesses:
     )
 
 
-def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing) -> m.Witness:
+def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing) -> models.Witness:
     contact, counted = member.contact, member.counted
     doubted = any(counted_way(reply, hearing.independent) != reply.way for reply in member.answers)
     demo = call.services.config.demo and member.links
-    return m.Witness(
+    return models.Witness(
         id=member.row.id,
         statement=MemberStatement.model_validate(member.row.statement).for_link(),
         answer=counted.answer if counted else None,
@@ -101,7 +102,7 @@ def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing
         phone=contact.phone,
         phone_verified=contact.way == "verified_contact",
         disputes=[
-            m.DisputeShown.from_row(row) for row in member.answers if row.answer == "disputed"
+            models.DisputeShown.from_row(row) for row in member.answers if row.answer == "disputed"
         ],
         demo_link=direct.link_of(call.services, member.links[-1].id) if demo else "",
     )
@@ -154,7 +155,7 @@ def _reminder_refusal(hearing: Hearing, now: datetime) -> Conflict | None:
     return None
 
 
-async def remind(call: Call) -> m.Witnesses:
+async def remind(call: Call) -> models.Witnesses:
     def act(conn: Connection, report: ReceivedReport) -> None:
         hearing = load_hearing(conn, report.session_id)
         if refusal := _reminder_refusal(hearing, call.now):
@@ -173,7 +174,7 @@ def _officer(conn: Connection, call: Call) -> str:
     return access_queries.name_of(conn, call.principal.account_id or "")
 
 
-async def enter_answer(call: Call[m.CallAnswerBody]) -> m.Witnesses:
+async def enter_answer(call: Call[models.CallAnswerBody]) -> models.Witnesses:
     """Records the confirmation or dispute that a member gave the officer by telephone."""
 
     def act(conn: Connection, report: ReceivedReport) -> None:
@@ -193,7 +194,7 @@ def _dispute(conn: Connection, session_id: str, dispute_id: str) -> Confirmation
     raise NotFound
 
 
-async def settle_dispute(call: Call[m.SettleDisputeBody]) -> m.Witnesses:
+async def settle_dispute(call: Call[models.SettleDisputeBody]) -> models.Witnesses:
     """Closes a member's dispute as upheld or unfounded. An upheld one stays in the verdict."""
     body = call.body
     if len(body.note) < NOTE_MIN:
@@ -212,7 +213,7 @@ async def settle_dispute(call: Call[m.SettleDisputeBody]) -> m.Witnesses:
     return await _change(call, act)
 
 
-async def release_dispute(call: Call[m.ReleaseDisputeBody]) -> m.Witnesses:
+async def release_dispute(call: Call[models.ReleaseDisputeBody]) -> models.Witnesses:
     """Raises a dispute with the cell in the officer's words, revealing nothing of the member."""
     if not call.body.text:
         raise BadInput("dispatch_empty")

@@ -12,10 +12,10 @@ from server.http.call import Call
 from server.store.accounts import assignments
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
-from server.store.federation import dispatch_models as m
 from server.store.federation import dispatches as store
 from server.store.federation import peers
 from server.store.federation.dispatch_envelopes import sign_dispatch
+from server.store.federation.dispatch_models import AddressedBody, Addressee, Addressees
 
 Addressed = Mapping[Cell, str]  # each cell, with the body in whose name it is addressed
 
@@ -34,16 +34,16 @@ class Sender:
         own = [cell for cell in cells if self.scope.assigned_to(cell)]
         return self._paired(assignments.cell_names(self._conn, own))
 
-    def addressees(self) -> m.Addressees:
+    def addressees(self) -> Addressees:
         reached = self._reached()
         own = {cell: name for cell, name in reached.items() if self.scope.assigned_to(cell)}
         counts = Counter(self.branch_of(cell) for cell in reached if cell not in own)
         own |= self.committees()
-        cells = [m.Addressee(peer_id=key[0], cell_id=key[1], name=own[key]) for key in own]
+        cells = [Addressee(peer_id=key[0], cell_id=key[1], name=own[key]) for key in own]
         bodies = [
-            m.AddressedBody(id=id_, name=self.name_of(id_), cells=counts[id_]) for id_ in counts
+            AddressedBody(id=id_, name=self.name_of(id_), cells=counts[id_]) for id_ in counts
         ]
-        return m.Addressees(
+        return Addressees(
             cells=sorted(cells, key=lambda cell: title_order(cell.name)),
             bodies=sorted(bodies, key=lambda body: title_order(body.name)),
         )
@@ -52,7 +52,7 @@ class Sender:
         return {cell: self.body_for(cell) for cell in self._reached() | self.committees()}
 
     def address(
-        self, cells: Sequence[m.Addressee], bodies: Sequence[str], committees: bool = False
+        self, cells: Sequence[Addressee], bodies: Sequence[str], committees: bool = False
     ) -> Addressed:
         """Resolves chosen cells and Party bodies to recipients. Raises Forbidden or BadInput."""
         reached = self._reached() | (self.committees() if committees else {})

@@ -26,8 +26,7 @@ from server.oversight.dispatches.sender import Sender
 from server.store.accounts import assignments
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peers
-from server.store.federation import dispatch_models as m
+from server.store.federation import dispatch_envelopes, dispatch_models, peers
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import challenge_of
 from server.store.federation.dispatch_models import PersonalSignature, SigningQuestion
@@ -38,39 +37,43 @@ MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell has two minutes to fetch
 MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
 
 
-async def list_tasks(call: Call) -> m.DeskTasks:
-    def read(conn: Connection) -> m.DeskTasks:
+async def list_tasks(call: Call) -> dispatch_models.DeskTasks:
+    def read(conn: Connection) -> dispatch_models.DeskTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-        return m.DeskTasks(
-            tasks=[m.DeskTask.from_row(row) for row in store.awaiting_answer(conn, scope)]
+        return dispatch_models.DeskTasks(
+            tasks=[
+                dispatch_models.DeskTask.from_row(row) for row in store.awaiting_answer(conn, scope)
+            ]
         )
 
     return await call.services.database.read(read)
 
 
-async def list_cells(call: Call) -> m.Addressees:
+async def list_cells(call: Call) -> dispatch_models.Addressees:
     return await call.services.database.read(lambda conn: Sender(conn, call).addressees())
 
 
-async def list_of_cell(call: Call) -> m.Threads:
-    def read(conn: Connection) -> m.Threads:
+async def list_of_cell(call: Call) -> dispatch_models.Threads:
+    def read(conn: Connection) -> dispatch_models.Threads:
         # What is about a session is read in its dossier, where each access is logged.
-        return m.Threads(
+        return dispatch_models.Threads(
             threads=dispatch_envelopes.build_threads(store.find(conn, **call.path, session_id=""))
         )
 
     return await call.services.database.read(read)
 
 
-async def list_of_session(call: Call) -> m.Threads:
+async def list_of_session(call: Call) -> dispatch_models.Threads:
     row = await dossiers.access_dossier(call)
     return await call.services.database.read(_session_threads, row, call.actor.today)
 
 
-def _session_threads(conn: Connection, row: InboxRow, today: date) -> m.Threads:
+def _session_threads(conn: Connection, row: InboxRow, today: date) -> dispatch_models.Threads:
     threads = dispatch_envelopes.build_threads(store.find(conn, session_id=row.session_id))
     answered = {thread.dispatch.about for thread in threads}
-    return m.Threads(threads=threads, petitions=open_petitions(conn, row, answered, today))
+    return dispatch_models.Threads(
+        threads=threads, petitions=open_petitions(conn, row, answered, today)
+    )
 
 
 async def preview_enclosure(call: Call) -> Preview:
@@ -79,7 +82,7 @@ async def preview_enclosure(call: Call) -> Preview:
         return await preview_upload(call, upload)
 
 
-async def upload_enclosure(call: Call) -> m.Enclosure:
+async def upload_enclosure(call: Call) -> dispatch_models.Enclosure:
     """Validates and stores a dispatch's attachment: a PDF, photographs or a confirmed preview."""
     assert isinstance(call.request, Request)
     async with parse_upload(call.request) as upload:
@@ -90,10 +93,10 @@ async def upload_enclosure(call: Call) -> m.Enclosure:
     await call.services.blobs.put(dispatch_envelopes.enclosure_blob(sha256), pdf)
     if upload.preview:
         await destroy_confirmed(call, upload.preview)
-    return m.Enclosure(sha256=sha256)
+    return dispatch_models.Enclosure(sha256=sha256)
 
 
-async def send(call: Call[m.SendBody]) -> Done:
+async def send(call: Call[dispatch_models.SendBody]) -> Done:
     """Sends a dispatch, permit or revocation to all the chosen cells, atomically."""
     body = call.body
     await _require_complete(call, body)
@@ -116,7 +119,7 @@ async def send(call: Call[m.SendBody]) -> Done:
     return Done()
 
 
-async def _require_complete(call: Call, body: m.SendBody) -> None:
+async def _require_complete(call: Call, body: dispatch_models.SendBody) -> None:
     if not body.title:
         raise BadInput("dispatch_empty")
     if body.kind == "permit":
@@ -134,14 +137,14 @@ async def _require_complete(call: Call, body: m.SendBody) -> None:
             raise BadInput("dispatch_file") from None
 
 
-async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
+async def send_remark(call: Call[dispatch_models.RemarkBody]) -> dispatch_models.Threads:
     """Sends a cell a finding, petition answer or conclusion about a session's report."""
     body = call.body
     row = await dossiers.access_dossier(call)
     if body.kind == "conclusion" and body.credential is None:  # a passkey is a second factor
         await require_step_up(call.services, call.principal, call.now)
 
-    def write(conn: Connection) -> m.Threads:
+    def write(conn: Connection) -> dispatch_models.Threads:
         fields = _remark(conn, row, body)
         if body.kind == "conclusion" and body.credential is not None:
             fields["personal"] = signature(conn, call, fields, body.credential)
@@ -151,19 +154,19 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
     return await call.services.database.write(write)
 
 
-async def ask_signature(call: Call[m.RemarkBody]) -> m.SigningQuestion:
+async def ask_signature(call: Call[dispatch_models.RemarkBody]) -> dispatch_models.SigningQuestion:
     """Returns the passkey challenge with which an officer signs a conclusion."""
     row = await dossiers.access_dossier(call)
 
-    def read(conn: Connection) -> m.SigningQuestion:
+    def read(conn: Connection) -> dispatch_models.SigningQuestion:
         if call.body.kind != "conclusion":
-            return m.SigningQuestion(options=None)
+            return dispatch_models.SigningQuestion(options=None)
         return signing_question(conn, call, _remark(conn, row, call.body))
 
     return await call.services.database.read(read)
 
 
-def _remark(conn: Connection, row: InboxRow, body: m.RemarkBody) -> dict[str, Any]:
+def _remark(conn: Connection, row: InboxRow, body: dispatch_models.RemarkBody) -> dict[str, Any]:
     """Validates an officer's remark on a session and returns the fields of its dispatch."""
     if not body.text:
         raise BadInput("dispatch_empty")

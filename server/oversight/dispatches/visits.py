@@ -23,7 +23,7 @@ from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
 from server.session.law.case import Events
 from server.session.law.showing import is_general
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 from server.session.view.agenda_models import ShownPlace
@@ -125,12 +125,12 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         if wish == "leave":
             return guests.leave(state, guest)
         return guests.request_admission(
-            state, e.GuestAsked(guest, visit.by, visit.issuer, visit.id)
+            state, events.GuestAsked(guest, visit.by, visit.issuer, visit.id)
         )
 
     if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
         await session_service(services).log.append(
-            visit.session_id, e.SYSTEM, None, call.now, decided
+            visit.session_id, events.SYSTEM, None, call.now, decided
         )
     screen = _screen(call, await services.session.state(visit.session_id), guest)
     if screen.stage == "asking":

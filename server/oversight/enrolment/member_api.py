@@ -13,9 +13,9 @@ from server.base.times import VIETNAM
 from server.federation.queries import register
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.oversight.enrolment import models as m
 from server.oversight.enrolment.devices import rechecking_verdicts, signed_statement
 from server.oversight.enrolment.invitations import cell_name, code_hash, subject_of
+from server.oversight.enrolment.models import EnrolDeviceBody, EnrolmentOffer, MemberCode
 from server.oversight.enrolment.queries import devices, invitations
 from server.oversight.enrolment.tables import EnrolmentInvitationRow, MemberDeviceRow
 from server.store.accounts import people
@@ -26,7 +26,7 @@ from voting.signing import PublicKey, to_base64url
 SECOND_PRESS = timedelta(minutes=15)
 
 
-async def show_offer(call: Call[m.MemberCode]) -> m.EnrolmentOffer:
+async def show_offer(call: Call[MemberCode]) -> EnrolmentOffer:
     """Shows whom an enrolment code is for without using it up, as mail scanners open links."""
     invitation, member = await _invitation(call)
     _require_open(invitation, member, call.now)
@@ -40,7 +40,7 @@ async def show_offer(call: Call[m.MemberCode]) -> m.EnrolmentOffer:
         user_name=member.name,
         display_name=member.name,
     )
-    return m.EnrolmentOffer(
+    return EnrolmentOffer(
         committee=committee,
         cell_name=cell,
         member_id=member.id,
@@ -49,7 +49,7 @@ async def show_offer(call: Call[m.MemberCode]) -> m.EnrolmentOffer:
     )
 
 
-async def enrol(call: Call[m.EnrolDeviceBody]) -> Done:
+async def enrol(call: Call[EnrolDeviceBody]) -> Done:
     """Enrols a member's device with a code. The same browser may safely repeat the request."""
     invitation, member = await _invitation(call)
     device = _new_device(call, invitation, member)
@@ -58,7 +58,7 @@ async def enrol(call: Call[m.EnrolDeviceBody]) -> Done:
 
 
 async def _invitation(
-    call: Call[m.MemberCode],
+    call: Call[MemberCode],
 ) -> tuple[EnrolmentInvitationRow, register.RegisteredMember]:
     database, keys = call.services.database, call.services.keys
     tries = [slow.key(keys, slow.SOURCE, client_address(call.request))]
@@ -87,7 +87,7 @@ def _challenge(call: Call, invitation: EnrolmentInvitationRow) -> bytes:
 
 
 def _new_device(
-    call: Call[m.EnrolDeviceBody],
+    call: Call[EnrolDeviceBody],
     invitation: EnrolmentInvitationRow,
     member: register.RegisteredMember,
 ) -> MemberDeviceRow:

@@ -16,7 +16,7 @@ from server.config import Config
 from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment import invitations as codes
-from server.oversight.enrolment import models as m
+from server.oversight.enrolment import models
 from server.oversight.enrolment.devices import (
     devices_of,
     is_of_earlier_name,
@@ -32,18 +32,18 @@ from server.store.database import Connection
 from server.store.rows import Values
 
 
-async def list_enrolments(call: Call) -> m.CellEnrolments:
+async def list_enrolments(call: Call) -> models.CellEnrolments:
     return await call.services.database.read(cell_enrolments, call)
 
 
-async def invite(call: Call[m.InviteBody]) -> m.EnrolmentCards:
+async def invite(call: Call[models.InviteBody]) -> models.EnrolmentCards:
     def write(conn: Connection) -> list[codes.Issued]:
         return [codes.issue(conn, call, _member(conn, call), call.body.way)]
 
     return await _cards(call, await call.services.database.write(write))
 
 
-async def print_cards(call: Call) -> m.EnrolmentCards:
+async def print_cards(call: Call) -> models.EnrolmentCards:
     """Issues enrolment cards for the members who have neither a device nor an unused code."""
 
     def write(conn: Connection) -> list[codes.Issued]:
@@ -59,9 +59,9 @@ async def print_cards(call: Call) -> m.EnrolmentCards:
     return await _cards(call, issued)
 
 
-async def _cards(call: Call, issued: list[codes.Issued]) -> m.EnrolmentCards:
+async def _cards(call: Call, issued: list[codes.Issued]) -> models.EnrolmentCards:
     config = call.services.config
-    return m.EnrolmentCards(
+    return models.EnrolmentCards(
         committee=config.name,
         cell_name=await call.services.database.read(codes.cell_name, *_cell(call)),
         address=f"{config.public_url}{codes.PAGE}",
@@ -69,7 +69,7 @@ async def _cards(call: Call, issued: list[codes.Issued]) -> m.EnrolmentCards:
     )
 
 
-async def revoke_cards(call: Call) -> m.CellEnrolments:
+async def revoke_cards(call: Call) -> models.CellEnrolments:
     """Revokes all of a cell's unused enrolment cards, for example if the printouts were lost."""
 
     def write(conn: Connection) -> None:
@@ -81,7 +81,7 @@ async def revoke_cards(call: Call) -> m.CellEnrolments:
     return await list_enrolments(call)
 
 
-async def revoke_invitation(call: Call) -> m.CellEnrolments:
+async def revoke_invitation(call: Call) -> models.CellEnrolments:
     def write(conn: Connection) -> None:
         member = _member(conn, call)
         if invitations.revoke_open(conn, [member.id], call.now):
@@ -91,7 +91,7 @@ async def revoke_invitation(call: Call) -> m.CellEnrolments:
     return await list_enrolments(call)
 
 
-def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
+def store_contact(conn: Connection, call: Call[models.VerifiedContactBody]) -> bool:
     """Sets or clears a verified contact and revokes codes sent to the old one. True if changed."""
     typed = call.body.contact.strip()
     email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
@@ -115,7 +115,7 @@ def store_contact(conn: Connection, call: Call[m.VerifiedContactBody]) -> bool:
     return True
 
 
-async def send_link(call: Call) -> m.CellEnrolments:
+async def send_link(call: Call) -> models.CellEnrolments:
     """Sends an enrolment link at once, so the officer sees failures and no code is stored."""
 
     def write(conn: Connection) -> tuple[VerifiedContactRow, codes.Issued]:
@@ -150,19 +150,19 @@ async def _send(config: Config, to: VerifiedContactRow, link: str) -> None:
         raise missed[to.email]
 
 
-async def check_device(call: Call) -> m.CellEnrolments:
+async def check_device(call: Call) -> models.CellEnrolments:
     """Records that the officer has confirmed with the member that the device is theirs."""
     values = {"checked_by": call.principal.account_id, "checked_at": call.now}
     return await _change_device(call, "enrolment.check", values)
 
 
-async def revoke_device(call: Call[m.RevokeDeviceBody]) -> m.CellEnrolments:
+async def revoke_device(call: Call[models.RevokeDeviceBody]) -> models.CellEnrolments:
     values = {"revoked_by": call.principal.account_id, "revoked_at": call.now}
     action = "enrolment.disown" if call.body.disowned else "enrolment.revoke"
     return await _change_device(call, action, {**values, "disowned": call.body.disowned})
 
 
-async def _change_device(call: Call, action: str, values: Values) -> m.CellEnrolments:
+async def _change_device(call: Call, action: str, values: Values) -> models.CellEnrolments:
     def write(conn: Connection) -> None:
         member = _member(conn, call)
         by_id = {row.id: row for row in devices.of_members(conn, [member.id])}
@@ -189,7 +189,7 @@ def _member(conn: Connection, call: Call) -> register.RegisteredMember:
     return member
 
 
-def cell_enrolments(conn: Connection, call: Call) -> m.CellEnrolments:
+def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
     cell = call.path["peer_id"], call.path["cell_id"]
     members = {row.id: row for row in register.members_of(conn, *cell, former=True)}
     of_cell = devices.of_members(conn, list(members))
@@ -202,10 +202,10 @@ def cell_enrolments(conn: Connection, call: Call) -> m.CellEnrolments:
     def name_of(account_id: str | None) -> str:
         return accounts.name_of(conn, account_id) if account_id else ""
 
-    def device_view(device: IssuedDevice) -> m.EnrolledDevice:
+    def device_view(device: IssuedDevice) -> models.EnrolledDevice:
         others = dict.fromkeys(other.member_id for other in sharers(device, same_keys))
         renamed = not device.revoked_at and is_of_earlier_name(device, members[device.member_id])
-        return m.EnrolledDevice.from_row(
+        return models.EnrolledDevice.from_row(
             device,
             has_passkey=bool(device.credential_id),
             issued_by=name_of(device.issued_by),
@@ -216,25 +216,27 @@ def cell_enrolments(conn: Connection, call: Call) -> m.CellEnrolments:
             checked_by=name_of(device.checked_by),
         )
 
-    def member_view(member: register.RegisteredMember) -> m.MemberEnrolment:
+    def member_view(member: register.RegisteredMember) -> models.MemberEnrolment:
         contact = contacts.get(member.id)
-        return m.MemberEnrolment(
+        return models.MemberEnrolment(
             member_id=member.id,
             name=member.name,
             has_left=member.left_at is not None,
             devices=[device_view(device) for device in of_cell if device.member_id == member.id],
             invitations=[
-                m.OpenInvitation.from_row(code)
+                models.OpenInvitation.from_row(code)
                 for code in invited
                 if code.member_id == member.id and code.issued_at >= member.identity_since
             ],
-            contact=m.VerifiedContact.from_row(contact, verified_by=name_of(contact.verified_by))
+            contact=models.VerifiedContact.from_row(
+                contact, verified_by=name_of(contact.verified_by)
+            )
             if contact and contact.verified_at >= member.identity_since
             else None,
         )
 
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-    return m.CellEnrolments.model_validate(
+    return models.CellEnrolments.model_validate(
         {
             "members": [member_view(member) for member in members.values()],
             "may_change": scope.assigned_to(cell),

@@ -16,8 +16,7 @@ from server.http.call import Call
 from server.oversight.dispatches import queries as dispatches_queries
 from server.oversight.dispatches import referrals
 from server.oversight.dispatches.sender import Sender
-from server.oversight.exchange import models as m
-from server.oversight.exchange import queries
+from server.oversight.exchange import models, queries
 from server.store.accounts import scopes
 from server.store.bodies.tree import own_body, tree_on
 from server.store.database import Connection
@@ -35,12 +34,12 @@ ANSWERS_SHOWN, DISPATCHES_SHOWN = timedelta(days=90), timedelta(days=365)
 TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells
 
 
-async def show_exchange(call: Call) -> m.Exchange:
+async def show_exchange(call: Call) -> models.Exchange:
     """Lists petitions referred to the officer's Party bodies, and dispatches from above."""
     return await call.services.database.read(_exchange, call)
 
 
-def _exchange(conn: Connection, call: Call) -> m.Exchange:
+def _exchange(conn: Connection, call: Call) -> models.Exchange:
     tree = tree_on(conn, call.actor.today)
     own, _ = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
     shown = []
@@ -50,26 +49,30 @@ def _exchange(conn: Connection, call: Call) -> m.Exchange:
             own_id = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
             above = own_id and referrals.name_above(conn, tree, own_id)
             holder = referrals.name_of_holder(conn, tree, row)
-            shown.append(m.Referral.from_row(row, body_id=own_id, waits_at=holder, above=above))
+            shown.append(
+                models.Referral.from_row(row, body_id=own_id, waits_at=holder, above=above)
+            )
     paired = Sender(conn, call).committees()
     lower = {peer_id: name for (peer_id, _), name in paired.items()}
     waiting = queries.count_undelivered(conn, lower.keys()) if lower else {}
-    return m.Exchange(
+    return models.Exchange(
         root=tree.root,
         referrals=shown,
         received=_received(conn, call) if tree.root in own else [],
-        undelivered=[m.Undelivered(name=lower[id_], count=waiting[id_]) for id_ in sorted(waiting)],
+        undelivered=[
+            models.Undelivered(name=lower[id_], count=waiting[id_]) for id_ in sorted(waiting)
+        ],
     )
 
 
-def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
+def _received(conn: Connection, call: Call) -> list[models.ReceivedDispatch]:
     threads = build_threads(queries.received(conn, call.now - DISPATCHES_SHOWN))
     if not threads:
         return []
     addressees = set(Sender(conn, call).everybody())
     sent = queries.forwarded_to(conn, [thread.dispatch.id for thread in threads])
     return [
-        m.ReceivedDispatch(
+        models.ReceivedDispatch(
             dispatch=thread.dispatch,
             forwarded=len(addressees & sent[thread.dispatch.id]),
             remaining=len(addressees - sent[thread.dispatch.id]),
@@ -81,7 +84,7 @@ def _received(conn: Connection, call: Call) -> list[m.ReceivedDispatch]:
     ]
 
 
-async def refer_petition(call: Call[m.ReferralBody]) -> Done:
+async def refer_petition(call: Call[models.ReferralBody]) -> Done:
     """Refers a session's petition to the Party body above the cell's own committee."""
     report = await dossiers.access_dossier(call)
     session_id, petition_id = report.session_id, call.body.id
@@ -112,7 +115,7 @@ async def refer_petition(call: Call[m.ReferralBody]) -> Done:
     return Done()
 
 
-async def pass_referral(call: Call[m.ReferralBody]) -> Done:
+async def pass_referral(call: Call[models.ReferralBody]) -> Done:
     """Refers a petition that is pending at this Party body to the one above."""
 
     def write(conn: Connection) -> None:
@@ -125,7 +128,7 @@ async def pass_referral(call: Call[m.ReferralBody]) -> Done:
     return Done()
 
 
-async def answer_referral(call: Call[m.ReferralAnswerBody]) -> Done:
+async def answer_referral(call: Call[models.ReferralAnswerBody]) -> Done:
     """Answers a referred petition. The answer is forwarded to the cell automatically."""
     if not call.body.text:
         raise BadInput("dispatch_empty")
@@ -158,7 +161,9 @@ def _author(conn: Connection, call: Call) -> str:
     return access_queries.name_of(conn, call.principal.account_id or "")
 
 
-def _step(conn: Connection, call: Call[m.ReferralBody], tree: Tree, body_id: str) -> ReferralStep:
+def _step(
+    conn: Connection, call: Call[models.ReferralBody], tree: Tree, body_id: str
+) -> ReferralStep:
     name, by = tree.bodies[body_id].name, _author(conn, call)
     return ReferralStep(body_id=body_id, body=name, by=by, note=call.body.note, at=call.now)
 

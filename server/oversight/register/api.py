@@ -18,7 +18,7 @@ from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.oversight.dispatches.permits import require_reason, revoke
 from server.oversight.dispatches.sender import Sender
-from server.oversight.register import models as m
+from server.oversight.register import models
 from server.oversight.register.grounds import has_namesake, namesakes, origin
 from server.oversight.register.roster_grounds import describe_change, sharing_members
 from server.store.accounts import assignments
@@ -26,10 +26,10 @@ from server.store.database import Connection
 from server.store.federation import permits
 
 
-async def list_cells(call: Call) -> m.RegisterCells:
+async def list_cells(call: Call) -> models.RegisterCells:
     """Lists the cells whose register the officer may read."""
 
-    def read(conn: Connection) -> m.RegisterCells:
+    def read(conn: Connection) -> models.RegisterCells:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
         names = assignments.cells_where(
             conn, scope, lambda cell: scope.in_own_body(cell) or scope.covers_cell(cell)
@@ -41,22 +41,22 @@ async def list_cells(call: Call) -> m.RegisterCells:
             for cell, name in names.items()
             if scope.covers_cell(cell)
         ]
-        return m.RegisterCells(cells=sorted(cells, key=lambda cell: title_order(cell.name)))
+        return models.RegisterCells(cells=sorted(cells, key=lambda cell: title_order(cell.name)))
 
     return await call.services.database.read(read)
 
 
-async def show_cell(call: Call) -> m.CellRegister:
+async def show_cell(call: Call) -> models.CellRegister:
     return await call.services.database.read(_cell_register, call)
 
 
-async def revoke_permit(call: Call[m.RevocationBody]) -> m.CellRegister:
+async def revoke_permit(call: Call[models.RevocationBody]) -> models.CellRegister:
     """Revokes a cell's permit to meet online, and queues the revocation as a dispatch."""
     cell = call.path["peer_id"], call.path["cell_id"]
     reason = call.body.reason
     require_reason(reason)
 
-    def write(conn: Connection) -> m.CellRegister:
+    def write(conn: Connection) -> models.CellRegister:
         issued = permits.permits_of(conn, *cell)
         permit = next((row for row in issued if row.issued.id == call.path["dispatch_id"]), None)
         if permit is None:
@@ -70,7 +70,7 @@ async def revoke_permit(call: Call[m.RevocationBody]) -> m.CellRegister:
     return await call.services.database.write(write)
 
 
-def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
+def _cell_register(conn: Connection, call: Call) -> models.CellRegister:
     cell = call.path["peer_id"], call.path["cell_id"]
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
@@ -79,7 +79,7 @@ def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
     members = {row.person_id: RosterMember.from_row(row, id=row.person_id) for row in rows}
     issued, sender = permits.permits_of(conn, *cell), Sender(conn, call, cell)
     own, today = sender.body_for(cell), call.actor.today
-    return m.CellRegister(
+    return models.CellRegister(
         cell=_cell(conn, cell, name, registered, has_namesake(conn, cell, name, today)),
         intact=history.is_intact(entries, call.services.keys.public_keys)
         and members == (steps[-1].members if steps else {}),
@@ -95,17 +95,19 @@ def _cell_register(conn: Connection, call: Call) -> m.CellRegister:
     )
 
 
-def _offices(conn: Connection, cell: Cell) -> list[m.RegisterOffices]:
+def _offices(conn: Connection, cell: Cell) -> list[models.RegisterOffices]:
     return [
-        m.RegisterOffices.from_row(CellOffices.model_validate_json(row.body), at=row.received_at)
+        models.RegisterOffices.from_row(
+            CellOffices.model_validate_json(row.body), at=row.received_at
+        )
         for row in reversed(reported_offices(conn, peer_id=cell[0], cell_id=cell[1]))
     ]
 
 
 def _cell(
     conn: Connection, cell: Cell, name: str, registered: RegisteredCell | None, alike: bool
-) -> m.RegisterCell:
-    return m.RegisterCell(
+) -> models.RegisterCell:
+    return models.RegisterCell(
         peer_id=cell[0],
         cell_id=cell[1],
         name=name,
@@ -116,7 +118,7 @@ def _cell(
 
 def _members(
     rows: Sequence[RegisteredMember], members: Sequence[RosterMember], steps: Sequence[Step]
-) -> list[m.RegisterMember]:
+) -> list[models.RegisterMember]:
     others: dict[str, dict[str, str]] = {member.id: {} for member in members}
     for group in sharing_members(members):
         for own in group:
@@ -128,7 +130,7 @@ def _members(
         if change.kind == "contact"
     }
     return [
-        m.RegisterMember.from_row(
+        models.RegisterMember.from_row(
             row,
             shares_with=list(others[row.person_id].values()),
             contact_changed_at=changed.get(row.person_id),
@@ -137,16 +139,16 @@ def _members(
     ]
 
 
-def _line(step: Step, first: bool) -> m.RegisterLine:
+def _line(step: Step, first: bool) -> models.RegisterLine:
     changes = [] if first else [describe_change(change) for change in step.changes]
     if not first and not changes:
         changes = [say("register.cell_renamed", name=step.entry.name)]
-    return m.RegisterLine.from_row(step.entry, members=len(step.members), changes=changes)
+    return models.RegisterLine.from_row(step.entry, members=len(step.members), changes=changes)
 
 
-def _permit(permit: permits.Permit, today: date, from_above: bool) -> m.RegisterPermit:
+def _permit(permit: permits.Permit, today: date, from_above: bool) -> models.RegisterPermit:
     issued, revoked = permit.issued, permit.revoked
-    return m.RegisterPermit.from_row(
+    return models.RegisterPermit.from_row(
         issued,
         issued_at=issued.at,
         expired=issued.until is None or issued.until < today,

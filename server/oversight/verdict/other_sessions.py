@@ -13,7 +13,7 @@ from typing import Any
 from server.base.texts import say
 from server.base.times import stamp_vi
 from server.base.user_text import shorten
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.rosters import RosterChanges, compare_rosters
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
@@ -80,10 +80,10 @@ def _start_time_params(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     return {"at": stamp_vi(datetime.fromisoformat((log[0].data or {})["starts_at"]))}
 
 
-def _roster(log: Sequence[VerifiedEntry]) -> Sequence[e.RosterLine]:
+def _roster(log: Sequence[VerifiedEntry]) -> Sequence[events.RosterLine]:
     entry = last_summons(log)
-    summons = e.from_data(entry.type, entry.data or {})
-    return summons.roster if isinstance(summons, e.Convened | e.SummonsAmended) else ()
+    summons = events.from_data(entry.type, entry.data or {})
+    return summons.roster if isinstance(summons, events.Convened | events.SummonsAmended) else ()
 
 
 def _describe_changes(changes: RosterChanges) -> Iterator[str]:

@@ -29,9 +29,8 @@ from server.recordings.playback.cell import RangeResponse
 from server.recordings.playback.reader import open_recording
 from server.recordings.queries import transcripts as store
 from server.recordings.tables import TranscriptProgress, TranscriptRow
-from server.recordings.transcription import consent, language_model
+from server.recordings.transcription import consent, language_model, models
 from server.recordings.transcription import health as transcription_health
-from server.recordings.transcription import models as m
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import (
     SpeechHit,
@@ -69,24 +68,26 @@ def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
     return checked
 
 
-async def show_transcription_status(call: Call) -> m.WordsOffered:
+async def show_transcription_status(call: Call) -> models.WordsOffered:
     """Returns whether transcription and captions are enabled and working for this session."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
     on = await consent.transcription_allowed(services, state, call.now)
     heartbeat = await services.database.read(transcription_health.last_heartbeat)
-    return m.WordsOffered(
+    return models.WordsOffered(
         recognised=on,
         captions=on and services.config.words.captions,
         stopped=on and (heartbeat.is_overdue(call.now) or bool(heartbeat.text)),
     )
 
 
-async def show_transcript(call: Call) -> m.SessionWords | Response:
+async def show_transcript(call: Call) -> models.SessionWords | Response:
     """Returns a session's automatic transcript, or 204 if version `?known=` is still current."""
     row = await call.services.database.read(store.get_transcript, call.path["session_id"])
     if row is None:
-        return m.SessionWords(stage="none", version=0, items={}, lines=[], unread=0, advice=None)
+        return models.SessionWords(
+            stage="none", version=0, items={}, lines=[], unread=0, advice=None
+        )
     if call.request.query_params.get("known") == str(row.version):
         return Response(status_code=204, headers={"Cache-Control": "no-store"})
     text = await transcription_storage.decrypt_transcript(call.services, row)
@@ -94,7 +95,7 @@ async def show_transcript(call: Call) -> m.SessionWords | Response:
         extra = {"purpose": await assignments.stated_purpose(call)} if row.peer_id else {}
         await audit_log.log_access_once(call, "read", about=say("words.transcript"), **extra)
     advised = call.services.config.words.language_model is not None and not row.peer_id
-    return m.SessionWords(
+    return models.SessionWords(
         stage="open" if row.stage == "open" else "made",
         version=row.version,
         items=text.items,
@@ -106,18 +107,18 @@ async def show_transcript(call: Call) -> m.SessionWords | Response:
     )
 
 
-async def show_received_transcript(call: Call) -> m.SessionWords | Response:
+async def show_received_transcript(call: Call) -> models.SessionWords | Response:
     """Returns the automatic transcript that a cell sent to the committee. It is not evidence."""
     await dossiers.access_dossier(call)
     return await show_transcript(call)
 
 
-async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response:
+async def correct_utterance(call: Call[models.MendBody]) -> models.SessionWords | Response:
     """Corrects one utterance. The recognised text and who changed it are kept beside it."""
     body = call.body
     by = await call.services.database.read(name_of, call.principal.account_id or "")
 
-    def correct(_row: TranscriptRow, text: m.Transcript) -> tuple[m.Transcript, Values]:
+    def correct(_row: TranscriptRow, text: models.Transcript) -> tuple[models.Transcript, Values]:
         utterance = _utterance(call, text)
         if utterance.mended_by and utterance.said != body.text:
             require_revision(body.before, utterance.said, "words_changed")
@@ -128,7 +129,7 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
     return await show_transcript(call)
 
 
-async def ask_advice(call: Call[m.AdviceBody]) -> m.SessionWords | Response:
+async def ask_advice(call: Call[models.AdviceBody]) -> models.SessionWords | Response:
     """Requests language model suggestions, which appear in a later version of the transcript."""
     await language_model.request_suggestions(
         call.services, call.path["session_id"], call.body, call.now
@@ -160,7 +161,7 @@ async def play_utterance(call: Call) -> Response:
     )
 
 
-def _utterance(call: Call, text: m.Transcript) -> m.Utterance:
+def _utterance(call: Call, text: models.Transcript) -> models.Utterance:
     for utterance in text.utterances:
         if str(utterance.id) == call.path["line"]:
             return utterance

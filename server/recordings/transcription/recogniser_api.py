@@ -33,7 +33,7 @@ from server.recordings.transcription.protocol import (
     TrackText,
 )
 from server.recordings.transcription.transcript import append_utterances, transcript_digest
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.rows import Values
@@ -177,11 +177,11 @@ async def _log_transcript(
     text = await transcription_storage.try_load_transcript(services, state.session)
     values: dict[str, object] = {"stage": "logged"}
     if text and text.utterances:
-        event = e.TranscriptMade(
+        event = events.TranscriptMade(
             transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
         )
         await session_service(services).append_system_event(
-            state.session, event.TYPE, e.to_data(event), now
+            state.session, event.TYPE, events.to_data(event), now
         )
         values["revised_at"] = now
     await services.database.write(store.replace, row, values)

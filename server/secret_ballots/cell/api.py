@@ -9,8 +9,7 @@ from server.base.model import Done
 from server.base.threads import BoundedThreadPool
 from server.http.call import Call
 from server.meeting.live.service import session_service
-from server.secret_ballots.cell import entries
-from server.secret_ballots.cell import models as m
+from server.secret_ballots.cell import entries, models
 from server.secret_ballots.cell.current_box import CurrentBox
 from server.secret_ballots.cell.rounds import (
     ELECTION,
@@ -23,8 +22,8 @@ from server.secret_ballots.cell.rounds import (
 from server.secret_ballots.queries import ballots, secrets
 from server.session.law.box_entries import ballot_events, share_events
 from server.session.law.case import Events
-from server.session.log import events as e
 from server.session.log.box_state import Box, BoxStage
+from server.session.log.events import BoxBallot, BoxShare
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE
 from server.session.log.state import State
 from server.session.view.models import Ack
@@ -55,11 +54,11 @@ async def _rounds(call: Call, current: CurrentBox) -> KeyRounds:
     return KeyRounds(current, stored)
 
 
-async def show_box(call: Call) -> m.BoxStatus:
+async def show_box(call: Call) -> models.BoxStatus:
     current, me = await _find(call)
     box = current.box
     log = await session_service(call.services).log.entries(current.state.session)
-    status = m.BoxStatus(
+    status = models.BoxStatus(
         entries=entries.for_key(log[: current.state.seq], current),
         round="done",
         waiting=_owing_shares(box),
@@ -89,7 +88,7 @@ def _owing_shares(box: Box) -> list[str]:
     return [COMMITTEE_TRUSTEE] if box.stage is BoxStage.COUNTING else []
 
 
-async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
+async def send_key_round(call: Call[models.KeyRoundBody]) -> models.BoxStatus:
     """Stores a board member's key-generation message. A repeat changes nothing."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
@@ -105,7 +104,7 @@ async def send_key_round(call: Call[m.KeyRoundBody]) -> m.BoxStatus:
     return await show_box(call)
 
 
-async def report_part(call: Call[m.KeyPartBody]) -> Done:
+async def report_part(call: Call[models.KeyPartBody]) -> Done:
     """Notes whether a board member's device holds its key part. Shown to the chair, not logged."""
     current, me = await _find(call)
     await call.services.database.write(cell_boxes.note_part, current.box.id, me, call.body.held)
@@ -113,7 +112,7 @@ async def report_part(call: Call[m.KeyPartBody]) -> Done:
     return Done()
 
 
-async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
+async def cast_ballot(call: Call[models.BoxBallotBody]) -> Ack:
     """Verifies an encrypted ballot and stores it in one transaction with its log entry."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
@@ -143,10 +142,10 @@ async def cast_ballot(call: Call[m.BoxBallotBody]) -> Ack:
             raise BadInput("box_ballot_wrong") from None
         await session_service(services).log.append(session_id, me, None, call.now, decided, store)
     subject = statement_hash(statement)
-    return await _acknowledge(call, subject, e.BoxBallot.TYPE, lambda event: event.hash == subject)
+    return await _acknowledge(call, subject, BoxBallot.TYPE, lambda event: event.hash == subject)
 
 
-async def list_ballots(call: Call) -> m.BoxBallots:
+async def list_ballots(call: Call) -> models.BoxBallots:
     current, _ = await _find(call)
     if current.box.stage in _BEFORE_CLOSE:
         raise Conflict("box_still_open")
@@ -155,15 +154,15 @@ async def list_ballots(call: Call) -> m.BoxBallots:
     log = await session_service(call.services).log.entries(current.state.session)
     stored = await call.services.database.read(ballots.of_box, current.box.id)
     counted = await _in_proof_pool(current.counted_ballots, stored)
-    return m.BoxBallots(entries=entries.for_count(log), ballots=counted)
+    return models.BoxBallots(entries=entries.for_count(log), ballots=counted)
 
 
-async def send_share(call: Call[m.BoxShareBody]) -> Ack:
+async def send_share(call: Call[models.BoxShareBody]) -> Ack:
     """Verifies and logs a board member's decryption share; a surplus one is only acknowledged."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     signed = body.device, body.tally, body.share, body.signature
-    share = e.BoxShare(current.motion.id, box.id, me, *signed)
+    share = BoxShare(current.motion.id, box.id, me, *signed)
 
     def check(stored: dict[str, str]) -> None:
         belenios.check_share(current.read(), current.add_up(stored), current.owner(me), body.share)
@@ -177,7 +176,7 @@ async def send_share(call: Call[m.BoxShareBody]) -> Ack:
             current.state.session, me, None, call.now, lambda state, _: share_events(state, share)
         )
     subject = belenios.digest(body.share)
-    return await _acknowledge(call, subject, e.BoxShare.TYPE, lambda event: event.box == box.id)
+    return await _acknowledge(call, subject, BoxShare.TYPE, lambda event: event.box == box.id)
 
 
 async def _acknowledge(call: Call, subject: str, kind: str, fits: Callable[[Any], bool]) -> Ack:

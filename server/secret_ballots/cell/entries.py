@@ -10,12 +10,23 @@ from collections.abc import Sequence
 from server.federation.protocol.models import KEY_EVENTS
 from server.secret_ballots.cell.current_box import CurrentBox
 from server.secret_ballots.cell.models import WholeEntry
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 
-_FOR_KEY = {e.BoxRequested.TYPE, e.BoxKeyed.TYPE, e.BoxClosed.TYPE, e.DeviceKeyRevoked.TYPE}
+_FOR_KEY = {
+    events.BoxRequested.TYPE,
+    events.BoxKeyed.TYPE,
+    events.BoxClosed.TYPE,
+    events.DeviceKeyRevoked.TYPE,
+}
 _FOR_COUNT = {
-    *(e.VoteOpened.TYPE, e.BoxBallot.TYPE, e.VoteClosed.TYPE, e.BoxClosed.TYPE, e.VoteVoided.TYPE),
+    *(
+        events.VoteOpened.TYPE,
+        events.BoxBallot.TYPE,
+        events.VoteClosed.TYPE,
+        events.BoxClosed.TYPE,
+        events.VoteVoided.TYPE,
+    ),
     *KEY_EVENTS,
 }
 
@@ -24,9 +35,9 @@ def for_key(log: Sequence[Entry], current: CurrentBox) -> list[WholeEntry]:
     """Returns the log entries that a voter needs to check the key and find their ballot."""
 
     def is_wanted(entry: Entry) -> bool:
-        if entry.type == e.DeviceCertified.TYPE:
+        if entry.type == events.DeviceCertified.TYPE:
             return json.loads(entry.body)["data"]["person"] in current.box.board
-        if entry.type == e.MotionProposed.TYPE:
+        if entry.type == events.MotionProposed.TYPE:
             return bool(json.loads(entry.body)["data"]["motion"] == current.motion.id)
         return entry.type in _FOR_KEY
 

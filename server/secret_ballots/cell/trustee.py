@@ -20,8 +20,8 @@ from server.secret_ballots.cell.rounds import (
 from server.secret_ballots.protocol import BoxCount, TrusteeSignature
 from server.secret_ballots.queries import ballots, secrets
 from server.session.law.system import system_events
-from server.session.log import events as e
 from server.session.log.box_state import BoxStage
+from server.session.log.events import BoxCounted, BoxKeyed, BoxShare
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE, KeySignature
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -115,7 +115,7 @@ class CellTrustee:
         statement = at.key_statement(*texts, COMMITTEE_TRUSTEE, answer.device)
         await self._verify_committee(statement, answer.device, answer.signature)
         by_committee = KeySignature(COMMITTEE_TRUSTEE, answer.device, answer.signature)
-        await self._log(e.BoxKeyed(at.motion, at.box, *texts, (by_cell, by_committee, *board)))
+        await self._log(BoxKeyed(at.motion, at.box, *texts, (by_cell, by_committee, *board)))
 
     async def _add_up(self) -> str:
         stored = await self.services.database.read(ballots.of_box, self.current.box.id)
@@ -130,7 +130,7 @@ class CellTrustee:
         digest = belenios.digest(tally)
         signature = seal.sign(at.share_statement(digest, share, CELL_TRUSTEE, seal.key_id))
         await self._log(
-            e.BoxShare(at.motion, at.box, CELL_TRUSTEE, seal.key_id, digest, share, signature)
+            BoxShare(at.motion, at.box, CELL_TRUSTEE, seal.key_id, digest, share, signature)
         )
         await secrets.erase(self.services.database, at.box)
 
@@ -145,20 +145,20 @@ class CellTrustee:
         await self._verify_committee(statement, answer.device, answer.signature)
         result = await in_thread_pool(self._result, tally, answer)
         await self._log(
-            e.BoxShare(
+            BoxShare(
                 at.motion, at.box, trustee, answer.device, digest, answer.share, answer.signature
             )
         )
         await self.app.append_event(at.session, result)
 
-    def _result(self, tally: str, answer: BoxCount) -> e.BoxCounted:
+    def _result(self, tally: str, answer: BoxCount) -> BoxCounted:
         current, box = self.current, self.current.box
         shares = {current.owner(trustee): logged.share for trustee, logged in box.shares.items()}
         shares.setdefault(belenios.COMMITTEE, answer.share)
         result = belenios.result(current.read(), tally, shares, len(box.ballots))
         issued = len(current.motion.counting.voters)
         sheet = belenios.sheet(box.slip, result, issued, len(box.ballots))
-        return e.BoxCounted(current.motion.id, box.id, tally, result, sheet)
+        return BoxCounted(current.motion.id, box.id, tally, result, sheet)
 
     async def _verify_committee(self, statement: object, device: str, signature: str) -> None:
         """Verifies the committee's signature, which the session law cannot, lacking its key."""
@@ -172,7 +172,7 @@ class CellTrustee:
         if not any(key.key_id == device and key.verify(statement, signature) for key in known):
             raise Conflict("box_committee_unsigned")
 
-    async def _log(self, event: e.BoxKeyed | e.BoxShare) -> None:
+    async def _log(self, event: BoxKeyed | BoxShare) -> None:
         """Appends the event after validating it locally, as the application reports no refusal."""
         if system_events(self.current.state, event, self.services.clock()):
             await self.app.append_event(self.current.state.session, event)

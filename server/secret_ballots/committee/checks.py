@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from server.base.errors import BadInput, Conflict
 from server.federation.protocol.models import KeyPayload
 from server.secret_ballots.protocol import BoxElection
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.box_state import BoxAddress
 from server.session.log.chain import Entry, hash_payload
 from server.session.log.events_box import CELL_TRUSTEE
@@ -35,8 +35,8 @@ class Request:
     """A ballot box request from the session log, with its motion."""
 
     address: BoxAddress
-    event: e.BoxRequested
-    motion: e.MotionProposed
+    event: log_events.BoxRequested
+    motion: log_events.MotionProposed
 
     @property
     def kind(self) -> DecisionKind:
@@ -58,7 +58,7 @@ class CountersignedLog:
     """All countersigned headers of a log, with selected events, not yet checked for lawfulness."""
 
     headers: Sequence[Mapping[str, Any]]
-    events: Sequence[e.LoggedEvent]
+    events: Sequence[log_events.LoggedEvent]
 
     def each(self, kind: type[E]) -> Iterator[tuple[int, E]]:
         """Yields the events of one class in log order, each with its sequence number."""
@@ -68,15 +68,15 @@ class CountersignedLog:
         return str(self.headers[seq - 1]["hash"]) if 1 <= seq <= len(self.headers) else None
 
     @property
-    def convened(self) -> e.Convened:
+    def convened(self) -> log_events.Convened:
         first = self.events[0].event
-        if not isinstance(first, e.Convened):
+        if not isinstance(first, log_events.Convened):
             raise ValueError("a log begins with its convening")
         return first
 
     @property
-    def roster(self) -> tuple[e.RosterLine, ...]:
-        amended = [event.roster for _, event in self.each(e.SummonsAmended)]
+    def roster(self) -> tuple[log_events.RosterLine, ...]:
+        amended = [event.roster for _, event in self.each(log_events.SummonsAmended)]
         return amended[-1] if amended else self.convened.roster
 
     def device_key(self, person: str, device: str, seq: int) -> PublicKey | None:
@@ -86,21 +86,24 @@ class CountersignedLog:
             if entry.seq >= seq:
                 break
             match entry.event:
-                case e.DeviceCertified() as new if (new.person, new.key_id) == (person, device):
+                case log_events.DeviceCertified() as new if (new.person, new.key_id) == (
+                    person,
+                    device,
+                ):
                     key = PublicKey.from_text(new.spki)
-                case e.DeviceKeyRevoked() as old if old.key_id == device:
+                case log_events.DeviceKeyRevoked() as old if old.key_id == device:
                     return None
         return key if key and key.key_id == device else None
 
 
 def read_request(log: CountersignedLog, installation: str, session: str, box: str) -> Request:
     """Reads a box's request, which must be the latest for a live motion of a running session."""
-    requests = [entry for _, entry in log.each(e.BoxRequested)]
+    requests = [entry for _, entry in log.each(log_events.BoxRequested)]
     [event] = (entry for entry in requests if entry.box == box)
-    [motion] = (new for _, new in log.each(e.MotionProposed) if new.motion == event.motion)
+    [motion] = (new for _, new in log.each(log_events.MotionProposed) if new.motion == event.motion)
     if (
         [entry for entry in requests if entry.motion == event.motion][-1] is not event
-        or any(voided.motion == event.motion for _, voided in log.each(e.VoteVoided))
+        or any(voided.motion == event.motion for _, voided in log.each(log_events.VoteVoided))
         or any(header["type"] in ENDINGS for header in log.headers)
     ):
         raise Conflict("box_over")
@@ -171,15 +174,19 @@ def counted_ballots(
 ) -> list[str]:
     """Validates the cast ballots against the proven `texts`; returns each voter's last hash."""
     motion = request.address.motion
-    [keyed] = (event for _, event in log.each(e.BoxKeyed) if event.box == box.id)
+    [keyed] = (event for _, event in log.each(log_events.BoxKeyed) if event.box == box.id)
     _require((keyed.election, keyed.trustees) == (box.election, box.trustees), "box_key_differs")
-    [(opened_seq, opened)] = ((n, ev) for n, ev in log.each(e.VoteOpened) if ev.motion == motion)
-    [(closed_seq, closed)] = ((n, ev) for n, ev in log.each(e.BoxClosed) if ev.motion == motion)
+    [(opened_seq, opened)] = (
+        (n, ev) for n, ev in log.each(log_events.VoteOpened) if ev.motion == motion
+    )
+    [(closed_seq, closed)] = (
+        (n, ev) for n, ev in log.each(log_events.BoxClosed) if ev.motion == motion
+    )
     _require(opened.box == closed.box == box.id and opened.slip == box.slip)
     _check_base(log, opened_seq, opened, rules)
     last: dict[str, Ballot] = {}
     owners: dict[str, str] = {}
-    for seq, cast in log.each(e.BoxBallot):
+    for seq, cast in log.each(log_events.BoxBallot):
         if motion not in (cast.motion, cast.ballot["motion"]):
             continue
         ballot = _signed_ballot(log, request, seq, cast)
@@ -206,9 +213,13 @@ def counted_ballots(
     return [digest for _, digest in counted]
 
 
-def _check_base(log: CountersignedLog, seq: int, opened: e.VoteOpened, rules: RuleSet) -> None:
+def _check_base(
+    log: CountersignedLog, seq: int, opened: log_events.VoteOpened, rules: RuleSet
+) -> None:
     """Checks that the voting base has only eligible voters, and omits only those away."""
-    noted = {note.person: note.standing for at, note in log.each(e.StandingNoted) if at < seq}
+    noted = {
+        note.person: note.standing for at, note in log.each(log_events.StandingNoted) if at < seq
+    }
     reasons = {
         line.id: exclusion_always(standing(line), rules)
         for line in log.roster
@@ -220,7 +231,9 @@ def _check_base(log: CountersignedLog, seq: int, opened: e.VoteOpened, rules: Ru
     _require(eligible - exempt - away <= set(opened.base) <= eligible, "box_base_differs")
 
 
-def _signed_ballot(log: CountersignedLog, request: Request, seq: int, cast: e.BoxBallot) -> Ballot:
+def _signed_ballot(
+    log: CountersignedLog, request: Request, seq: int, cast: log_events.BoxBallot
+) -> Ballot:
     ballot, at = Ballot.from_statement(cast.ballot), request.address
     key = log.device_key(ballot.member, ballot.device, seq)
     about = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
@@ -247,7 +260,7 @@ def other_shares(
     board, digest = request.event.board, belenios.digest(tally)
     owners = {CELL_TRUSTEE: belenios.CELL} | {p: belenios.BOARD + i for i, p in enumerate(board)}
     shares = {}
-    for seq, event in log.each(e.BoxShare):
+    for seq, event in log.each(log_events.BoxShare):
         if event.box != box.id or event.trustee not in owners:
             continue
         first = owners[event.trustee] not in shares

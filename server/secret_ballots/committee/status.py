@@ -14,7 +14,7 @@ from server.http.call import Call
 from server.secret_ballots import protocol
 from server.secret_ballots.committee.api import MALFORMED
 from server.secret_ballots.queries import ballots, committee_boxes
-from server.session.log import events as e
+from server.session.log.events import BoxClosed, BoxRequested
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
@@ -87,7 +87,7 @@ def _counted(
             continue
         logged = entry.logged()
         match logged.event:
-            case e.BoxRequested(motion=motion, attempt=attempt):
+            case BoxRequested(motion=motion, attempt=attempt):
                 boxes.add(belenios.box_id(peer_id, session_id, motion, attempt))
-            case e.BoxClosed(box=box, counted=counted) if box in boxes:
+            case BoxClosed(box=box, counted=counted) if box in boxes:
                 yield from ((digest, (box, logged.time)) for _, digest in counted)

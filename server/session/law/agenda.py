@@ -27,7 +27,7 @@ from server.session.law.requests import (
     Say,
 )
 from server.session.law.showing import opening_paper
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.decided import item_decided, pending_election_round
 from server.session.log.state import Item, ItemStage, MotionStage, Place, State
 from voting.matter import ON_PAPER
@@ -56,7 +56,7 @@ def start_item(case: CommandContext) -> Events:
     first = next_item(state)
     if item.stage is ItemStage.WAITING and first is not None and first.line.id != body.item:
         raise Unlawful("item_out_of_order", number=number, first=first.line.number)
-    started: Events = [e.ItemStarted(body.item), *opening_paper(state, item.line)]
+    started: Events = [events.ItemStarted(body.item), *opening_paper(state, item.line)]
     first_time = not (state.motions_on(body.item) or state.draft_of(body.item))
     if item.line.motion and item.line.decision not in ON_PAPER and first_time:
         started.append(proposal(state, body.item, item.line.motion, item.line.decision))
@@ -65,10 +65,10 @@ def start_item(case: CommandContext) -> Events:
 
 def proposal(
     state: State, item: str, text: str, decision: str, attempt: int = 1, repeats: str | None = None
-) -> e.MotionProposed:
+) -> events.MotionProposed:
     """Builds a MotionProposed event with the next id and the text hash that ballots sign."""
     require_competent(state, decision)
-    return e.MotionProposed(
+    return events.MotionProposed(
         f"m{len(state.motions) + 1}",
         item,
         text,
@@ -88,7 +88,7 @@ def finish_item(case: CommandContext) -> Events:
         raise Unlawful("item_not_voted", number=item.line.number)
     if owed := pending_election_round(state, body.item):
         raise Unlawful("round_owed", text=owed.text)
-    return [*end_turn(state), e.ItemFinished(body.item, body.conclusion.strip())]
+    return [*end_turn(state), events.ItemFinished(body.item, body.conclusion.strip())]
 
 
 def _current(state: State, item: str) -> Item:
@@ -109,13 +109,13 @@ def postpone_item(case: CommandContext) -> Events:
         raise Unlawful("reason_missing")
     if state.current == body.item:
         require_no_pending_vote(state)
-        return [*end_turn(state), e.ItemPostponed(body.item, body.reason.strip())]
-    return [e.ItemPostponed(body.item, body.reason.strip())]
+        return [*end_turn(state), events.ItemPostponed(body.item, body.reason.strip())]
+    return [events.ItemPostponed(body.item, body.reason.strip())]
 
 
 def end_turn(state: State) -> Events:
     """Returns the event that ends the current speaker's turn, if anybody has the floor."""
-    return [] if state.floor is None else [e.FloorEnded(state.floor.person)]
+    return [] if state.floor is None else [events.FloorEnded(state.floor.person)]
 
 
 def ask_floor(case: CommandContext) -> Events:
@@ -124,13 +124,13 @@ def ask_floor(case: CommandContext) -> Events:
     holds = state.floor is not None and state.floor.person == case.actor
     if holds or case.actor in state.queue:
         return []
-    return [e.FloorAsked(case.actor)]
+    return [events.FloorAsked(case.actor)]
 
 
 def withdraw_floor(case: CommandContext) -> Events:
     if case.actor not in case.state.queue:
         return []
-    return [e.FloorWithdrawn(case.actor)]
+    return [events.FloorWithdrawn(case.actor)]
 
 
 def lower_hand(case: CommandContext) -> Events:
@@ -141,7 +141,7 @@ def lower_hand(case: CommandContext) -> Events:
         return []
     if member.present:
         raise Unlawful("hand_of_present_member", name=member.line.name)
-    return [e.HandLowered(body.person)]
+    return [events.HandLowered(body.person)]
 
 
 def ready_to_give_floor(case: CommandContext) -> None:
@@ -158,7 +158,7 @@ def give_floor(case: CommandContext) -> Events:
         raise Unlawful("person_dropped", name=member.line.name)
     if state.floor is not None and state.floor.person == body.person:
         return []
-    return [*end_turn(state), e.FloorGiven(body.person)]
+    return [*end_turn(state), events.FloorGiven(body.person)]
 
 
 def ready_to_end_floor(case: CommandContext) -> None:
@@ -180,7 +180,7 @@ def mute(case: CommandContext) -> Events:
     body: MutePerson = case.body
     if body.person != ROOM:
         member_of(case.state, body.person)
-    return [e.Muted(body.person, body.source)]
+    return [events.Muted(body.person, body.source)]
 
 
 def has_media(case: CommandContext) -> None:
@@ -194,7 +194,7 @@ def mute_all(case: CommandContext) -> Events:
     spared = {state.chair, state.floor.person} if state.floor else {state.chair}
     if any(state.members[person].place is Place.IN_ROOM for person in spared):
         spared.add(ROOM)
-    return [e.AllMuted(tuple(sorted(spared)))]
+    return [events.AllMuted(tuple(sorted(spared)))]
 
 
 def remove(case: CommandContext) -> Events:
@@ -206,7 +206,7 @@ def remove(case: CommandContext) -> Events:
         return []
     if not body.reason.strip():
         raise Unlawful("reason_missing")
-    return [e.Removed(body.person, body.reason.strip())]
+    return [events.Removed(body.person, body.reason.strip())]
 
 
 def add_note(case: CommandContext) -> Events:
@@ -224,10 +224,10 @@ def add_note(case: CommandContext) -> Events:
 
 
 def _note(
-    state: State, item: str | None, person: str | None, text: str, kind: e.NoteKind
-) -> e.NoteAdded:
+    state: State, item: str | None, person: str | None, text: str, kind: events.NoteKind
+) -> events.NoteAdded:
     number = len(state.notes) + state.work.notes_struck + 1
-    return e.NoteAdded(f"n{number}", item, person, text.strip(), kind)
+    return events.NoteAdded(f"n{number}", item, person, text.strip(), kind)
 
 
 def reserve_opinion(case: CommandContext) -> Events:
@@ -242,7 +242,7 @@ def reserve_opinion(case: CommandContext) -> Events:
 
 def allow_chat(case: CommandContext) -> Events:
     body: AllowChat = case.body
-    return [] if body.allowed == case.state.chat_allowed else [e.ChatAllowed(body.allowed)]
+    return [] if body.allowed == case.state.chat_allowed else [events.ChatAllowed(body.allowed)]
 
 
 def say_message(case: CommandContext) -> Events:
@@ -253,4 +253,4 @@ def say_message(case: CommandContext) -> Events:
     text = body.text if case.state.convened.under_law(2) else paragraphs(body.text)
     if not text.strip():
         raise Unlawful("text_missing")
-    return [e.MessageSaid(case.actor, text.strip())]
+    return [events.MessageSaid(case.actor, text.strip())]

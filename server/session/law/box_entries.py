@@ -13,7 +13,7 @@ from server.session.law import votes
 from server.session.law.case import Events, motion_of, present_member
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.box_state import Box, BoxAddress, BoxStage, text_digest
 from server.session.log.decided import box_is_live
 from server.session.log.state import Motion, State
@@ -42,7 +42,7 @@ def _require_live(state: State, motion: Motion) -> None:
         raise Unlawful("box_replaced")
 
 
-def keyed_events(state: State, event: e.BoxKeyed) -> Events:
+def keyed_events(state: State, event: events.BoxKeyed) -> Events:
     motion, box = _box(state, event.motion, event.box)
     if (box.election, box.trustees) == (event.election, event.trustees) and box.keyed_seq:
         return []
@@ -61,7 +61,7 @@ def keyed_events(state: State, event: e.BoxKeyed) -> Events:
 
 
 def require_key_signature(
-    state: State, motion_id: str, election: str, trustees: str, signed: e.KeySignature
+    state: State, motion_id: str, election: str, trustees: str, signed: events.KeySignature
 ) -> None:
     motion = motion_of(state, motion_id)
     if (box := motion.box) is None:
@@ -81,7 +81,7 @@ def _require_signed(state: State, box: Box, statement: Mapping[str, str], signat
         key = PublicKey(certificate.spki)
     elif trustee not in box.all_trustees:
         raise Unlawful("not_board")
-    elif (trustee, device) == (e.CELL_TRUSTEE, state.convened.seal_key):
+    elif (trustee, device) == (events.CELL_TRUSTEE, state.convened.seal_key):
         key = PublicKey.from_text(state.convened.seal_spki)
     else:
         return
@@ -112,10 +112,10 @@ def ballot_events(
     if person in box.ballots and box.ballots[person].number >= MAX_BALLOTS_EACH:
         raise Unlawful("box_ballots_too_many", most=MAX_BALLOTS_EACH)
     fields = signed.ballot.to_statement()
-    return [e.BoxBallot(motion.id, fields, signature, verdict.ballot_hash, credential)]
+    return [events.BoxBallot(motion.id, fields, signature, verdict.ballot_hash, credential)]
 
 
-def share_events(state: State, event: e.BoxShare) -> Events:
+def share_events(state: State, event: events.BoxShare) -> Events:
     """Validates a decryption share and returns its event; none for a repeated or surplus share.
 
     The order is the cell, enough of the board, then the committee, which learns the result first.
@@ -133,8 +133,8 @@ def share_events(state: State, event: e.BoxShare) -> Events:
     _require_live(state, motion)
     if box.stage not in (BoxStage.CLOSED, BoxStage.COUNTING):
         raise Unlawful("vote_not_closed")
-    after_cell = trustee == e.CELL_TRUSTEE or e.CELL_TRUSTEE in box.shares
-    if not after_cell or (trustee == e.COMMITTEE_TRUSTEE and not enough):
+    after_cell = trustee == events.CELL_TRUSTEE or events.CELL_TRUSTEE in box.shares
+    if not after_cell or (trustee == events.COMMITTEE_TRUSTEE and not enough):
         raise Unlawful("box_share_early")
     if trustee in box.board:
         present_member(state, trustee)
@@ -143,12 +143,12 @@ def share_events(state: State, event: e.BoxShare) -> Events:
     return [event]
 
 
-def counted_events(state: State, event: e.BoxCounted) -> Events:
+def counted_events(state: State, event: events.BoxCounted) -> Events:
     motion, box = _box(state, event.motion, event.box)
     if box.stage is BoxStage.COUNTED and motion.counting.sheet == event.sheet:
         return []
     _require_live(state, motion)
-    if (last := box.shares.get(e.COMMITTEE_TRUSTEE)) is None:
+    if (last := box.shares.get(events.COMMITTEE_TRUSTEE)) is None:
         raise Unlawful("box_share_early")
     if text_digest(event.tally) != last.tally:
         raise Unlawful("box_sum_differs")

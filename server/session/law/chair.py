@@ -7,7 +7,7 @@ from server.base.times import clock_vi
 from server.session.law.case import CommandContext, Events, member_of, require_here
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import PersonCommand
-from server.session.log import events as e
+from server.session.log.events import ChairAnswered, ChairAsked, ChairHanded, ChairTaken
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import State
 from voting.electorate import may_vote
@@ -76,12 +76,12 @@ def ready_to_ask_chair(case: CommandContext) -> None:
 
 
 def ask_chair(case: CommandContext) -> Events:
-    return [] if case.state.question else [e.ChairAsked(case.state.chair)]
+    return [] if case.state.question else [ChairAsked(case.state.chair)]
 
 
 def answer_chair_question(case: CommandContext) -> Events:
     """Logs that the chair, when asked, is still there. Any other action answers too."""
-    return [e.ChairAnswered(case.actor)] if case.state.question else []
+    return [ChairAnswered(case.actor)] if case.state.question else []
 
 
 def ready_to_take_chair(case: CommandContext) -> None:
@@ -104,7 +104,7 @@ def take_chair(case: CommandContext) -> Events:
     state = case.state
     asked = state.question.at if state.question else case.now
     absent_since = chair_away_since(state) or asked
-    return [e.ChairTaken(case.actor, int((case.now - absent_since).total_seconds()))]
+    return [ChairTaken(case.actor, int((case.now - absent_since).total_seconds()))]
 
 
 def hand_chair(case: CommandContext) -> Events:
@@ -119,4 +119,4 @@ def hand_chair(case: CommandContext) -> Events:
     if not member.connected:
         raise Unlawful("person_dropped", name=name)
     require_here(state, body.person)
-    return [e.ChairHanded(body.person)]
+    return [ChairHanded(body.person)]

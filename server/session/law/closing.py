@@ -6,7 +6,7 @@ from server.session.law.agenda import end_turn
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Adjourn, AgreeMinutes, Conclude, Reason
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State
 from server.session.minutes.minutes import minutes_to_read_out, text_hash
@@ -17,7 +17,7 @@ def ready_for_recess(case: CommandContext) -> None:
 
 
 def begin_recess(case: CommandContext) -> Events:
-    return [*end_turn(case.state), e.RecessBegun()]
+    return [*end_turn(case.state), events.RecessBegun()]
 
 
 def ready_to_resume(case: CommandContext) -> None:
@@ -25,7 +25,7 @@ def ready_to_resume(case: CommandContext) -> None:
 
 
 def resume(case: CommandContext) -> Events:
-    return [e.Resumed()]
+    return [events.Resumed()]
 
 
 def ready_to_conclude(case: CommandContext) -> None:
@@ -44,7 +44,7 @@ def ready_to_conclude(case: CommandContext) -> None:
 
 def conclude(case: CommandContext) -> Events:
     body: Conclude = case.body
-    return [*end_turn(case.state), e.Concluded(body.text.strip())]
+    return [*end_turn(case.state), events.Concluded(body.text.strip())]
 
 
 def ready_to_read_minutes(case: CommandContext) -> None:
@@ -60,7 +60,7 @@ def ready_to_read_minutes(case: CommandContext) -> None:
 
 def read_minutes(case: CommandContext) -> Events:
     text = minutes_to_read_out(case.state)
-    return [e.MinutesRead(text, text_hash(text), verbatim=True)]
+    return [events.MinutesRead(text, text_hash(text), verbatim=True)]
 
 
 def ready_to_agree_minutes(case: CommandContext) -> None:
@@ -72,7 +72,7 @@ def agree_minutes(case: CommandContext) -> Events:
     body: AgreeMinutes = case.body
     if body.minutes_hash != case.state.minutes_hash:
         raise Unlawful("minutes_differ")
-    return [] if case.state.minutes_agreed else [e.MinutesAgreed(body.minutes_hash)]
+    return [] if case.state.minutes_agreed else [events.MinutesAgreed(body.minutes_hash)]
 
 
 def ready_to_close(case: CommandContext) -> None:
@@ -86,7 +86,7 @@ def ready_to_close(case: CommandContext) -> None:
 def close(case: CommandContext) -> Events:
     state = case.state
     sums = count_attendance(state)
-    closed = e.Closed(
+    closed = events.Closed(
         members=sums.members,
         official=sums.official,
         attended=sums.attended,
@@ -102,15 +102,15 @@ def adjourn(case: CommandContext) -> Events:
     require_no_pending_vote(case.state)
     if body.until.tzinfo is None or body.until <= case.now:
         raise Unlawful("adjourned_to_the_past")
-    return [*end_turn(case.state), e.Adjourned(body.reason.strip(), to_text(body.until))]
+    return [*end_turn(case.state), events.Adjourned(body.reason.strip(), to_text(body.until))]
 
 
 def abandon(case: CommandContext) -> Events:
     body: Reason = case.body
     reason = body.reason.strip()
-    return [*void_pending_vote(case.state, reason), *end_turn(case.state), e.Abandoned(reason)]
+    return [*void_pending_vote(case.state, reason), *end_turn(case.state), events.Abandoned(reason)]
 
 
 def void_pending_vote(state: State, reason: str) -> Events:
     """Voids the open or unannounced vote, if any, when the session breaks off."""
-    return [] if state.pending is None else [e.VoteVoided(state.pending.id, reason)]
+    return [] if state.pending is None else [events.VoteVoided(state.pending.id, reason)]

@@ -42,7 +42,7 @@ from server.session.law.case import (
 )
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
 
 _LATE = frozenset({Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
@@ -68,10 +68,10 @@ LAWS: Laws = {
         opening.open_session,
         opening.ready_to_open,
         asks=_OPENING,
-        makes=e.Opened,
+        makes=events.Opened,
     ),
     "name-secretary": Law(
-        _CHAIR, RUNNING, requests.NameSecretary, opening.name_secretary, makes=e.SecretaryNamed
+        _CHAIR, RUNNING, requests.NameSecretary, opening.name_secretary, makes=events.SecretaryNamed
     ),
     "start-roll-call": Law(
         _BOTH,
@@ -79,7 +79,7 @@ LAWS: Laws = {
         requests.Command,
         opening.start_roll_call,
         opening.ready_for_roll_call,
-        makes=e.RollCallStarted,
+        makes=events.RollCallStarted,
     ),
     "check-in": Law(
         _ANY,
@@ -124,7 +124,7 @@ LAWS: Laws = {
         opening.finish_roll_call,
         opening.ready_to_finish_roll_call,
         asks=_EXCUSES,
-        makes=e.RollCallFinished,
+        makes=events.RollCallFinished,
     ),
     "approve-agenda": Law(
         _CHAIR,
@@ -132,7 +132,7 @@ LAWS: Laws = {
         requests.Command,
         opening.approve_agenda,
         opening.ready_to_approve_agenda,
-        makes=e.AgendaApproved,
+        makes=events.AgendaApproved,
     ),
     "start-item": Law(
         _CHAIR,
@@ -148,10 +148,10 @@ LAWS: Laws = {
         requests.FinishItem,
         agenda.finish_item,
         useful=use.at_item,
-        makes=e.ItemFinished,
+        makes=events.ItemFinished,
     ),
     "postpone-item": Law(
-        _CHAIR, _ITEMS, requests.PostponeItem, agenda.postpone_item, makes=e.ItemPostponed
+        _CHAIR, _ITEMS, requests.PostponeItem, agenda.postpone_item, makes=events.ItemPostponed
     ),
     "show-paper": Law(
         _CHAIR,
@@ -159,7 +159,7 @@ LAWS: Laws = {
         showing.ShowPaper,
         showing.show_paper,
         useful=showing.has_papers,
-        makes=e.PaperShown,
+        makes=events.PaperShown,
     ),
     "put-paper-away": Law(
         _CHAIR,
@@ -167,7 +167,7 @@ LAWS: Laws = {
         requests.Command,
         showing.put_paper_away,
         useful=showing.is_showing,
-        makes=e.PaperPutAway,
+        makes=events.PaperPutAway,
     ),
     "ask-floor": Law(
         _ANY,
@@ -175,7 +175,7 @@ LAWS: Laws = {
         requests.Command,
         agenda.ask_floor,
         useful=use.may_ask_floor,
-        makes=e.FloorAsked,
+        makes=events.FloorAsked,
     ),
     "withdraw-floor": Law(
         _ANY,
@@ -183,7 +183,7 @@ LAWS: Laws = {
         requests.Command,
         agenda.withdraw_floor,
         useful=use.in_queue,
-        makes=e.FloorWithdrawn,
+        makes=events.FloorWithdrawn,
     ),
     "lower-hand": Law(
         _CHAIR,
@@ -191,7 +191,7 @@ LAWS: Laws = {
         requests.PersonCommand,
         agenda.lower_hand,
         useful=use.dropped_in_queue,
-        makes=e.HandLowered,
+        makes=events.HandLowered,
     ),
     "give-floor": Law(
         _CHAIR,
@@ -199,23 +199,23 @@ LAWS: Laws = {
         requests.PersonCommand,
         agenda.give_floor,
         agenda.ready_to_give_floor,
-        makes=e.FloorGiven,
+        makes=events.FloorGiven,
     ),
     "end-floor": Law(
         _CHAIR, RUNNING, requests.Command, agenda.end_floor, agenda.ready_to_end_floor
     ),
     "leave-floor": Law(_ANY, RUNNING, requests.Command, agenda.leave_floor, useful=use.has_floor),
-    "mute": Law(_CHAIR, RUNNING | GATHERING, requests.MutePerson, agenda.mute, makes=e.Muted),
+    "mute": Law(_CHAIR, RUNNING | GATHERING, requests.MutePerson, agenda.mute, makes=events.Muted),
     "mute-all": Law(
         _CHAIR,
         RUNNING | GATHERING,
         requests.Command,
         agenda.mute_all,
         agenda.has_media,
-        makes=e.AllMuted,
+        makes=events.AllMuted,
     ),
     "remove": Law(
-        _CHAIR, RUNNING | GATHERING, requests.RemovePerson, agenda.remove, makes=e.Removed
+        _CHAIR, RUNNING | GATHERING, requests.RemovePerson, agenda.remove, makes=events.Removed
     ),
     "note-standing": Law(
         _BOTH,
@@ -223,7 +223,7 @@ LAWS: Laws = {
         requests.NoteStanding,
         standing.note_standing,
         standing.ready_to_note_standing,
-        makes=e.StandingNoted,
+        makes=events.StandingNoted,
     ),
     "revoke-device": Law(
         _ANY,
@@ -231,20 +231,29 @@ LAWS: Laws = {
         requests.RevokeDevice,
         devices.revoke_device,
         useful=use.has_device,
-        makes=e.DeviceKeyRevoked,
+        makes=events.DeviceKeyRevoked,
     ),
     "leave": Law(_ANY, RUNNING, requests.Command, opening.leave, useful=use.may_leave),
     "begin-step": Law(
-        _CHAIR, _ITEMS, tasks.BeginStep, tasks.begin_step, useful=use.at_item, makes=e.StepBegun
+        _CHAIR,
+        _ITEMS,
+        tasks.BeginStep,
+        tasks.begin_step,
+        useful=use.at_item,
+        makes=events.StepBegun,
     ),
-    "give-task": Law(_BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=e.TaskGiven),
+    "give-task": Law(_BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=events.TaskGiven),
     "withdraw-task": Law(
-        _BOTH, _LATE, tasks.TaskCommand, tasks.withdraw_task, makes=e.TaskWithdrawn
+        _BOTH, _LATE, tasks.TaskCommand, tasks.withdraw_task, makes=events.TaskWithdrawn
     ),
-    "review-task": Law(_BOTH, _LATE, tasks.ReviewTask, tasks.review_task, makes=e.TaskReviewed),
-    "petition": Law(_BOTH, _LATE, tasks.MakePetition, tasks.make_petition, makes=e.PetitionMade),
+    "review-task": Law(
+        _BOTH, _LATE, tasks.ReviewTask, tasks.review_task, makes=events.TaskReviewed
+    ),
+    "petition": Law(
+        _BOTH, _LATE, tasks.MakePetition, tasks.make_petition, makes=events.PetitionMade
+    ),
     "withdraw-petition": Law(
-        _BOTH, _LATE, tasks.PetitionCommand, tasks.withdraw_petition, makes=e.PetitionWithdrawn
+        _BOTH, _LATE, tasks.PetitionCommand, tasks.withdraw_petition, makes=events.PetitionWithdrawn
     ),
     "claim-score": Law(
         _BOTH,
@@ -252,7 +261,7 @@ LAWS: Laws = {
         scoring.ClaimScore,
         scoring.claim_score,
         scoring.ready_to_score,
-        makes=e.ScoreClaimed,
+        makes=events.ScoreClaimed,
     ),
     "agree-score": Law(
         _CHAIR,
@@ -261,10 +270,10 @@ LAWS: Laws = {
         scoring.agree_score,
         scoring.require_votes_over,
         useful=scoring.score_to_agree,
-        makes=e.ScoreAgreed,
+        makes=events.ScoreAgreed,
     ),
     "correct-note": Law(
-        _BOTH, COUNTED, tasks.CorrectNote, tasks.correct_note, makes=e.NoteCorrected
+        _BOTH, COUNTED, tasks.CorrectNote, tasks.correct_note, makes=events.NoteCorrected
     ),
     "note": Law(_BOTH, COUNTED, requests.AddNote, agenda.add_note),
     "reserve-opinion": Law(
@@ -290,7 +299,7 @@ LAWS: Laws = {
         votes.cast_ballot,
         useful=use.may_cast,
         vital=True,
-        makes=e.BallotCast,
+        makes=events.BallotCast,
     ),
     "request-box": Law(
         _CHAIR,
@@ -305,7 +314,7 @@ LAWS: Laws = {
         requests.MotionCommand,
         secret_ballots.show_slip,
         useful=secret_ballots.may_mark,
-        makes=e.SlipShown,
+        makes=events.SlipShown,
     ),
     "hide-slip": Law(
         _ANY,
@@ -313,7 +322,7 @@ LAWS: Laws = {
         requests.MotionCommand,
         secret_ballots.hide_slip,
         useful=secret_ballots.is_marking,
-        makes=e.SlipHidden,
+        makes=events.SlipHidden,
     ),
     "enter-hand": Law(
         _BOTH,
@@ -321,7 +330,7 @@ LAWS: Laws = {
         requests.EnterHand,
         votes.enter_hand,
         useful=use.hands_to_enter,
-        makes=e.HandEntered,
+        makes=events.HandEntered,
     ),
     "enter-hands": Law(
         _BOTH,
@@ -345,7 +354,7 @@ LAWS: Laws = {
         paper_ballots.PhotographSheet,
         paper_ballots.photograph_sheet,
         useful=paper_ballots.may_count,
-        makes=e.SheetPhotographed,
+        makes=events.SheetPhotographed,
         most_bytes=2 * paper_ballots.MAX_PHOTO_BYTES,
     ),
     "confirm-count": Law(
@@ -354,7 +363,7 @@ LAWS: Laws = {
         paper_ballots.ConfirmCount,
         paper_ballots.confirm_count,
         useful=paper_ballots.may_count,
-        makes=e.CountConfirmed,
+        makes=events.CountConfirmed,
     ),
     "object": Law(
         _ANY,
@@ -362,7 +371,7 @@ LAWS: Laws = {
         requests.Objection,
         votes.object_to_vote,
         useful=use.may_object,
-        makes=e.ObjectionRaised,
+        makes=events.ObjectionRaised,
     ),
     "announce": Law(
         _CHAIR,
@@ -378,7 +387,7 @@ LAWS: Laws = {
         requests.VoidVote,
         votes.void_vote,
         useful=use.vote_pending,
-        makes=e.VoteVoided,
+        makes=events.VoteVoided,
     ),
     "repeat-vote": Law(
         _CHAIR,
@@ -394,13 +403,18 @@ LAWS: Laws = {
         requests.AnswerGuest,
         guests.answer_guest,
         useful=guests.any_guest_there,
-        makes=e.GuestAnswered,
+        makes=events.GuestAnswered,
     ),
     "allow-chat": Law(
-        _CHAIR, RUNNING | GATHERING, requests.AllowChat, agenda.allow_chat, makes=e.ChatAllowed
+        _CHAIR, RUNNING | GATHERING, requests.AllowChat, agenda.allow_chat, makes=events.ChatAllowed
     ),
     "say": Law(
-        _ANY, WORKING, requests.Say, agenda.say_message, useful=use.may_chat, makes=e.MessageSaid
+        _ANY,
+        WORKING,
+        requests.Say,
+        agenda.say_message,
+        useful=use.may_chat,
+        makes=events.MessageSaid,
     ),
     "recess": Law(
         _CHAIR,
@@ -408,7 +422,7 @@ LAWS: Laws = {
         requests.Command,
         closing.begin_recess,
         closing.ready_for_recess,
-        makes=e.RecessBegun,
+        makes=events.RecessBegun,
     ),
     "resume": Law(
         _CHAIR,
@@ -417,7 +431,7 @@ LAWS: Laws = {
         closing.resume,
         closing.ready_to_resume,
         asks=_RECORDING,
-        makes=e.Resumed,
+        makes=events.Resumed,
     ),
     "conclude": Law(
         _CHAIR,
@@ -425,7 +439,7 @@ LAWS: Laws = {
         requests.Conclude,
         closing.conclude,
         closing.ready_to_conclude,
-        makes=e.Concluded,
+        makes=events.Concluded,
     ),
     "read-minutes": Law(
         _CHAIR,
@@ -433,7 +447,7 @@ LAWS: Laws = {
         requests.Command,
         closing.read_minutes,
         closing.ready_to_read_minutes,
-        makes=e.MinutesRead,
+        makes=events.MinutesRead,
     ),
     "agree-minutes": Law(
         _CHAIR,
@@ -449,10 +463,10 @@ LAWS: Laws = {
         requests.Command,
         closing.close,
         closing.ready_to_close,
-        makes=e.Closed,
+        makes=events.Closed,
     ),
     "adjourn": Law(
-        _CHAIR, RUNNING | GATHERING, requests.Adjourn, closing.adjourn, makes=e.Adjourned
+        _CHAIR, RUNNING | GATHERING, requests.Adjourn, closing.adjourn, makes=events.Adjourned
     ),
     "abandon": Law(_CHAIR, RUNNING | GATHERING, requests.Reason, closing.abandon),
     "end-leaderless": Law(
@@ -469,7 +483,7 @@ LAWS: Laws = {
         chair.ask_chair,
         chair.ready_to_ask_chair,
         useful=use.may_ask_chair,
-        makes=e.ChairAsked,
+        makes=events.ChairAsked,
     ),
     "answer": Law(
         _CHAIR,
@@ -477,7 +491,7 @@ LAWS: Laws = {
         requests.Command,
         chair.answer_chair_question,
         useful=use.chair_asked,
-        makes=e.ChairAnswered,
+        makes=events.ChairAnswered,
     ),
     "take-chair": Law(
         RequiredRole.DEPUTY,
@@ -485,7 +499,7 @@ LAWS: Laws = {
         requests.Command,
         chair.take_chair,
         chair.ready_to_take_chair,
-        makes=e.ChairTaken,
+        makes=events.ChairTaken,
     ),
     "correct-report": Law(
         _BOTH,
@@ -493,10 +507,14 @@ LAWS: Laws = {
         requests.CorrectReport,
         report.correct_report,
         report.ready_to_correct,
-        makes=e.ReportCorrected,
+        makes=events.ReportCorrected,
     ),
     "hand-chair": Law(
-        _CHAIR, RUNNING | GATHERING, requests.PersonCommand, chair.hand_chair, makes=e.ChairHanded
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.PersonCommand,
+        chair.hand_chair,
+        makes=events.ChairHanded,
     ),
 }
 

@@ -8,7 +8,7 @@ from server.session.law.case import Events
 from server.session.law.kinds import require_fit_kind
 from server.session.law.refusal import Unlawful
 from server.session.law.standing import current_eligibility, require_enough_members
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.fold_people import amended
 from server.session.log.stages import ENDED, GATHERING, Stage
 from server.session.log.state import State, standing
@@ -17,7 +17,7 @@ from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
 
-def require_convenable(convened: e.Convened, now: datetime) -> None:
+def require_convenable(convened: events.Convened, now: datetime) -> None:
     """Raises Unlawful unless roster, eligibility, authorisation and papers allow convening."""
     ids = [line.id for line in convened.roster]
     rules = held_under(rules_of_log(convened.rules), convened.kind, convened.mode)
@@ -49,7 +49,7 @@ def needs_late_reason(rules: RuleSet, starts_at: datetime, uploaded_at: datetime
     return uploaded_at > starts_at - timedelta(days=rules.number("materials.lead_days"))
 
 
-def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Events:
+def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) -> Events:
     """Changes the time or place. Refused once people gather: the chair then adjourns.
 
     The caller checks eligibility, authorisation and rules for the new day.
@@ -68,21 +68,21 @@ def cancel(state: State, actor: str, reason: str) -> Events:
     """Returns the event that cancels a session before its opening."""
     require_leader(state, actor)
     require_before_opening(state)
-    return [e.Abandoned(reason)]
+    return [events.Abandoned(reason)]
 
 
 def add_document(
-    state: State, actor: str, document: e.DocumentLine, replaces: str | None, reason: str
+    state: State, actor: str, document: events.DocumentLine, replaces: str | None, reason: str
 ) -> Events:
     """Returns the events that add an attachment and withdraw the one it replaces, if any."""
     require_leader(state, actor)
     require_before_opening(state)
     if any(known.id == document.id for known in state.documents):
         return []
-    added: Events = [e.DocumentAdded(document, actor)]
+    added: Events = [events.DocumentAdded(document, actor)]
     if replaces is None:
         return added
-    return [*added, e.DocumentWithdrawn(_document(state, replaces), reason, document.id)]
+    return [*added, events.DocumentWithdrawn(_document(state, replaces), reason, document.id)]
 
 
 def withdraw_document(state: State, actor: str, document_id: str, reason: str) -> Events:
@@ -90,10 +90,10 @@ def withdraw_document(state: State, actor: str, document_id: str, reason: str) -
     require_before_opening(state)
     if any(withdrawal.document.id == document_id for withdrawal in state.withdrawn):
         return []
-    return [e.DocumentWithdrawn(_document(state, document_id), reason, None)]
+    return [events.DocumentWithdrawn(_document(state, document_id), reason, None)]
 
 
-def _document(state: State, document_id: str) -> e.DocumentLine:
+def _document(state: State, document_id: str) -> events.DocumentLine:
     for document in state.documents:
         if document.id == document_id:
             return document
@@ -101,7 +101,7 @@ def _document(state: State, document_id: str) -> e.DocumentLine:
 
 
 def require_leader(state: State, actor: str) -> None:
-    if actor != e.CONVENER and state.members[actor].is_excluded:
+    if actor != events.CONVENER and state.members[actor].is_excluded:
         raise Unlawful("not_participant")
 
 
@@ -113,7 +113,7 @@ def require_before_opening(state: State) -> None:
         raise Unlawful("opened_already", stage=stage)
 
 
-def amend_summons(state: State, actor: str, event: e.SummonsAmended) -> Events:
+def amend_summons(state: State, actor: str, event: events.SummonsAmended) -> Events:
     """Validates an amended roster and returns its event; none if unchanged. Raises Unlawful."""
     require_before_opening(state)
     convened = state.convened
@@ -123,7 +123,10 @@ def amend_summons(state: State, actor: str, event: e.SummonsAmended) -> Events:
     _require_same_pseudonyms(state, event)
     after = amended(state, event, actor, state.time)
     author = after.member(actor)
-    if (author is None or author.is_excluded) and (actor, convened.kind) != (e.CONVENER, "group"):
+    if (author is None or author.is_excluded) and (actor, convened.kind) != (
+        events.CONVENER,
+        "group",
+    ):
         raise Unlawful("not_participant")
     if after.members[event.chair].is_excluded or not event.reason.strip():
         raise Unlawful("roster_invalid")
@@ -138,7 +141,7 @@ def amend_summons(state: State, actor: str, event: e.SummonsAmended) -> Events:
     return [event]
 
 
-def _require_same_pseudonyms(state: State, event: e.SummonsAmended) -> None:
+def _require_same_pseudonyms(state: State, event: events.SummonsAmended) -> None:
     """Raises Unlawful if a member is listed twice or a pseudonym passes to another member."""
     listed = {line.id: line.member_id for line in event.roster}
     known = {p: member.line.member_id for p, member in {**state.former, **state.members}.items()}

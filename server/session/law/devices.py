@@ -6,7 +6,7 @@ from typing import Literal
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import RevokeDevice
-from server.session.log import events as e
+from server.session.log.events import DeviceKeyRevoked
 from server.session.log.state import Certificate, State
 
 MAX_DEVICE_KEYS = 60  # a private window makes a new one at each reload
@@ -37,7 +37,7 @@ def revocations(
 ) -> Events:
     """Returns a revocation event for each of these device keys that is not yet revoked."""
     return [
-        e.DeviceKeyRevoked(person, c.key_id, by)
+        DeviceKeyRevoked(person, c.key_id, by)
         for c in state.members[person].certificates
         if c.key_id in keys and c.revoked_at is None
     ]

@@ -14,8 +14,8 @@ from server.session.law.drafts import (
     require_version,
 )
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
 from server.session.log.drafts import Draft, DraftAmendment
+from server.session.log.events import AmendmentProposed, AmendmentSetAside, AmendmentWithdrawn
 from server.session.log.fold_drafts import proposed_amendment
 from server.session.log.state import State
 
@@ -37,7 +37,7 @@ def propose_amendment(case: CommandContext) -> Events:
     number = sum(len(other.amendments) for other in state.drafts.values()) + 1
     if number > MAX_IN_SESSION:
         raise Unlawful("amendments_full", most=MAX_IN_SESSION)
-    event = e.AmendmentProposed(
+    event = AmendmentProposed(
         id=f"a{number}",
         item=body.item,
         version=draft.current.number,
@@ -90,7 +90,7 @@ def withdraw_amendment(case: CommandContext) -> Events:
         return []
     require_open(amendment)
     changeable_draft(state, draft.item)
-    return [e.AmendmentWithdrawn(amendment.id, amendment.person)]
+    return [AmendmentWithdrawn(amendment.id, amendment.person)]
 
 
 def take_amendment(case: CommandContext) -> Events:
@@ -122,7 +122,7 @@ def set_aside_amendment(case: CommandContext) -> Events:
     if amendment.fate in ("taken", "reworded"):
         return _taken_out(case.state, draft, amendment)
     require_open(amendment)
-    return [e.AmendmentSetAside(amendment.id)]
+    return [AmendmentSetAside(amendment.id)]
 
 
 def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
@@ -131,7 +131,7 @@ def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
     restoring = _restoring(state, draft, amendment.part, amendment.taken_in - 1)
     if not restoring:
         raise Unlawful("amendment_taken_elsewhere")
-    return [e.AmendmentSetAside(amendment.id), *restoring]
+    return [AmendmentSetAside(amendment.id), *restoring]
 
 
 def restore_part(case: CommandContext) -> Events:

@@ -13,7 +13,7 @@ from server.session.law.case import CommandContext, Events, Law, Laws, Lookup, R
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.drafts import revised_text
 from server.session.log.resolution import EMPTY, ResolutionText
 from server.session.log.stages import Stage
@@ -44,7 +44,7 @@ DRAFT_LAWS: Laws = {
         ItemCommand,
         drafts.withdraw_draft,
         useful=drafts.any_changeable,
-        makes=e.DraftWithdrawn,
+        makes=log_events.DraftWithdrawn,
     ),
     "restore-part": Law(
         _BOTH,
@@ -59,7 +59,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.ProposeAmendment,
         amendments.propose_amendment,
         useful=amendments.may_amend,
-        makes=e.AmendmentProposed,
+        makes=log_events.AmendmentProposed,
     ),
     "withdraw-amendment": Law(
         _ANY,
@@ -67,7 +67,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.AmendmentCommand,
         amendments.withdraw_amendment,
         useful=amendments.any_of_mine,
-        makes=e.AmendmentWithdrawn,
+        makes=log_events.AmendmentWithdrawn,
     ),
     "take-amendment": Law(
         _BOTH,
@@ -90,41 +90,43 @@ DRAFT_LAWS: Laws = {
 
 
 def about_drafts(
-    state: State, _actor: str, now: datetime, events: Sequence[e.Event]
+    state: State, _actor: str, now: datetime, events: Sequence[log_events.Event]
 ) -> tuple[str, dict[str, Any]] | None:
     """Returns the draft command and arguments that produced these events, or None."""
     match events[0]:
-        case e.AmendmentSetAside(amendment):
+        case log_events.AmendmentSetAside(amendment):
             return "set-aside-amendment", {"amendment": amendment}
-        case e.DraftRevised(cause="amended", amendment=amendment):
+        case log_events.DraftRevised(cause="amended", amendment=amendment):
             return "take-amendment", {"amendment": amendment}
-        case e.DraftRevised(cause="restored") as event:
+        case log_events.DraftRevised(cause="restored") as event:
             seen = {"item": event.item, "version": event.version - 1}
             return "restore-part", {**seen, "part": event.part}
-        case e.DraftRevised() as event:
+        case log_events.DraftRevised() as event:
             seen = {"item": event.item, "version": event.version - 1}
             if state.draft_of(event.item) is None:
                 seen["version"] = 0
             why = {"asked_by": event.asked_by, "reason": event.reason, "amendment": event.amendment}
             return "edit-draft", {**seen, **why, "text": asdict(_text(state, event))}
-        case e.MotionProposed(draft=e.DraftQuestion() as question) as event if not _secret(
-            events[-1]
+        case log_events.MotionProposed(draft=log_events.DraftQuestion() as question) as event if (
+            not _secret(events[-1])
         ):
             return _put_command(event.item, question, events[-1], now)
         case _:
             return None
 
 
-def _secret(last: e.Event) -> bool:
+def _secret(last: log_events.Event) -> bool:
     """Whether the event starts a secret vote, which for a draft only `repeat-vote` does."""
-    return isinstance(last, e.BoxRequested | e.VoteOpened) and last.slip is not None
+    return (
+        isinstance(last, log_events.BoxRequested | log_events.VoteOpened) and last.slip is not None
+    )
 
 
 def _put_command(
-    item: str, question: e.DraftQuestion, last: e.Event, now: datetime
+    item: str, question: log_events.DraftQuestion, last: log_events.Event, now: datetime
 ) -> tuple[str, dict[str, Any]]:
     opening: dict[str, Any] = {"open": False}
-    if isinstance(last, e.VoteOpened):
+    if isinstance(last, log_events.VoteOpened):
         opening = {
             "seconds": round((from_text(last.closes_at) - now).total_seconds()),
             "why_ordinary": last.why_ordinary or None,
@@ -136,14 +138,14 @@ def _put_command(
     return ("put-draft", seen) if question.whole else ("put-point", {**seen, "part": question.part})
 
 
-def unlawful_circulation(state: State, line: e.LoggedEvent) -> str:
+def unlawful_circulation(state: State, line: log_events.LoggedEvent) -> str:
     """Returns why a draft version or withdrawal logged without a command is unlawful, or ""."""
     event, by_command = line.event, line.command is not None and line.actor in state.members
-    if by_command or not isinstance(event, e.DraftRevised | e.DraftWithdrawn):
+    if by_command or not isinstance(event, log_events.DraftRevised | log_events.DraftWithdrawn):
         return ""
-    if line.actor not in (*state.members, e.CONVENER):
+    if line.actor not in (*state.members, log_events.CONVENER):
         return say("session.replay.no_command")
-    text = _text(state, event) if isinstance(event, e.DraftRevised) else None
+    text = _text(state, event) if isinstance(event, log_events.DraftRevised) else None
     try:
         expected = circulate(state, line.actor, event.item, text)
     except Unlawful as refused:
@@ -151,6 +153,6 @@ def unlawful_circulation(state: State, line: e.LoggedEvent) -> str:
     return "" if expected == [event] else say("session.replay.differs")
 
 
-def _text(state: State, event: e.DraftRevised) -> ResolutionText:
+def _text(state: State, event: log_events.DraftRevised) -> ResolutionText:
     draft = state.drafts.get(event.item)
     return revised_text(draft.current.text if draft else EMPTY, event)

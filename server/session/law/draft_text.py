@@ -10,7 +10,7 @@ from server.base.user_text import shorten
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.law.tasks import MAX_ENTERED, deadline_fits
-from server.session.log import resolution as r
+from server.session.log import resolution
 from server.session.log.resolution import DraftTask, ResolutionText
 from server.session.log.state import State
 from voting.matter import ON_PAPER
@@ -24,16 +24,16 @@ def require_fit_text(text: ResolutionText) -> None:
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
     for count, limit, code in (
-        (len(text.parts), r.MAX_PARTS, "draft_parts_too_many"),
-        (len(text.tasks), r.MAX_TASKS, "draft_tasks_too_many"),
-        (text.characters, r.MAX_CHARACTERS, "draft_too_long"),
+        (len(text.parts), resolution.MAX_PARTS, "draft_parts_too_many"),
+        (len(text.tasks), resolution.MAX_TASKS, "draft_tasks_too_many"),
+        (text.characters, resolution.MAX_CHARACTERS, "draft_too_long"),
     ):
         if count > limit:
             raise Unlawful(code, found=count, most=limit)
     for words, limit in (
-        (text.title, r.MAX_TITLE),
-        *((part.text, r.MAX_PART) for part in text.parts),
-        *((task.text, r.MAX_TASK) for task in text.tasks),
+        (text.title, resolution.MAX_TITLE),
+        *((part.text, resolution.MAX_PART) for part in text.parts),
+        *((task.text, resolution.MAX_TASK) for task in text.tasks),
     ):
         if not words:
             raise Unlawful("draft_row_empty")

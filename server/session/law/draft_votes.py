@@ -20,8 +20,8 @@ from server.session.law.drafts import (
     require_version,
 )
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
 from server.session.log.drafts import Draft, DraftAmendment
+from server.session.log.events import DraftQuestion, MotionProposed
 from server.session.log.fold_votes import proposed_motion
 from server.session.log.resolution import without_part
 from server.session.log.state import Motion, MotionStage, State
@@ -36,7 +36,7 @@ def put_draft(case: CommandContext) -> Events:
     return _put(case, _whole_proposal(case.state, draft))
 
 
-def _whole_proposal(state: State, draft: Draft) -> e.MotionProposed:
+def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
     version = draft.current
     text = say("drafts.motion.whole", title=version.text.title.rstrip("."), version=version.number)
     return _proposal(state, draft, text)
@@ -64,7 +64,7 @@ def put_amendment(case: CommandContext) -> Events:
     return _put(case, _amendment_proposal(case.state, draft, amendment))
 
 
-def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -> e.MotionProposed:
+def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -> MotionProposed:
     if amendment.fate == "taken" and amendment.taken_in and draft.contains(amendment):
         before, after = draft.restored(amendment.part, amendment.taken_in - 1), draft.current.text
         require_fit_text(before)
@@ -88,9 +88,9 @@ def _draft_at_hand(state: State, item: str) -> Draft:
 
 def _proposal(
     state: State, draft: Draft, text: str, amendment: str | None = None, part: str | None = None
-) -> e.MotionProposed:
+) -> MotionProposed:
     """Builds the motion on a draft, replacing an undecided motion on the same question."""
-    question = e.DraftQuestion(draft.current.number, draft.current.hash, amendment, part)
+    question = DraftQuestion(draft.current.number, draft.current.hash, amendment, part)
     kind = DecisionKind.RESOLUTION if question.whole else DecisionKind.ORDINARY
     event = proposal(state, draft.item, text, kind.value)
     for before in state.motions_on(draft.item):
@@ -103,7 +103,7 @@ def _proposal(
     return replace(event, hash=digest, draft=question)
 
 
-def _put(case: CommandContext, proposed: e.MotionProposed) -> Events:
+def _put(case: CommandContext, proposed: MotionProposed) -> Events:
     """Proposes the motion and opens its vote if asked; a secret vote may need a board first."""
     body: Put = case.body
     motion = proposed_motion(case.state, proposed)

@@ -14,7 +14,7 @@ from server.session.law.motions import PLAIN
 from server.session.law.opening import abbreviate_names
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.resolution import EMPTY, ResolutionText, text_hash, without_part
 from server.session.log.state import ItemStage, Motion, State
@@ -35,7 +35,7 @@ def circulate(state: State, actor: str, item: str, text: ResolutionText | None) 
     if text == (draft and draft.current.text):
         return []
     if text is None:
-        return [e.DraftWithdrawn(item)]
+        return [events.DraftWithdrawn(item)]
     require_draftable(state, item)
     require_summoned(state, text.tasks)
     return [checked_revision(state, item, text, "circulated")]
@@ -65,7 +65,7 @@ def edit_draft(case: CommandContext) -> Events:
 
 def withdraw_draft(case: CommandContext) -> Events:
     body: ItemCommand = case.body
-    return [e.DraftWithdrawn(changeable_draft(case.state, body.item).item)]
+    return [events.DraftWithdrawn(changeable_draft(case.state, body.item).item)]
 
 
 def require_draftable(state: State, item: str) -> None:
@@ -131,8 +131,8 @@ def require_open(amendment: DraftAmendment) -> None:
 
 
 def checked_revision(
-    state: State, item: str, text: ResolutionText, cause: e.RevisionCause
-) -> e.DraftRevised:
+    state: State, item: str, text: ResolutionText, cause: events.RevisionCause
+) -> events.DraftRevised:
     """Validates an edit made without a vote and returns its DraftRevised event."""
     require_revisable(state.drafts.get(item), text)
     return revision(state, item, text, cause)
@@ -162,12 +162,12 @@ def _reads_as(amendment: DraftAmendment, text: ResolutionText) -> bool:
 
 
 def revision(
-    state: State, item: str, text: ResolutionText, cause: e.RevisionCause
-) -> e.DraftRevised:
+    state: State, item: str, text: ResolutionText, cause: events.RevisionCause
+) -> events.DraftRevised:
     draft = state.drafts.get(item)
     before = draft.current.text if draft else EMPTY
     unchanged = set(before.parts)
-    return e.DraftRevised(
+    return events.DraftRevised(
         item=item,
         version=len(draft.versions) + 1 if draft else 1,
         hash=text_hash(text),
@@ -196,7 +196,7 @@ def require_askable(state: State, motion: Motion, now: datetime) -> None:
     draft_text.require_givable_tasks(state, draft.current.text, now)
 
 
-def wording_warning(state: State, item: str, question: e.DraftQuestion) -> Unlawful | None:
+def wording_warning(state: State, item: str, question: events.DraftQuestion) -> Unlawful | None:
     """Returns a warning if the draft text under vote needs a stricter kind of decision."""
     draft = state.drafts[item]
     text = draft.text_of(question.version)
@@ -214,7 +214,7 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
     if question.whole:
         tasks = draft_text.cell_tasks(state.drafts[motion.item].current.text) if passed else []
         numbered = enumerate(tasks, state.work.tasks_given + 1)
-        return [e.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered]
+        return [events.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered]
     draft = state.drafts[motion.item]
     text, amendment = draft.current.text, draft.amendment(question.amendment)
     if amendment is None:

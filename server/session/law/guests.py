@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import AnswerGuest
-from server.session.log import events as e
+from server.session.log.events import GuestAnswered, GuestAsked, GuestLeft
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 
@@ -22,7 +22,7 @@ def stage_of(state: State, guest: str) -> str:
     return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
 
 
-def request_admission(state: State, request: e.GuestAsked) -> Events:
+def request_admission(state: State, request: GuestAsked) -> Events:
     if stage_of(state, request.guest) != "out":
         return []
     if state.convened.one_room:
@@ -34,13 +34,13 @@ def request_admission(state: State, request: e.GuestAsked) -> Events:
 
 
 def leave(state: State, guest: str) -> Events:
-    return [] if stage_of(state, guest) == "out" else [e.GuestLeft(guest)]
+    return [] if stage_of(state, guest) == "out" else [GuestLeft(guest)]
 
 
 def timeout_events(state: State, polling: Collection[str], now: datetime) -> Events:
     """Ends the requests of waiting guests whose page is no longer open."""
     return [
-        e.GuestLeft(guest)
+        GuestLeft(guest)
         for guest, visit in state.guests.items()
         if stage_of(state, guest) == "asking"
         and guest not in polling
@@ -61,4 +61,4 @@ def answer_guest(case: CommandContext) -> Events:
         return []
     if body.admitted and case.state.minutes_agreed:  # the minutes would not name the guest
         raise Unlawful("guests_no_more")
-    return [e.GuestAnswered(body.guest, body.admitted)]
+    return [GuestAnswered(body.guest, body.admitted)]

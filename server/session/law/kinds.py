@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from server.base.texts import say
 from server.session.law.case import CommandContext
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log.events import Convened
 from server.session.log.state import State
 from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.kinds import may_decide
@@ -21,7 +21,7 @@ def kind_bars(kind: str, mode: str, rules: RuleSet) -> tuple[OnlineBar, ...]:
     return content_bars(mode, [Content.CONGRESS] if kind == "congress" else [], rules)
 
 
-def require_fit_kind(convened: e.Convened, rules: RuleSet) -> None:
+def require_fit_kind(convened: Convened, rules: RuleSet) -> None:
     declared = [name for item in convened.items for name in item.contents]
     declared += [name for attachment in convened.documents for name in attachment.contents]
     mode = convened.mode

@@ -18,7 +18,7 @@ from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.closing import void_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Reason
-from server.session.log import events as e
+from server.session.log.events import Abandoned
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State
 from voting.errors import RuleMissing
@@ -117,7 +117,7 @@ def _end(state: State, reason: str, since: datetime) -> Events:
     return [
         *void_pending_vote(state, reason),
         *end_turn(state),
-        e.Abandoned(reason, to_text(since)),
+        Abandoned(reason, to_text(since)),
     ]
 
 

@@ -23,7 +23,6 @@ from server.session.law.motions import devices_allowed, require_votable
 from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
-from server.session.log import events as e
 from server.session.log.decided import (
     classified_members,
     elected,
@@ -32,6 +31,7 @@ from server.session.log.decided import (
     standing_matters,
     with_device,
 )
+from server.session.log.events import MotionProposed, SecretaryNamed
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.phrases import listed_name
 from voting.electorate import may_vote, official_members
@@ -110,7 +110,7 @@ def _list_voted_on(state: State, election: Motion) -> bool:
     return any(_list_voted_on(state, old) for old in before)
 
 
-def _proposal(state: State, item: str, matter: Matter, replaces: str | None) -> e.MotionProposed:
+def _proposal(state: State, item: str, matter: Matter, replaces: str | None) -> MotionProposed:
     about = state.motions[matter.of].text if matter.of else ""
     numbered = state.convened.under_law(2)
     names = ", ".join(listed_name(state, p) if numbered else state.name(p) for p in matter.names)
@@ -358,7 +358,7 @@ def consequence_events(state: State, motion: Motion) -> Events:
     match motion.matter:
         case Matter(Purpose.SCRIBE, (person,)) as matter:
             if person != state.secretary and person in nameable_members(state, matter):
-                return [e.SecretaryNamed(person)]
+                return [SecretaryNamed(person)]
         case Matter(Purpose.SECOND_ROUND, of=str(of)):
             before = state.motions[of]
             if before.matter and (slip := next_round(state, before)):

@@ -24,7 +24,7 @@ from server.session.law.requests import (
     PersonCommand,
 )
 from server.session.law.standing import require_fit_cell
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, Member, MotionStage, Place, State
@@ -72,10 +72,10 @@ def ready_to_open(case: CommandContext) -> None:
 def open_session(case: CommandContext) -> Events:
     recorder_status = recording.require_recording(case)
     version = case.state.rules.version
-    arrived: Events = [e.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
+    arrived: Events = [events.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
     if recorder_status is None:
-        return [*arrived, e.Opened("", 0, "", version)]
-    confirmed = e.Opened(
+        return [*arrived, events.Opened("", 0, "", version)]
+    confirmed = events.Opened(
         "recording", len(recorder_status.tracks), to_text(recorder_status.at), version
     )
     return [*arrived, confirmed]
@@ -95,7 +95,7 @@ def name_secretary(case: CommandContext) -> Events:
     require_here(case.state, body.person)
     if body.person == case.state.secretary:
         return []
-    return [e.SecretaryNamed(body.person)]
+    return [events.SecretaryNamed(body.person)]
 
 
 def ready_for_roll_call(case: CommandContext) -> None:
@@ -104,7 +104,7 @@ def ready_for_roll_call(case: CommandContext) -> None:
 
 
 def start_roll_call(case: CommandContext) -> Events:
-    return [e.RollCallStarted()]
+    return [events.RollCallStarted()]
 
 
 def require_may_attend(member: Member) -> None:
@@ -121,7 +121,7 @@ def check_in(case: CommandContext) -> Events:
     require_factor(case, member)
     _check_statement(case, member, body.statement, body.signature)
     statement, sso = body.statement.model_dump(), logged_sso(case)
-    return [e.CheckedIn(case.actor, "remote", "device", statement, body.signature, sso=sso)]
+    return [events.CheckedIn(case.actor, "remote", "device", statement, body.signature, sso=sso)]
 
 
 def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
@@ -165,7 +165,7 @@ def require_factor(case: CommandContext, member: Member) -> None:
         raise Unlawful("factor_stale", minutes=minutes)
 
 
-def logged_sso(case: CommandContext) -> e.SingleSignOn | None:
+def logged_sso(case: CommandContext) -> events.SingleSignOn | None:
     """Returns the single sign-on details to log; None before law 2, which has no such field."""
     return case.facts.sso if case.state.convened.under_law(2) else None
 
@@ -183,7 +183,7 @@ def check_in_by_code(case: CommandContext) -> Events:
     if not case.facts.code_good:
         raise Unlawful("room_code_wrong")
     require_factor(case, member)
-    return [e.CheckedIn(case.actor, "in_room", "code", sso=logged_sso(case))]
+    return [events.CheckedIn(case.actor, "in_room", "code", sso=logged_sso(case))]
 
 
 def mark_in_room(case: CommandContext) -> Events:
@@ -199,7 +199,7 @@ def mark_in_room(case: CommandContext) -> Events:
         if member.place is Place.IN_ROOM:
             return []
         raise Unlawful("present_remotely", name=member.line.name)
-    return [e.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
+    return [events.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
 def mark_absent(case: CommandContext) -> Events:
@@ -217,11 +217,11 @@ def mark_absent(case: CommandContext) -> Events:
         case Attendance.PRESENT if member.place is Place.REMOTE:
             raise Unlawful("is_present", name=name)
         case Attendance.PRESENT | Attendance.DROPPED:
-            return [e.Left(body.person, body.reason.strip())]
+            return [events.Left(body.person, body.reason.strip())]
         case Attendance.LEFT:
             return []
         case _:
-            return [e.MarkedAbsent(body.person, body.with_reason, body.reason.strip())]
+            return [events.MarkedAbsent(body.person, body.with_reason, body.reason.strip())]
 
 
 def strike_check_in(case: CommandContext) -> Events:
@@ -239,7 +239,7 @@ def strike_check_in(case: CommandContext) -> Events:
         here, base = state.roll
         if here - 1 < needed_for_roll(state, base):
             raise Unlawful("quorum_rests_on_entry", name=member.line.name, here=here - 1, base=base)
-    struck = e.CheckInStruck(body.person)
+    struck = events.CheckInStruck(body.person)
     if state.stage is Stage.ROLL_CALL or member.unmarked.attendance is not Attendance.EXPECTED:
         return [struck]
     return [struck, _absence(member, case.facts.excuses.get(body.person, ""))]
@@ -274,9 +274,9 @@ def vouch(case: CommandContext) -> Events:
     if case.actor in member.vouched_by:
         return []
     office = "chair" if case.actor == state.chair else "secretary"
-    vouched = e.Vouched(body.person, "chair" if office == "chair" else "secretary")
+    vouched = events.Vouched(body.person, "chair" if office == "chair" else "secretary")
     if {*member.vouched_by, case.actor} >= {state.chair, state.secretary}:
-        return [vouched, e.CheckedIn(body.person, "remote", "vouch")]
+        return [vouched, events.CheckedIn(body.person, "remote", "vouch")]
     return [vouched]
 
 
@@ -325,15 +325,15 @@ def finish_roll_call(case: CommandContext) -> Events:
     ]
     count = quorum_now(state)
     # Marking the rest absent does not touch the base: an absent official member stays in it.
-    return [*absent, e.RollCallFinished(count.present, base_now(state).size)]
+    return [*absent, events.RollCallFinished(count.present, base_now(state).size)]
 
 
-def _absence(member: Member, excuse: str) -> e.MarkedAbsent:
+def _absence(member: Member, excuse: str) -> events.MarkedAbsent:
     """Builds a member's absence event: excused if they gave a reason or were not expected."""
     why = not_expected(member.standing)
     if why is not None:
-        return e.MarkedAbsent(member.line.id, True, why.text_vi)
-    return e.MarkedAbsent(member.line.id, bool(excuse), excuse)
+        return events.MarkedAbsent(member.line.id, True, why.text_vi)
+    return events.MarkedAbsent(member.line.id, bool(excuse), excuse)
 
 
 def leave(case: CommandContext) -> Events:
@@ -342,11 +342,11 @@ def leave(case: CommandContext) -> Events:
         return []
     if case.actor == case.state.chair:
         raise Unlawful("chair_may_not_leave")
-    return [e.Left(case.actor, "")]
+    return [events.Left(case.actor, "")]
 
 
 def approve_agenda(case: CommandContext) -> Events:
-    return [e.AgendaApproved()]
+    return [events.AgendaApproved()]
 
 
 def ready_to_approve_agenda(case: CommandContext) -> None:

@@ -12,7 +12,7 @@ from server.session.law.case import CommandContext, Events, motion_of
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import MotionCommand
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.decided import board_of, in_room, paper_result
 from server.session.log.state import Motion, MotionStage, State
 from voting.matter import Purpose
@@ -118,7 +118,7 @@ def enter_count(case: CommandContext) -> Events:
     if wrong := next(mismatches(slip, sheet, len(motion.counting.voters)), None):
         name = "" if wrong.row is None else case.state.name(slip.names[wrong.row])
         raise Unlawful(f"count_{wrong.code}", found=wrong.found, limit=wrong.limit, name=name)
-    return [] if sheet == motion.counting.sheet else [e.CountEntered(motion.id, sheet)]
+    return [] if sheet == motion.counting.sheet else [events.CountEntered(motion.id, sheet)]
 
 
 def photograph_sheet(case: CommandContext) -> Events:
@@ -132,7 +132,7 @@ def photograph_sheet(case: CommandContext) -> Events:
         raise Unlawful("photo_of_another")
     if motion.counting.photos >= MAX_PHOTO_TAKES or sum(c.photos for c in countings) >= MAX_PHOTOS:
         raise Unlawful("photos_too_many", each=MAX_PHOTO_TAKES, most=MAX_PHOTOS)
-    return [e.SheetPhotographed(motion.id, digest, body.jpeg)]
+    return [events.SheetPhotographed(motion.id, digest, body.jpeg)]
 
 
 def _picture(text: str) -> bytes:
@@ -178,7 +178,7 @@ def confirm_count(case: CommandContext) -> Events:
         return []
     if statement.device in counting.confirmed.values():
         raise Unlawful("count_same_device")
-    return [e.CountConfirmed(motion.id, case.actor, statement.model_dump(), body.signature)]
+    return [events.CountConfirmed(motion.id, case.actor, statement.model_dump(), body.signature)]
 
 
 def _require_entered(motion: Motion) -> None:
@@ -198,9 +198,9 @@ def require_confirmed(state: State, motion: Motion) -> None:
         raise Unlawful("count_not_confirmed", found=count, needed=CONFIRMATIONS)
 
 
-def announcement(state: State, motion: Motion) -> e.CountAnnounced:
+def announcement(state: State, motion: Motion) -> events.CountAnnounced:
     result = paper_result(state, motion)
     assert result is not None
-    return e.CountAnnounced(
+    return events.CountAnnounced(
         motion.id, result.base, result.needed, result.verdicts, result.passed, result.sentence_vi
     )

@@ -11,7 +11,7 @@ from server.base.times import to_text
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log.events import Checkpointed, RecorderChanged, RecordingGap
 from server.session.log.stages import RUNNING
 from server.session.log.state import RecorderStage, State
 
@@ -71,9 +71,9 @@ def _tracks_obstacle(state: State, facts: ExternalFacts, status: RecorderFacts) 
 
 def checkpoint_events(
     checkpoint: Checkpoint, posted: str, key_id: str
-) -> tuple[e.Checkpointed, list[e.RecordingGap]]:
+) -> tuple[Checkpointed, list[RecordingGap]]:
     """Converts a recorder checkpoint, whose hash is `posted`, to its event and gap events."""
-    point = e.Checkpointed(
+    point = Checkpointed(
         hash=posted,
         key_id=key_id,
         manifest_seq=checkpoint.seq,
@@ -84,7 +84,7 @@ def checkpoint_events(
         bytes=checkpoint.bytes,
     )
     gaps = [
-        e.RecordingGap(
+        RecordingGap(
             number=gap.id,
             track=gap.track_sid,
             participant=gap.participant,
@@ -101,8 +101,8 @@ def statement_events(
     state: State,
     status: RecorderFacts,
     problem: str,
-    point: e.Checkpointed,
-    gaps: Iterable[e.RecordingGap],
+    point: Checkpointed,
+    gaps: Iterable[RecordingGap],
 ) -> Events:
     """Returns the events to log for a recorder checkpoint: status changes, gaps and itself.
 
@@ -117,9 +117,9 @@ def statement_events(
     # In an open session whatever is not recording is a gap, also "waiting" to get back in.
     if status.state == "recording":
         if state.recorder.stage is not RecorderStage.RECORDING:
-            changes.append(e.RecorderChanged("recording", ""))
+            changes.append(RecorderChanged("recording", ""))
     elif state.recorder.stage is not RecorderStage.STOPPED:
-        changes.append(e.RecorderChanged("stopped", problem[:200]))
+        changes.append(RecorderChanged("stopped", problem[:200]))
     answers = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
     last = state.recorder.checkpoint_at
     if changes or answers or last is None or status.at - last >= CHECKPOINT_EVERY:
@@ -137,7 +137,7 @@ def recorder_timeout_events(state: State, heard: datetime | None, now: datetime)
     since = max((t for t in (heard, state.opened_at) if t is not None), default=now)
     if now - since <= limit:
         return []
-    return [e.RecorderChanged("stopped", "silent", to_text(since))]
+    return [RecorderChanged("stopped", "silent", to_text(since))]
 
 
 def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: datetime) -> str:

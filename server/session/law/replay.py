@@ -26,7 +26,7 @@ from server.session.law.convened import amend_summons, require_convenable
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.refusal import Unlawful
 from server.session.law.secrets import secret_item_of
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.chain import Entry
 from server.session.log.decided import board_of
 from server.session.log.events import Event, LoggedEvent
@@ -52,14 +52,14 @@ _ODD = (
 _ROOM_FOR_ANYTHING = 1 << 50  # bytes
 # By leaders and devices, each by a route of its own; the verifier has rules for them.
 _NO_COMMAND = (
-    e.DeviceCertified,
-    e.Rescheduled,
-    e.SummonsAmended,
-    e.DocumentAdded,
-    e.DocumentWithdrawn,
-    e.DraftRevised,
-    e.DraftWithdrawn,
-    e.Abandoned,
+    log_events.DeviceCertified,
+    log_events.Rescheduled,
+    log_events.SummonsAmended,
+    log_events.DocumentAdded,
+    log_events.DocumentWithdrawn,
+    log_events.DraftRevised,
+    log_events.DraftWithdrawn,
+    log_events.Abandoned,
 )
 
 
@@ -89,7 +89,7 @@ def _findings(log: bytes) -> Iterator[Finding]:
     except (*_ODD, VotingError):
         yield Finding("unchecked", say("session.replay.unreadable"))
         return
-    certain = isinstance(first, e.Convened) and _is_conclusive(first)
+    certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
     for breach in breaches:
         message = say("session.replay.breach", line=breach.seq, type=breach.type, why=breach.why)
         other = "" if certain else " " + say("session.replay.other_version")
@@ -98,9 +98,9 @@ def _findings(log: bytes) -> Iterator[Finding]:
         yield Finding("ok", say("session.replay.lawful"))
 
 
-def _is_conclusive(convened: e.Convened) -> bool:
+def _is_conclusive(convened: log_events.Convened) -> bool:
     """Whether this release has the session's law and wording versions. Law 0 was not kept."""
-    return 1 <= convened.law <= e.LAW and convened.wording <= e.WORDING
+    return 1 <= convened.law <= log_events.LAW and convened.wording <= log_events.WORDING
 
 
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
@@ -113,18 +113,18 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
         if why := _breach(state, together):
             yield Breach(together[-1].seq, together[-1].event.TYPE, why)
         for line in together:
-            if isinstance(line.event, e.SummonsAmended) and (
+            if isinstance(line.event, log_events.SummonsAmended) and (
                 why := _unlawful_amendment(state, line.actor, line.event)
             ):
                 yield Breach(line.seq, line.event.TYPE, why)
             if why := unlawful_circulation(state, line):
                 yield Breach(line.seq, line.event.TYPE, why)
             state = apply(state, line)
-            if isinstance(line.event, e.Rescheduled) and (why := _miscounted(state)):
+            if isinstance(line.event, log_events.Rescheduled) and (why := _miscounted(state)):
                 yield Breach(line.seq, line.event.TYPE, why)
 
 
-def _unlawful(convened: e.Convened, now: datetime) -> str:
+def _unlawful(convened: log_events.Convened, now: datetime) -> str:
     """Returns why this convening would be refused, or "" if it is lawful."""
     try:
         require_convenable(convened, now)
@@ -133,7 +133,7 @@ def _unlawful(convened: e.Convened, now: datetime) -> str:
     return ""
 
 
-def _unlawful_amendment(state: State, actor: str, event: e.SummonsAmended) -> str:
+def _unlawful_amendment(state: State, actor: str, event: log_events.SummonsAmended) -> str:
     try:
         amend_summons(state, actor, event)
     except Unlawful as refused:
@@ -172,7 +172,9 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         return ""  # the system, the recorder, the committee
     if first.command is None:
         allowed = all(isinstance(event, _NO_COMMAND) for event in events)
-        allowed = allowed and (state.opened_at is None or not isinstance(events[-1], e.Abandoned))
+        allowed = allowed and (
+            state.opened_at is None or not isinstance(events[-1], log_events.Abandoned)
+        )
         return "" if allowed else say("session.replay.no_command")
     try:
         name, values = _command(state, first.actor, first.time, events)
@@ -189,7 +191,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         return say("session.replay.malformed")
     if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
         text = first_version_minutes(state)  # unless the server was renewed before they were read
-        expected = [e.MinutesRead(text, text_hash(text))]
+        expected = [log_events.MinutesRead(text, text_hash(text))]
     if list(map(_comparable, expected)) != list(map(_comparable, events)):
         return say("session.replay.differs")
     return ""
@@ -199,16 +201,16 @@ def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
     excuses = {
         mark.person: mark.reason
         for mark in events
-        if isinstance(mark, e.MarkedAbsent) and mark.reason
+        if isinstance(mark, log_events.MarkedAbsent) and mark.reason
     }
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
-    sso = events[-1].sso if isinstance(events[-1], e.CheckedIn) else None
+    sso = events[-1].sso if isinstance(events[-1], log_events.CheckedIn) else None
     return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses, sso=sso)
 
 
 def _comparable(event: Event) -> Event:
     """Returns the event without the recorder's live figures, which a replay cannot reproduce."""
-    if isinstance(event, e.Opened):
+    if isinstance(event, log_events.Opened):
         return replace(event, tracks=0, confirmed_at="")
     return event
 
@@ -221,11 +223,13 @@ ReplayedCommand = tuple[str, dict[str, Any]]
 def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> ReplayedCommand:
     """Reconstructs the name and arguments of the command that produced these events."""
     last = events[-1]
-    if isinstance(events[0], e.VoteAnnounced | e.CountAnnounced):  # and what follows from it
+    if isinstance(
+        events[0], log_events.VoteAnnounced | log_events.CountAnnounced
+    ):  # and what follows from it
         return "announce", {"motion": events[0].motion}
     if sheet := sheets.command_behind(events):
         return sheet
-    if isinstance(events[0], e.ItemStarted) and isinstance(last, e.PaperShown):
+    if isinstance(events[0], log_events.ItemStarted) and isinstance(last, log_events.PaperShown):
         return "start-item", {"item": events[0].item}
     if name := _BY_EVENT.get(type(last)):
         fields = LAWS[name].carries.model_fields
@@ -247,23 +251,23 @@ def _about_people(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
     match events[-1]:
-        case e.CheckedIn(_, _, "device", statement, signature):
+        case log_events.CheckedIn(_, _, "device", statement, signature):
             return "check-in", {"statement": statement, "signature": signature}
-        case e.CheckedIn(_, _, "code"):
+        case log_events.CheckedIn(_, _, "code"):
             return "check-in-by-code", {"code": "000000"}
-        case e.CheckedIn(person, _, "secretary", all_along=all_along):
+        case log_events.CheckedIn(person, _, "secretary", all_along=all_along):
             return "mark-in-room", {"person": person, "all_along": all_along}
-        case e.CheckedIn(person) | e.Vouched(person):
+        case log_events.CheckedIn(person) | log_events.Vouched(person):
             return "vouch", {"person": person}
-        case e.CheckInStruck(person):
+        case log_events.CheckInStruck(person):
             return "strike-check-in", {"person": person}
-        case e.MarkedAbsent(person) if isinstance(events[0], e.CheckInStruck):
+        case log_events.MarkedAbsent(person) if isinstance(events[0], log_events.CheckInStruck):
             return "strike-check-in", {"person": person}
-        case e.MarkedAbsent(person, with_reason, reason):
+        case log_events.MarkedAbsent(person, with_reason, reason):
             return "mark-absent", {"person": person, "with_reason": with_reason, "reason": reason}
-        case e.Left(person, "") if person == actor:
+        case log_events.Left(person, "") if person == actor:
             return "leave", {}
-        case e.Left(person, reason):
+        case log_events.Left(person, reason):
             body = {"person": person, "with_reason": bool(reason), "reason": reason}
             return "mark-absent", body
         case _:
@@ -274,17 +278,17 @@ def _about_items(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
     match events[-1]:
-        case e.ItemStarted(item):
+        case log_events.ItemStarted(item):
             return "start-item", {"item": item}
-        case e.MotionProposed(_, item) if isinstance(events[0], e.ItemStarted):
+        case log_events.MotionProposed(_, item) if isinstance(events[0], log_events.ItemStarted):
             return "start-item", {"item": item}
-        case e.FloorEnded():
+        case log_events.FloorEnded():
             return ("end-floor" if actor == state.chair else "leave-floor"), {}
-        case e.NoteAdded(_, item, person, text, "reserved") if person == actor and (
+        case log_events.NoteAdded(_, item, person, text, "reserved") if person == actor and (
             actor not in (state.chair, state.secretary) or secret_item_of(state, item)
         ):
             return "reserve-opinion", {"text": text, "item": item}
-        case e.NoteAdded(_, item, person, text, kind):
+        case log_events.NoteAdded(_, item, person, text, kind):
             return "note", {"item": item, "person": person, "text": text, "kind": kind}
         case _:
             return None
@@ -294,15 +298,15 @@ def _about_votes(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
     match events[-1]:
-        case e.MotionProposed(item=item, matter=matter) if matter:
+        case log_events.MotionProposed(item=item, matter=matter) if matter:
             fields = {key: value for key, value in asdict(matter).items() if key != "runoff"}
             return "propose-matter", {"item": item, **fields}
-        case e.MotionProposed(_, item, text, _, decision, why_ordinary=why):
+        case log_events.MotionProposed(_, item, text, _, decision, why_ordinary=why):
             put = {"item": item, "text": text, "decision": decision, "why_ordinary": why or None}
             return "propose-motion", put
-        case e.CountEntered(motion, sheet):
+        case log_events.CountEntered(motion, sheet):
             return "enter-count", {"motion": motion, "sheet": asdict(sheet)}
-        case e.VoteOpened() as opened:
+        case log_events.VoteOpened() as opened:
             vote_fields = {
                 "seconds": round((from_text(opened.closes_at) - now).total_seconds()),
                 "why_ordinary": opened.why_ordinary or None,
@@ -311,14 +315,14 @@ def _about_votes(
                 "despite_without_device": True,
             }
             first = events[0]
-            if isinstance(first, e.MotionProposed):
+            if isinstance(first, log_events.MotionProposed):
                 return "repeat-vote", {"motion": first.repeats, **vote_fields}
             return "open-vote", {"motion": opened.motion, **vote_fields}
-        case e.VoteExtended(motion, closes_at):
+        case log_events.VoteExtended(motion, closes_at):
             before = state.motions[motion].closes_at or now
             seconds = round((from_text(closes_at) - max(now, before)).total_seconds())
             return "extend-vote", {"motion": motion, "seconds": seconds}
-        case e.VoteClosed(motion) | e.BoxClosed(motion):
+        case log_events.VoteClosed(motion) | log_events.BoxClosed(motion):
             return "close-vote", {"motion": motion, "despite_disconnected": True}
         case _:
             return None
@@ -328,10 +332,13 @@ def _about_boxes(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
     match events:
-        case [e.MotionProposed(repeats=void), e.BoxRequested(opens=e.OpeningOrder() as order)]:
+        case [
+            log_events.MotionProposed(repeats=void),
+            log_events.BoxRequested(opens=log_events.OpeningOrder() as order),
+        ]:
             chosen = {"on_devices": True, "despite_without_device": True}
             return "repeat-vote", {"motion": void, **chosen, **asdict(order)}
-        case [e.BoxRequested(motion, board=board)]:
+        case [log_events.BoxRequested(motion, board=board)]:
             without = [person for person in board_of(state) if person not in board]
             return "request-box", {"motion": motion, "without": without}
         case _:
@@ -342,9 +349,9 @@ def _about_the_course(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
     match events[-1]:
-        case e.MinutesAgreed(digest):
+        case log_events.MinutesAgreed(digest):
             return "agree-minutes", {"minutes_hash": digest}
-        case e.Abandoned(reason, since):
+        case log_events.Abandoned(reason, since):
             return ("end-leaderless" if since else "abandon"), {"reason": reason}
         case _:
             return None
@@ -352,19 +359,19 @@ def _about_the_course(
 
 def box_events_due(state: State, line: LoggedEvent) -> Events | None:
     """Recomputes the expected events of a ballot box entry; None for others. Raises Unlawful."""
-    by_system = line.actor == e.SYSTEM
+    by_system = line.actor == log_events.SYSTEM
     match line.event:
-        case e.BoxBallot(_, statement, signature, _, credential):
+        case log_events.BoxBallot(_, statement, signature, _, credential):
             sent = (statement, signature, credential)
             return box_entries.ballot_events(state, line.actor, *sent, line.time)
-        case e.BoxShare(trustee=trustee) as share:
-            author = trustee if trustee in state.members else e.SYSTEM
+        case log_events.BoxShare(trustee=trustee) as share:
+            author = trustee if trustee in state.members else log_events.SYSTEM
             return box_entries.share_events(state, share) if line.actor == author else []
-        case e.BoxKeyed() as keyed:
+        case log_events.BoxKeyed() as keyed:
             return box_entries.keyed_events(state, keyed) if by_system else []
-        case e.BoxCounted() as counted:
+        case log_events.BoxCounted() as counted:
             return box_entries.counted_events(state, counted) if by_system else []
-        case e.BoxRequested() | e.VoteOpened(box=str()) if by_system:
+        case log_events.BoxRequested() | log_events.VoteOpened(box=str()) if by_system:
             return follow_up_events(state, line.time)
         case _:
             return None

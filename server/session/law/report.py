@@ -5,7 +5,7 @@ import re
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import CorrectReport
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 
@@ -20,7 +20,7 @@ def unanswered_parts(note: str, answer: str) -> list[str]:
     return [name for name in sections if name not in answered]
 
 
-def open_return(state: State) -> e.ReportReviewed | None:
+def open_return(state: State) -> events.ReportReviewed | None:
     """Returns the committee's review if it sent the latest report back and awaits a correction."""
     review = state.review
     if review is None or review.state != "returned" or review.sha256 != state.report_sealed:
@@ -46,22 +46,22 @@ def correct_report(case: CommandContext) -> Events:
         raise Unlawful("text_missing")
     if body.by_section and (left := unanswered_parts(review.note, text)):
         raise Unlawful("section_unanswered", section=left[0])
-    return [e.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
+    return [events.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
 
 
-def numbering_events(state: State, event: e.DocumentsNumbered) -> Events:
+def numbering_events(state: State, event: events.DocumentsNumbered) -> Events:
     """Logs the documents' numbers once, after the end and before sealing. Raises Unlawful."""
     if state.stage not in ENDED or (state.report_sealed and not state.numbers):
         raise Unlawful("not_for_others_to_note")
     return [] if state.numbers else [event]
 
 
-def receipt_events(state: State, event: e.ReportReceived) -> Events:
+def receipt_events(state: State, event: events.ReportReceived) -> Events:
     known = state.report_received
     return [] if known is not None and known.sha256 == event.sha256 else [event]
 
 
-def review_events(state: State, event: e.ReportReviewed) -> Events:
+def review_events(state: State, event: events.ReportReviewed) -> Events:
     """Logs the committee's review once. Raises Unlawful unless it is of the latest report."""
     if event.sha256 != state.report_sealed:
         raise Unlawful("review_of_another_report")

@@ -12,7 +12,7 @@ from server.session.law.case import CommandContext, Events, require_no_pending_v
 from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log import events as e
+from server.session.log.events import ScoreAgreed, ScoreClaimed
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, ItemStage, State
 from voting.electorate import not_expected
@@ -98,7 +98,7 @@ def claim_score(case: CommandContext) -> Events:
         if not 0 <= body.points.get(line.key, -1) <= line.most:
             raise Unlawful("points_unfit", label=line.label, most=line.most)
     total = sum(line.points for line in lines)
-    claim = e.ScoreClaimed(lines, total, grade(total, case.state.rules))
+    claim = ScoreClaimed(lines, total, grade(total, case.state.rules))
     if claim == case.state.work.score:
         return []
     require_revision(body.revision, score_revision(case.state))
@@ -127,4 +127,4 @@ def agree_score(case: CommandContext) -> Events:
         return []
     if score_outdated(case):
         raise Unlawful("score_changed")
-    return [e.ScoreAgreed(body.total)]
+    return [ScoreAgreed(body.total)]

@@ -16,10 +16,10 @@ from server.session.law.motions import devices_allowed, require_votable
 from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import MotionCommand, RequestBox
-from server.session.log import events as e
 from server.session.log.attendance import base_now
 from server.session.log.box_state import Box, BoxStage
 from server.session.log.decided import board_of, voters_now, with_device
+from server.session.log.events import BoxRequested, SlipHidden, SlipShown
 from server.session.log.state import Motion, MotionStage, State
 from voting import belenios
 from voting.box_limits import fewest_ballots, most_voters
@@ -106,7 +106,7 @@ def require_allowed(state: State, motion: Motion) -> None:
         raise Unlawful("box_too_large", voters=voters, most=most, names=rows, fitting=fitting)
 
 
-def request(state: State, motion: Motion, without: list[str] | None = None) -> e.BoxRequested:
+def request(state: State, motion: Motion, without: list[str] | None = None) -> BoxRequested:
     """Builds the event that requests a new ballot box key. Raises Unlawful without a board."""
     assert motion.slip is not None
     able = (person for person in trustees_of_board(state, motion) if person not in (without or ()))
@@ -116,7 +116,7 @@ def request(state: State, motion: Motion, without: list[str] | None = None) -> e
     attempt = motion.boxes_requested + 1
     name = belenios.box_id(state.convened.installation, state.session, motion.id, attempt)
     threshold = belenios.threshold(len(board))
-    return e.BoxRequested(motion.id, name, attempt, belenios.FORMAT, motion.slip, board, threshold)
+    return BoxRequested(motion.id, name, attempt, belenios.FORMAT, motion.slip, board, threshold)
 
 
 def require_enough_devices(state: State, motion: Motion) -> None:
@@ -233,14 +233,14 @@ def show_slip(case: CommandContext) -> Events:
     present_member(case.state, case.actor)
     if case.actor not in motion.base:
         raise Unlawful("ballot_not_in_base")
-    return [e.SlipShown(motion.id, case.actor)]
+    return [SlipShown(motion.id, case.actor)]
 
 
 def hide_slip(case: CommandContext) -> Events:
     body: MotionCommand = case.body
     motion = motion_of(case.state, body.motion)
     shown = motion.box is not None and case.actor in motion.box.marking
-    return [e.SlipHidden(motion.id, case.actor)] if shown else []
+    return [SlipHidden(motion.id, case.actor)] if shown else []
 
 
 def may_request(case: CommandContext) -> bool:

@@ -15,7 +15,7 @@ from server.session.law import opening, votes
 from server.session.law.case import CommandContext, Events, member_of, motion_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, EnterHand, MarkInRoom, MotionCommand
-from server.session.log import events as e
+from server.session.log.events import CheckedIn, Choice, Event, HandEntered, HandStruck
 from server.session.log.state import MotionStage
 
 MAX_NAMES = 1000
@@ -27,7 +27,7 @@ class MarkAllInRoom(Command):
 
 class HandLine(Model):
     person: str
-    choice: e.Choice | None  # None: raised no hand, which strikes one entered before
+    choice: Choice | None  # None: raised no hand, which strikes one entered before
 
 
 class EnterHands(MotionCommand):
@@ -70,17 +70,17 @@ def enter_hands(case: CommandContext) -> Events:
             )
             events += votes.enter_hand(replace(case, body=single))
         elif line.person in motion.hands:
-            events.append(e.HandStruck(motion.id, line.person))
+            events.append(HandStruck(motion.id, line.person))
     return events
 
 
-def command_behind(events: Sequence[e.Event]) -> tuple[str, dict[str, Any]] | None:
+def command_behind(events: Sequence[Event]) -> tuple[str, dict[str, Any]] | None:
     """Returns the bulk check-in or show-of-hands command that produced these events, or None."""
-    hands = [event for event in events if isinstance(event, e.HandEntered | e.HandStruck)]
-    if len(hands) > 1 or any(isinstance(hand, e.HandStruck) for hand in hands):
+    hands = [event for event in events if isinstance(event, HandEntered | HandStruck)]
+    if len(hands) > 1 or any(isinstance(hand, HandStruck) for hand in hands):
         lines = [{"person": row.person, "choice": getattr(row, "choice", None)} for row in hands]
         return "enter-hands", {"motion": hands[0].motion, "hands": lines}
-    people = [event.person for event in events if isinstance(event, e.CheckedIn)]
+    people = [event.person for event in events if isinstance(event, CheckedIn)]
     return ("mark-all-in-room", {"people": people}) if len(people) > 1 else None
 
 

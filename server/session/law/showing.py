@@ -8,7 +8,7 @@ from pydantic import Field
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log import events as e
+from server.session.log.events import AgendaLine, DocumentLine, PaperPutAway, PaperShown
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from voting.decision import DecisionKind
@@ -40,7 +40,7 @@ def show_paper(case: CommandContext) -> Events:
         raise Unlawful("shown_paper_unknown")
     if body.page > paper.pages:
         raise Unlawful("shown_page_unknown", pages=paper.pages)
-    place = e.PaperShown(paper.id, body.page, body.block, body.mark)
+    place = PaperShown(paper.id, body.page, body.block, body.mark)
     if place == state.shown:
         return []
     if len(state.showings) >= MAX_SHOWINGS:
@@ -49,10 +49,10 @@ def show_paper(case: CommandContext) -> Events:
 
 
 def put_paper_away(case: CommandContext) -> Events:
-    return [e.PaperPutAway()] if is_showing(case) else []
+    return [PaperPutAway()] if is_showing(case) else []
 
 
-def opening_paper(state: State, item: e.AgendaLine) -> Events:
+def opening_paper(state: State, item: AgendaLine) -> Events:
     """Returns the event that shows an agenda item's first attachment when the item starts.
 
     A vote or a draft has its own text, and a paper about people is shown only on purpose.
@@ -60,10 +60,10 @@ def opening_paper(state: State, item: e.AgendaLine) -> Events:
     if not state.convened.under_law(2) or item.kind == "vote" or state.draft_of(item.id):
         return []
     papers = (doc for doc in state.documents if doc.item_id == item.id and is_general(state, doc))
-    return [e.PaperShown(doc.id, 1, 0) for doc in islice(papers, 1)]
+    return [PaperShown(doc.id, 1, 0) for doc in islice(papers, 1)]
 
 
-def is_general(state: State, paper: e.DocumentLine) -> bool:
+def is_general(state: State, paper: DocumentLine) -> bool:
     """Whether neither the attachment nor its item is declared to concern individuals."""
     item = state.items.get(paper.item_id or "")
     personal = item is not None and concerns_people(item.line.contents, item.line.decision)

@@ -8,7 +8,7 @@ from server.base.times import VIETNAM
 from server.session.law.case import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import NoteStanding
-from server.session.log import events as e
+from server.session.log.events import StandingNoted
 from server.session.log.state import State
 from voting.electorate import can_decide, official_members
 from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, eligibility
@@ -26,12 +26,12 @@ def note_standing(case: CommandContext) -> Events:
     if body.person == case.state.chair:
         raise Unlawful("standing_of_chair", name=member.line.name)
     if body.standing == "as_convened":
-        event = e.StandingNoted(body.person, body.standing, None, body.document.strip())
+        event = StandingNoted(body.person, body.standing, None, body.document.strip())
         return [event] if member.noted else []
     if body.since is None or body.since > case.now.astimezone(VIETNAM).date():
         raise Unlawful("standing_since_when", name=member.line.name)
     since = body.since.isoformat()
-    event = e.StandingNoted(body.person, body.standing, since, body.document.strip())
+    event = StandingNoted(body.person, body.standing, since, body.document.strip())
     as_convened = member.noted is None and getattr(member.standing, body.standing)
     return [] if as_convened or member.noted == event else [event]
 

@@ -7,7 +7,7 @@ from server.session.law.case import Events
 from server.session.law.opening import waiting_opens_at
 from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.events import Event
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
@@ -28,11 +28,11 @@ def presence_events(state: State, alive: frozenset[str], now: datetime) -> Event
         if member.is_excluded:
             continue
         if person in alive and not member.connected:
-            events.append(e.Connected(person))
+            events.append(log_events.Connected(person))
         elif member.connected and person not in alive:
-            events.append(e.Disconnected(person))
+            events.append(log_events.Disconnected(person))
     if state.stage is Stage.CONVENED and events:
-        return [e.WaitingOpened(), *events]
+        return [log_events.WaitingOpened(), *events]
     return events
 
 
@@ -42,27 +42,27 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 def system_events(state: State, event: Event, now: datetime) -> Events:
     """Returns another process's event, unless redundant. Raises Unlawful on a contradiction."""
     match event:
-        case e.HeadWitnessed(seq, head):
+        case log_events.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:
                 raise Unlawful("witness_of_another_log")
             return [event] if _witness_due(state, seq, now) else []
-        case e.ReportSealed(sha256=digest):
+        case log_events.ReportSealed(sha256=digest):
             return [] if digest == state.report_sealed else [event]
-        case e.ReportReceived():
+        case log_events.ReportReceived():
             return report.receipt_events(state, event)
-        case e.DocumentsNumbered():
+        case log_events.DocumentsNumbered():
             return report.numbering_events(state, event)
-        case e.ReportReviewed():
+        case log_events.ReportReviewed():
             return report.review_events(state, event)
-        case e.TranscriptMade() if state.report_sealed:
+        case log_events.TranscriptMade() if state.report_sealed:
             return [] if state.transcript else [event]
-        case e.RecordingFinished():
+        case log_events.RecordingFinished():
             return [] if state.recording_finished else [event]
-        case e.BoxKeyed():
+        case log_events.BoxKeyed():
             return box_entries.keyed_events(state, event)
-        case e.BoxShare(trustee=e.CELL_TRUSTEE | e.COMMITTEE_TRUSTEE):
+        case log_events.BoxShare(trustee=log_events.CELL_TRUSTEE | log_events.COMMITTEE_TRUSTEE):
             return box_entries.share_events(state, event)
-        case e.BoxCounted():
+        case log_events.BoxCounted():
             return box_entries.counted_events(state, event)
         case _:
             raise Unlawful("not_for_others_to_note")

@@ -19,7 +19,7 @@ from server.session.law.case import (
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, ItemCommand, PersonCommand
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.state import Note, State
 
 MAX_ENTERED = 100  # tasks, and petitions, of one session
@@ -37,7 +37,7 @@ class TaskCommand(Command):
 
 
 class ReviewTask(TaskCommand, Edit):
-    outcome: e.TaskOutcome
+    outcome: events.TaskOutcome
     result: Paragraphs = Field(default="", max_length=1000)
     due: date | None = None
 
@@ -52,7 +52,7 @@ class PetitionCommand(Command):
 
 
 class BeginStep(ItemCommand):
-    step: e.Step
+    step: events.Step
 
 
 class CorrectNote(Command, Edit):
@@ -77,7 +77,7 @@ def give_task(case: CommandContext) -> Events:
             raise Unlawful("secret_words", number=line.number)
     if any((t.person, t.text, t.due) == (body.person, text, due) for t in work.tasks.values()):
         return []  # chair and secretary both entered it
-    return [e.TaskGiven(f"t{work.tasks_given + 1}", body.person, text, due, body.motion)]
+    return [events.TaskGiven(f"t{work.tasks_given + 1}", body.person, text, due, body.motion)]
 
 
 def _words(text: str, entered: int) -> str:
@@ -106,7 +106,7 @@ def withdraw_task(case: CommandContext) -> Events:
     motion = case.state.work.tasks[body.task].motion
     if motion is not None and case.state.motions[motion].draft is not None:
         raise Unlawful("task_of_adopted_draft")
-    return [e.TaskWithdrawn(body.task)]
+    return [events.TaskWithdrawn(body.task)]
 
 
 def review_revision(state: State, task: str) -> str:
@@ -121,7 +121,7 @@ def review_task(case: CommandContext) -> Events:
     if body.outcome == "dropped" and not body.result.strip():
         raise Unlawful("reason_missing")
     due = _deadline(case, body.due) if body.due and body.outcome == "ongoing" else None
-    review = e.TaskReviewed(body.task, body.outcome, body.result.strip(), due)
+    review = events.TaskReviewed(body.task, body.outcome, body.result.strip(), due)
     if case.state.work.reviews.get(body.task) == review:
         return []
     require_revision(body.revision, review_revision(case.state, body.task))
@@ -136,14 +136,14 @@ def make_petition(case: CommandContext) -> Events:
     text = _words(body.text, work.petitions_made)
     if any((old.person, old.text) == (body.person, text) for old in work.petitions.values()):
         return []
-    return [e.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
+    return [events.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
 
 
 def withdraw_petition(case: CommandContext) -> Events:
     body: PetitionCommand = case.body
     if body.petition not in case.state.work.petitions:
         raise Unlawful("entry_unknown")
-    return [e.PetitionWithdrawn(body.petition)]
+    return [events.PetitionWithdrawn(body.petition)]
 
 
 def begin_step(case: CommandContext) -> Events:
@@ -154,7 +154,7 @@ def begin_step(case: CommandContext) -> Events:
     require_no_pending_vote(state)
     if state.work.step_of(body.item) == body.step:
         return []
-    return [*end_turn(state), e.StepBegun(body.item, body.step)]
+    return [*end_turn(state), events.StepBegun(body.item, body.step)]
 
 
 def note_revision(note: Note) -> str:
@@ -172,4 +172,4 @@ def correct_note(case: CommandContext) -> Events:
     if text == note.text:
         return []
     require_revision(body.revision, note_revision(note))
-    return [e.NoteCorrected(note.id, text)]
+    return [events.NoteCorrected(note.id, text)]

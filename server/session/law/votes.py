@@ -31,7 +31,7 @@ from server.session.law.requests import (
     VoteOpening,
 )
 from server.session.law.standing import require_enough_members
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import (
     base_now,
     in_room_without_device,
@@ -179,13 +179,13 @@ def _too_few(motion: Motion, count: Quorum) -> Unlawful:
     return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 
 
-def opening(case: CommandContext, motion: Motion, motion_id: str) -> e.VoteOpened:
+def opening(case: CommandContext, motion: Motion, motion_id: str) -> events.VoteOpened:
     body: VoteOpening = case.body
     # No client that knows drafts is too old to give a reason.
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
     base = base_now(case.state, motion.rule.base)
     board = paper_ballots.counters(case.state, motion) if motion.on_paper else ()
-    return e.VoteOpened(
+    return events.VoteOpened(
         motion_id,
         motion.rule.rule_version,
         motion.rule.threshold.value,
@@ -221,7 +221,7 @@ def repeat_vote(case: CommandContext) -> Events:
     if not on_devices:
         return [again, opened]
     _require_seen_without_device(case, void)
-    order = e.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
+    order = events.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
     return [again, replace(secret_ballots.request(state, fresh), opens=order)]
 
 
@@ -229,7 +229,7 @@ def extend_vote(case: CommandContext) -> Events:
     body: ExtendVote = case.body
     motion = _open(case.state, body.motion)
     until = max(case.now, motion.closes_at or case.now) + timedelta(seconds=body.seconds)
-    return [e.VoteExtended(motion.id, to_text(until))]
+    return [events.VoteExtended(motion.id, to_text(until))]
 
 
 def _open(state: State, motion_id: str) -> Motion:
@@ -293,7 +293,9 @@ def cast_ballot(case: CommandContext) -> Events:
         case Accepted(repeated=True):
             return []
         case Accepted():
-            return [e.BallotCast(signed.ballot.to_statement(), body.signature, verdict.ballot_hash)]
+            return [
+                events.BallotCast(signed.ballot.to_statement(), body.signature, verdict.ballot_hash)
+            ]
         case _:
             raise Unlawful(f"ballot_{verdict.code.value}")
 
@@ -311,7 +313,7 @@ def enter_hand(case: CommandContext) -> Events:
     standing = motion.hands.get(body.person)
     if standing is not None and standing.choice is verdict.choice:
         return []
-    return [e.HandEntered(motion.id, body.person, body.choice)]
+    return [events.HandEntered(motion.id, body.person, body.choice)]
 
 
 def close_vote(case: CommandContext) -> Events:
@@ -323,8 +325,8 @@ def close_vote(case: CommandContext) -> Events:
     if gone and not body.despite_disconnected:
         names = ", ".join(case.state.name(person) for person in gone)
         raise Unlawful("voters_disconnected", count=len(gone), names=names)
-    closed = e.VoteClosed(motion.id, gone)
-    return [closed, e.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
+    closed = events.VoteClosed(motion.id, gone)
+    return [closed, events.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
 
 
 def object_to_vote(case: CommandContext) -> Events:
@@ -335,7 +337,7 @@ def object_to_vote(case: CommandContext) -> Events:
         raise Unlawful("objection_too_late")
     if not body.text.strip():
         raise Unlawful("text_missing")
-    return [e.ObjectionRaised(motion.id, case.actor, body.text.strip())]
+    return [events.ObjectionRaised(motion.id, case.actor, body.text.strip())]
 
 
 def announce(case: CommandContext) -> Events:
@@ -347,7 +349,7 @@ def announce(case: CommandContext) -> Events:
         return [counted, *drafts.result_events(case.state, motion, counted.passed)]
     count = tally_of(motion)
     return [
-        e.VoteAnnounced(
+        events.VoteAnnounced(
             motion.id,
             count.approve,
             count.disapprove,
@@ -385,4 +387,4 @@ def void_vote(case: CommandContext) -> Events:
         raise Unlawful("vote_not_open")
     if not body.reason.strip():
         raise Unlawful("reason_missing")
-    return [e.VoteVoided(motion.id, body.reason.strip())]
+    return [events.VoteVoided(motion.id, body.reason.strip())]

@@ -6,8 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from server.base.times import from_text
-from server.session.log import events as e
-from server.session.log import fold_boxes, fold_drafts, fold_items, fold_people, fold_votes
+from server.session.log import events, fold_boxes, fold_drafts, fold_items, fold_people, fold_votes
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
@@ -46,7 +45,7 @@ def fold(session: str, log: Iterable[LoggedEvent]) -> State | None:
 def initial_state(session: str, logged: LoggedEvent) -> State:
     """The state after the first event, which must be a convening."""
     first = logged.event
-    if not isinstance(first, e.Convened) or logged.seq != 1:
+    if not isinstance(first, events.Convened) or logged.seq != 1:
         raise BrokenLog("a log begins with its convening")
     rules = _rules(first, first.rules, first.rule_version)
     return State(
@@ -70,7 +69,7 @@ def initial_state(session: str, logged: LoggedEvent) -> State:
     )
 
 
-def _rules(first: e.Convened, data: dict[str, Any], version: str) -> RuleSet:
+def _rules(first: events.Convened, data: dict[str, Any], version: str) -> RuleSet:
     rules = rules_of_log(data)
     if rules.version != version:
         raise BrokenLog("the rules do not have the version that is named")
@@ -95,7 +94,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
         time=logged.time,
         ledger=changed.ledger.with_head(logged.hash),
         commands=commands,
-        unwitnessed=not isinstance(logged.event, e.HeadWitnessed),
+        unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
 
 
@@ -128,30 +127,30 @@ def _to(state: State, stage: Stage, **more: Any) -> State:
 def _course(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event that changes the session's stage or chair; None for other events."""
     match logged.event:
-        case e.WaitingOpened():
+        case events.WaitingOpened():
             return _to(state, Stage.WAITING, waiting_at=logged.time)
-        case e.Opened(status):
+        case events.Opened(status):
             recorder = replace(
                 state.recorder, stage=RecorderStage(status or "off"), since=logged.time
             )
             return _to(state, Stage.OPEN, opened_at=logged.time, recorder=recorder)
-        case e.SecretaryNamed(person):
+        case events.SecretaryNamed(person):
             return replace(_succeeded(state, secretary=True), secretary=person)
-        case e.RollCallStarted():
+        case events.RollCallStarted():
             return _to(state, Stage.ROLL_CALL, roll_seq=logged.seq)
-        case e.RollCallFinished(here, base):
+        case events.RollCallFinished(here, base):
             return _to(state, Stage.AGENDA, roll=(here, base), roll_at=logged.time)
-        case e.AgendaApproved():
+        case events.AgendaApproved():
             return _to(state, Stage.ITEMS, agenda_approved_at=logged.time)
-        case e.RecessBegun():
+        case events.RecessBegun():
             recesses = (*state.recesses, Interval(logged.time, None))
             return _to(state, Stage.RECESS, resume_to=state.stage, recesses=recesses)
-        case e.Resumed():
+        case events.Resumed():
             back = _with_recess_over(state, logged.time)
             return _to(back, state.resume_to or Stage.ITEMS, resume_to=None)
-        case e.Concluded(text):
+        case events.Concluded(text):
             return _to(state, Stage.CONCLUDING, conclusion=text, current=None)
-        case e.MinutesRead(text, digest):
+        case events.MinutesRead(text, digest):
             stage = Stage.MINUTES
             read = state if state.stage is stage else _to(state, stage)
             return replace(
@@ -161,21 +160,21 @@ def _course(state: State, logged: LoggedEvent) -> State | None:
                 minutes_stale=False,
                 minutes_agreed=False,
             )
-        case e.MinutesAgreed():
+        case events.MinutesAgreed():
             return replace(state, minutes_agreed=True)
-        case e.Closed():
+        case events.Closed():
             return _ended(state, Stage.CLOSED, logged)
-        case e.Adjourned(reason, until):
+        case events.Adjourned(reason, until):
             ended = _ended(state, Stage.ADJOURNED, logged)
             return replace(ended, end_reason=reason, adjourned_until=until)
-        case e.Abandoned(reason, since):
+        case events.Abandoned(reason, since):
             ended = _ended(state, Stage.ABANDONED, logged)
             return replace(ended, end_reason=reason, leaderless_since=since)
-        case e.ChairAsked():
+        case events.ChairAsked():
             return replace(state, question=ChairQuestion(logged.time))
-        case e.ChairAnswered():
+        case events.ChairAnswered():
             return state
-        case e.ChairTaken(person) | e.ChairHanded(person):
+        case events.ChairTaken(person) | events.ChairHanded(person):
             absent_since = None if state.members[person].connected else logged.time
             both = person == state.secretary
             left = _succeeded(state, chair=True, secretary=both)
@@ -221,53 +220,53 @@ def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
 def _record(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event on attachments, schedule, notes, chat, recording or report; else None."""
     match logged.event:
-        case e.DocumentAdded(document):
+        case events.DocumentAdded(document):
             return replace(state, added=(*state.added, document))
-        case e.DocumentWithdrawn(document, reason, replaced_by):
+        case events.DocumentWithdrawn(document, reason, replaced_by):
             withdrawal = AttachmentWithdrawal(
                 document, logged.actor, reason, replaced_by, logged.time
             )
             return replace(state, withdrawn=(*state.withdrawn, withdrawal))
-        case e.Rescheduled() as to:
+        case events.Rescheduled() as to:
             return _moved(state, to, logged)
-        case e.SummonsAmended() as amendment:
+        case events.SummonsAmended() as amendment:
             return amended(state, amendment, logged.actor, logged.time)
-        case e.NoteAdded(note_id, item, person, text, kind):
+        case events.NoteAdded(note_id, item, person, text, kind):
             own = kind == "reserved" and person == logged.actor
             note = Note(note_id, item, person, text, logged.time, kind, own)
             return replace(state, notes=(*state.notes, note), minutes_stale=True)
-        case e.ChatAllowed(allowed):
+        case events.ChatAllowed(allowed):
             return replace(state, chat_allowed=allowed)
-        case e.MessageSaid(person, text):
+        case events.MessageSaid(person, text):
             return replace(state, chat=(*state.chat, Message(person, text, logged.time)))
-        case e.RecorderChanged(new, reason, since):
+        case events.RecorderChanged(new, reason, since):
             at = from_text(since) if since else logged.time
             return replace(state, recorder=_recorder(state.recorder, new, reason, at))
-        case e.RecordingGap() as gap:
+        case events.RecordingGap() as gap:
             return replace(state, recorder=_with_gap(state.recorder, gap))
-        case e.Checkpointed(nonce=nonce):
+        case events.Checkpointed(nonce=nonce):
             recorder = replace(
                 state.recorder,
                 checkpoint_at=logged.time,
                 nonce_answered=state.recorder.nonce_answered or nonce == state.recorder.nonce,
             )
             return replace(state, recorder=recorder)
-        case e.HeadWitnessed(seq=seq) as event:
+        case events.HeadWitnessed(seq=seq) as event:
             return replace(state, witnessed=event, witnessed_seq=seq, witnessed_at=logged.time)
-        case e.RecordingFinished():
+        case events.RecordingFinished():
             recorder = replace(state.recorder, stage=RecorderStage.OFF, since=logged.time)
             return replace(state, recorder=recorder, recording_finished=True)
-        case e.TranscriptMade(sha256=digest):
+        case events.TranscriptMade(sha256=digest):
             return replace(state, transcript=digest)
-        case e.ReportSealed(sha256=digest):
+        case events.ReportSealed(sha256=digest):
             return replace(state, report_sealed=digest)
-        case e.ReportReceived() as event:
+        case events.ReportReceived() as event:
             return replace(state, report_received=event)
-        case e.DocumentsNumbered(numbers=numbers):
+        case events.DocumentsNumbered(numbers=numbers):
             return replace(state, numbers=numbers, numbered=(logged.seq, logged.hash))
-        case e.ReportReviewed() as event:
+        case events.ReportReviewed() as event:
             return replace(state, review=event)
-        case e.ReportCorrected(version, corrects, text):
+        case events.ReportCorrected(version, corrects, text):
             correction = Correction(
                 version,
                 corrects,
@@ -283,7 +282,7 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return None
 
 
-def _moved(state: State, to: e.Rescheduled, logged: LoggedEvent) -> State:
+def _moved(state: State, to: events.Rescheduled, logged: LoggedEvent) -> State:
     version = to.rule_version
     moved = ScheduleChange(
         state.starts_at,
@@ -316,7 +315,7 @@ def _recorder(old: Recorder, new: str, reason: str, at: datetime) -> Recorder:
     return replace(old, stage=stage, since=at, reason=reason, gaps=gaps)
 
 
-def _with_gap(old: Recorder, event: e.RecordingGap) -> Recorder:
+def _with_gap(old: Recorder, event: events.RecordingGap) -> Recorder:
     """Adds a gap reported by the recorder, replacing the server's less exact overlapping ones."""
     new = replace(old, gaps_told=event.number)
     if event.track:

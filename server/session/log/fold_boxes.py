@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.box_state import Box, BoxStage, CastInBox
 from server.session.log.decided import board_of
 from server.session.log.events import LoggedEvent
@@ -14,29 +14,29 @@ from voting.ballot import Ballot
 def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a ballot box event to the state; returns None for any other event."""
     match logged.event:
-        case e.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
+        case events.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
             request = (logged.seq, logged.time, logged.actor)
             box = Box(name, attempt, slip, board, threshold, *request, board_of(state), opens)
             return _motion(state, motion, box=box, boxes_requested=attempt)
-        case e.BoxKeyed(motion, _, election, trustees):
+        case events.BoxKeyed(motion, _, election, trustees):
             key = {"election": election, "trustees": trustees, "keyed_seq": logged.seq}
             return _change_box(state, motion, stage=BoxStage.READY, **key)
-        case e.SlipShown(motion, person):
+        case events.SlipShown(motion, person):
             box = _box(state, motion)
             marking, paused = box.marking | {person}, box.paused | {person}
             return _change_box(state, motion, marking=marking, paused=paused)
-        case e.SlipHidden(motion, person):
+        case events.SlipHidden(motion, person):
             return _change_box(state, motion, marking=_box(state, motion).marking - {person})
-        case e.BoxBallot():
+        case events.BoxBallot():
             return _cast_encrypted(state, logged.event, logged)
-        case e.BoxClosed(motion):
+        case events.BoxClosed(motion):
             return _change_box(state, motion, stage=BoxStage.CLOSED, marking=frozenset())
-        case e.BoxShare(motion, _, trustee) as share:
+        case events.BoxShare(motion, _, trustee) as share:
             box = _box(state, motion)
             box = replace(box, shares={**box.shares, trustee: share})
             stage = BoxStage.COUNTING if len(box.opened_by) >= box.threshold else box.stage
             return _motion(state, motion, box=replace(box, stage=stage))
-        case e.BoxCounted(motion, sheet=sheet):
+        case events.BoxCounted(motion, sheet=sheet):
             counting = replace(state.motions[motion].counting, sheet=sheet, shown=(sheet,))
             return _motion(
                 _change_box(state, motion, stage=BoxStage.COUNTED), motion, counting=counting
@@ -45,7 +45,7 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
             return None
 
 
-def _cast_encrypted(state: State, event: e.BoxBallot, logged: LoggedEvent) -> State:
+def _cast_encrypted(state: State, event: events.BoxBallot, logged: LoggedEvent) -> State:
     ballot, box = Ballot.from_statement(event.ballot), _box(state, event.motion)
     person, ballots = ballot.member, dict(box.ballots)
     before = ballots.pop(person, None)

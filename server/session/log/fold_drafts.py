@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.drafts import Draft, DraftAmendment, DraftVersion, revised_text
 from server.session.log.events import LoggedEvent
 from server.session.log.resolution import EMPTY, Part, ids_up_to, positions, with_part
@@ -15,24 +15,24 @@ from voting.decision import DecisionKind
 def apply_draft_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a draft resolution event to the state; returns None for any other event."""
     match logged.event:
-        case e.DraftRevised() as event:
+        case events.DraftRevised() as event:
             draft = _revised(state.drafts.get(event.item), event, logged)
             if state.draft_of(event.item) is None:
                 draft = replace(draft, replaces=_without_text(state, event.item))
             return _with(state, draft)
-        case e.DraftWithdrawn(item):
+        case events.DraftWithdrawn(item):
             gone = replace(state.drafts[item], withdrawn_at=logged.time, settled=frozenset())
             return _with(state, gone)
-        case e.AmendmentProposed() as event:
+        case events.AmendmentProposed() as event:
             draft = state.drafts[event.item]
             amendments = (
                 *draft.amendments,
                 proposed_amendment(draft, event, logged.actor, logged.time),
             )
             return _with(state, replace(draft, amendments=amendments))
-        case e.AmendmentWithdrawn(name):
+        case events.AmendmentWithdrawn(name):
             return _with(state, _amendment(_holding(state, name), name, fate="withdrawn"))
-        case e.AmendmentSetAside(name):
+        case events.AmendmentSetAside(name):
             return _with(state, _amendment(_holding(state, name), name, fate="set_aside"))
         case _:
             return None
@@ -81,7 +81,7 @@ def _amendment(draft: Draft, name: str, **change: Any) -> Draft:
     return replace(draft, amendments=tuple(changed))
 
 
-def _revised(before: Draft | None, event: e.DraftRevised, logged: LoggedEvent) -> Draft:
+def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEvent) -> Draft:
     old = before.current.text if before else EMPTY
     text = revised_text(old, event)
     version = DraftVersion(
@@ -109,7 +109,7 @@ def _revised(before: Draft | None, event: e.DraftRevised, logged: LoggedEvent) -
 
 
 def proposed_amendment(
-    draft: Draft, event: e.AmendmentProposed, actor: str, at: datetime
+    draft: Draft, event: events.AmendmentProposed, actor: str, at: datetime
 ) -> DraftAmendment:
     who = (event.id, event.person, actor, at, len(draft.versions), event.action)
     text = draft.current.text

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import remove_from_floor
 from server.session.log.stages import ENDED, Stage
@@ -16,11 +16,11 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an agenda, floor or mute event to the state; returns None for any other."""
     now = logged.time
     match logged.event:
-        case e.ItemStarted(item):
+        case events.ItemStarted(item):
             before, current = state.items[item], replace(state, current=item)
             started, spans = before.started_at or now, (*before.spans, Interval(now, None))
             return _item(current, item, stage=ItemStage.CURRENT, started_at=started, spans=spans)
-        case e.ItemFinished(item, conclusion):
+        case events.ItemFinished(item, conclusion):
             left, spans = replace(state, current=None), _ended(state, item, now)
             return _item(
                 left,
@@ -30,25 +30,25 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
                 spans=spans,
                 conclusion=conclusion,
             )
-        case e.ItemPostponed(item, reason):
+        case events.ItemPostponed(item, reason):
             left = replace(state, current=None if state.current == item else state.current)
             spans = _ended(state, item, now)
             return _item(left, item, stage=ItemStage.POSTPONED, spans=spans, postponed_why=reason)
-        case e.FloorAsked(person):
+        case events.FloorAsked(person):
             return replace(_asked(state, person, now), queue=(*state.queue, person))
-        case e.FloorWithdrawn(person) | e.HandLowered(person):
+        case events.FloorWithdrawn(person) | events.HandLowered(person):
             queue = tuple(p for p in state.queue if p != person)
             return replace(_asked(state, person, None), queue=queue)
-        case e.FloorGiven(person):
+        case events.FloorGiven(person):
             turn = Turn(person, state.current, now, None)
             queue = tuple(p for p in state.queue if p != person)
             speaking = replace(state, floor=turn, turns=(*state.turns, turn), queue=queue)
             return _asked(speaking, person, None)
-        case e.FloorEnded(person):
+        case events.FloorEnded(person):
             return remove_from_floor(state, person, now)
-        case e.AllMuted() as order:
+        case events.AllMuted() as order:
             return replace(state, all_muted=(logged.seq, order))
-        case e.Muted(person, source):
+        case events.Muted(person, source):
             if source == "microphone":
                 state = replace(state, microphone_mutes=(*state.microphone_mutes, (person, now)))
             return replace(state, muted={**state.muted, (person, source): logged.seq})
@@ -73,10 +73,10 @@ def _asked(state: State, person: str, at: Any) -> State:
 def apply_showing_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event that shows or hides an attachment; returns None for any other."""
     match logged.event:
-        case e.PaperShown() as place:
+        case events.PaperShown() as place:
             earlier = _put_away(state, logged.time).showings
             return replace(state, showings=(*earlier, Showing(place, logged.time, None)))
-        case e.PaperPutAway():
+        case events.PaperPutAway():
             return _put_away(state, logged.time)
         case _:
             return None
@@ -99,31 +99,31 @@ def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a task, petition, score, step or note correction; returns None for other events."""
     work = state.work
     match logged.event:
-        case e.TaskGiven() as task:
+        case events.TaskGiven() as task:
             tasks = {**work.tasks, task.id: task}
             return _with_work(state, tasks=tasks, tasks_given=work.tasks_given + 1)
-        case e.TaskWithdrawn(gone):
+        case events.TaskWithdrawn(gone):
             return _with_work(state, tasks={k: v for k, v in work.tasks.items() if k != gone})
-        case e.TaskReviewed() as review:
+        case events.TaskReviewed() as review:
             return _with_work(state, reviews={**work.reviews, review.task: review})
-        case e.PetitionMade() as petition:
+        case events.PetitionMade() as petition:
             petitions = {**work.petitions, petition.id: petition}
             return _with_work(state, petitions=petitions, petitions_made=work.petitions_made + 1)
-        case e.PetitionWithdrawn(gone):
+        case events.PetitionWithdrawn(gone):
             return _with_work(
                 state, petitions={k: v for k, v in work.petitions.items() if k != gone}
             )
-        case e.ScoreClaimed() as score:
+        case events.ScoreClaimed() as score:
             return _with_work(state, score=score, score_agreed=False)
-        case e.ScoreAgreed():
+        case events.ScoreAgreed():
             return _with_work(state, score_agreed=True)
-        case e.StepBegun(item, step):
+        case events.StepBegun(item, step):
             taken = StepTaken(item, step, logged.time, len(state.turns))
             return _with_work(state, steps=(*work.steps, taken))
-        case e.NoteCorrected(note, ""):
+        case events.NoteCorrected(note, ""):
             notes = tuple(old for old in state.notes if old.id != note)
             return _with_work(replace(state, notes=notes), notes_struck=work.notes_struck + 1)
-        case e.NoteCorrected(note, text):
+        case events.NoteCorrected(note, text):
             notes = tuple(replace(old, text=text) if old.id == note else old for old in state.notes)
             return _with_work(replace(state, notes=notes))
         case _:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.events import LoggedEvent
 from server.session.log.state import (
     Amendment,
@@ -26,45 +26,45 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an attendance or device key event to the state; returns None for any other."""
     now = logged.time
     match logged.event:
-        case e.Connected(person):
+        case events.Connected(person):
             back = None if person == state.chair else state.chair_away_since
             return replace(
                 _with(state, person, _connected(state.members[person], now)), chair_away_since=back
             )
-        case e.Disconnected(person):
+        case events.Disconnected(person):
             absent_since = now if person == state.chair else state.chair_away_since
             return replace(
                 _with(state, person, _disconnected(state.members[person], now)),
                 chair_away_since=absent_since,
             )
-        case e.DeviceCertified(person, key_id, spki, label):
+        case events.DeviceCertified(person, key_id, spki, label):
             certificate = Certificate(key_id, from_base64url(spki), now, logged.seq, label)
             member = state.members[person]
             others = tuple(c for c in member.certificates if c.key_id != key_id)
             return _with(state, person, replace(member, certificates=(*others, certificate)))
-        case e.DeviceKeyRevoked(person, key_id):
+        case events.DeviceKeyRevoked(person, key_id):
             member = state.members[person]
             certificates = tuple(
                 replace(c, revoked_at=now) if c.key_id == key_id else c for c in member.certificates
             )
             return _with(state, person, replace(member, certificates=certificates))
-        case e.CheckedIn():
+        case events.CheckedIn():
             return _checked_in(state, logged.event, logged)
-        case e.CheckInStruck(person):
+        case events.CheckInStruck(person):
             wrong = Interval(state.members[person].arrivals[-1].at, now)
             struck = state.struck if state.roll is None else (*state.struck, (person, wrong))
             after = _with(state, person, _unmarked(state.members[person], now))
             return remove_from_floor(replace(after, struck=struck, minutes_stale=True), person, now)
-        case e.Vouched(person):
+        case events.Vouched(person):
             member = state.members[person]
             return _with(
                 state, person, replace(member, vouched_by=(*member.vouched_by, logged.actor))
             )
-        case e.MarkedAbsent(person, with_reason, reason):
+        case events.MarkedAbsent(person, with_reason, reason):
             kind = Attendance.ABSENT_REASON if with_reason else Attendance.ABSENT
             member = replace(state.members[person], attendance=kind, since=now, reason=reason)
             return _with(state, person, member)
-        case e.Left(person, reason):
+        case events.Left(person, reason):
             gone = replace(
                 stop_presence(state.members[person], now),
                 reason=reason,
@@ -75,7 +75,7 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
             stale = state.minutes_stale or not state.minutes_agreed
             left = replace(_with(state, person, gone), minutes_stale=stale)
             return remove_from_floor(left, person, now)
-        case e.Removed(person, reason):
+        case events.Removed(person, reason):
             gone = replace(
                 stop_presence(state.members[person], now),
                 reason=reason,
@@ -85,17 +85,17 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
             )
             left = replace(_with(state, person, gone), minutes_stale=True)
             return remove_from_floor(left, person, now)
-        case e.StandingNoted():
+        case events.StandingNoted():
             return _standing_noted(state, logged.event, now)
         case _:
             return None
 
 
-def member_as_convened(line: e.RosterLine, rules: RuleSet) -> Member:
+def member_as_convened(line: events.RosterLine, rules: RuleSet) -> Member:
     return Member(line, barred=barred_from_attending(standing(line), rules))
 
 
-def _standing_noted(state: State, event: e.StandingNoted, now: datetime) -> State:
+def _standing_noted(state: State, event: events.StandingNoted, now: datetime) -> State:
     """Applies or lifts a suspension or prosecution. A barred member counts as having left."""
     person = event.person
     member = state.members[person]
@@ -139,7 +139,7 @@ def _disconnected(member: Member, now: datetime) -> Member:
     return replace(stop_presence(member, now), attendance=Attendance.DROPPED, since=now)
 
 
-def _checked_in(state: State, event: e.CheckedIn, logged: LoggedEvent) -> State:
+def _checked_in(state: State, event: events.CheckedIn, logged: LoggedEvent) -> State:
     member, now = state.members[event.person], logged.time
     arrival = Arrival(Place(event.place), event.how, now, logged.seq)
     moved = member.place not in (None, arrival.place)
@@ -205,7 +205,7 @@ def remove_from_floor(state: State, person: str, now: datetime) -> State:
     return replace(state, queue=queue, floor=None, turns=turns)
 
 
-def amended(state: State, event: e.SummonsAmended, actor: str, at: datetime) -> State:
+def amended(state: State, event: events.SummonsAmended, actor: str, at: datetime) -> State:
     """The state with the new roster. Those who stay keep their connection and device keys."""
     members = {line.id: _member(state, line) for line in event.roster}
     former = {
@@ -243,7 +243,7 @@ def amended(state: State, event: e.SummonsAmended, actor: str, at: datetime) -> 
     return replace(after, chair=event.chair, chair_away_since=away, question=None)
 
 
-def _member(state: State, line: e.RosterLine) -> Member:
+def _member(state: State, line: events.RosterLine) -> Member:
     known = state.members.get(line.id) or state.former.get(line.id)
     fresh = member_as_convened(line, state.rules)
     if known is None:
@@ -258,14 +258,14 @@ def _member(state: State, line: e.RosterLine) -> Member:
 def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a guest event to the state; returns None for any other event."""
     match logged.event:
-        case e.GuestAsked(guest, name, committee):
+        case events.GuestAsked(guest, name, committee):
             old = state.guests.get(guest, Guest(name, committee))
             new = replace(old, stage="asking", asked=old.asked + 1, asked_at=logged.time)
-        case e.GuestAnswered(guest, True):
+        case events.GuestAnswered(guest, True):
             old = state.guests[guest]
             new = replace(old, stage="in", came_at=old.came_at or logged.time)
             state = replace(state, minutes_stale=state.minutes_stale or old.came_at is None)
-        case e.GuestAnswered(guest) | e.GuestLeft(guest):
+        case events.GuestAnswered(guest) | events.GuestLeft(guest):
             new = replace(state.guests[guest], stage="out")
         case _:
             return None

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from server.base.times import from_text
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import tally_of
 from server.session.log.box_state import BoxStage, PaperCountProgress
 from server.session.log.decided import paper_result, voters_now
@@ -21,36 +21,36 @@ from voting.paper import CONFIRMATIONS, Slip
 def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a motion or vote event to the state; returns None for any other event."""
     match logged.event:
-        case e.MotionProposed():
+        case events.MotionProposed():
             return _proposed(state, logged.event)
-        case e.VoteOpened():
+        case events.VoteOpened():
             return _opened(state, logged.event, logged)
-        case e.VoteExtended(motion, closes_at):
+        case events.VoteExtended(motion, closes_at):
             return _motion(state, motion, closes_at=from_text(closes_at))
-        case e.BallotCast(ballot):
+        case events.BallotCast(ballot):
             return _cast(state, Ballot.from_statement(ballot), logged)
-        case e.HandEntered(motion, person, choice):
+        case events.HandEntered(motion, person, choice):
             old = state.motions[motion].hands.get(person)
             by_chair = logged.actor == state.chair
             hand = CastChoice(
                 Choice(choice), logged.time, logged.seq, None, old is not None, by_chair
             )
             return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
-        case e.HandStruck(motion, person):
+        case events.HandStruck(motion, person):
             hands = {p: hand for p, hand in state.motions[motion].hands.items() if p != person}
             return _motion(state, motion, hands=hands)
-        case e.VoteClosed(motion):
+        case events.VoteClosed(motion):
             closed = _motion(state, motion, stage=MotionStage.CLOSED, closed_at=logged.time)
             return _asking_recorder(_with_voters(closed, motion), logged)
-        case e.ObjectionRaised(motion, person, text):
+        case events.ObjectionRaised(motion, person, text):
             objections = (*state.motions[motion].objections, (person, text))
             return replace(_motion(state, motion, objections=objections), minutes_stale=True)
-        case e.VoteAnnounced(motion):
+        case events.VoteAnnounced(motion):
             result = tally_of(state.motions[motion])
             state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
             state = with_vote_result(state, motion)
             return _carried_out(state, state.motions[motion].matter) if result.passed else state
-        case e.VoteVoided(motion, reason):
+        case events.VoteVoided(motion, reason):
             box = state.motions[motion].box
             box = box and replace(box, marking=frozenset())
             return _motion(state, motion, stage=MotionStage.VOID, void_reason=reason, box=box)
@@ -61,14 +61,14 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
 def _on_paper(state: State, logged: LoggedEvent) -> State | None:
     anew = {"changed_seq": logged.seq, "confirmed": {}}
     match logged.event:
-        case e.CountEntered(motion, sheet):
+        case events.CountEntered(motion, sheet):
             return _counting(state, motion, sheet=sheet, **anew)
-        case e.SheetPhotographed(motion, photo):
+        case events.SheetPhotographed(motion, photo):
             taken = state.motions[motion].counting.photos + 1
             return _counting(state, motion, photo=photo, photo_seq=logged.seq, photos=taken, **anew)
-        case e.CountConfirmed(motion, person, statement):
+        case events.CountConfirmed(motion, person, statement):
             return _confirmed(state, motion, person, statement["device"])
-        case e.CountAnnounced(motion):
+        case events.CountAnnounced(motion):
             result = paper_result(state, state.motions[motion])
             state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
             return with_vote_result(state, motion)
@@ -120,7 +120,7 @@ def _motion(state: State, motion: str, **change: Any) -> State:
     )
 
 
-def proposed_motion(state: State, event: e.MotionProposed) -> Motion:
+def proposed_motion(state: State, event: events.MotionProposed) -> Motion:
     rule = decision_rule(DecisionKind(event.decision), state.rules)
     motion = Motion(event.motion, event.item, event.text, event.hash, rule, event.attempt)
     # A text that the cell wanted secret stays so when it is put again.
@@ -132,7 +132,7 @@ def proposed_motion(state: State, event: e.MotionProposed) -> Motion:
     return replace(motion, slip=slip, why_ordinary=event.why_ordinary)
 
 
-def _same_question(earlier: Motion, event: e.MotionProposed) -> bool:
+def _same_question(earlier: Motion, event: events.MotionProposed) -> bool:
     """Whether two motions ask the same question, ignoring the draft's version."""
     if earlier.draft and event.draft:
         return (
@@ -142,14 +142,14 @@ def _same_question(earlier: Motion, event: e.MotionProposed) -> bool:
     return earlier.hash == event.hash
 
 
-def _proposed(state: State, event: e.MotionProposed) -> State:
+def _proposed(state: State, event: events.MotionProposed) -> State:
     motion = proposed_motion(state, event)
     if event.repeats is not None:
         state = _motion(state, event.repeats, repeated_by=event.motion)
     return replace(state, motions={**state.motions, event.motion: motion})
 
 
-def _opened(state: State, event: e.VoteOpened, logged: LoggedEvent) -> State:
+def _opened(state: State, event: events.VoteOpened, logged: LoggedEvent) -> State:
     excluded = tuple((person, Exclusion(why)) for person, why in event.excluded)
     box = state.motions[event.motion].box if event.box else None
     opened = _motion(

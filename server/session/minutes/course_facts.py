@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import zip_longest
 from typing import Literal
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.decided import elected
 from server.session.log.state import State
 from server.session.log.work import Work
@@ -32,7 +32,7 @@ class ReviewFacts:
     text: str
     due: str
     given_on: str
-    outcome: e.TaskOutcome | Literal[""]
+    outcome: events.TaskOutcome | Literal[""]
     result: str
     new_due: str | None
 
@@ -55,7 +55,7 @@ class ScoreFacts:
 @dataclass(frozen=True, slots=True)
 class StepFacts:
     item: int
-    step: e.Step
+    step: events.Step
     at: datetime
     speakers: tuple[str, ...]
 
@@ -68,7 +68,7 @@ class CourseFacts:
     secret_items: tuple[int, ...]  # their numbers
     steps: tuple[StepFacts, ...]
     reviewed: tuple[ReviewFacts, ...]
-    answers: tuple[e.AnswerLine, ...]
+    answers: tuple[events.AnswerLine, ...]
     tasks: tuple[TaskFacts, ...]
     petitions: tuple[PetitionFacts, ...]
     score: ScoreFacts | None
@@ -100,12 +100,12 @@ def _score(work: Work) -> ScoreFacts | None:
     return ScoreFacts(claim.lines, claim.total, claim.grade, work.score_agreed) if claim else None
 
 
-def _task(state: State, task: e.TaskGiven) -> TaskFacts:
+def _task(state: State, task: events.TaskGiven) -> TaskFacts:
     item = state.items[state.motions[task.motion].item].line.number if task.motion else None
     return TaskFacts(task.id, state.name(task.person), task.text, task.due, item)
 
 
-def _review(line: e.TaskLine, review: e.TaskReviewed | None) -> ReviewFacts:
+def _review(line: events.TaskLine, review: events.TaskReviewed | None) -> ReviewFacts:
     task = (line.id, line.name, line.text, line.due, line.given_on)
     if review is None:
         return ReviewFacts(*task, "", "", None)

@@ -11,7 +11,7 @@ from functools import reduce
 
 from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply, initial_state
@@ -127,7 +127,7 @@ class SessionFacts:
     title: str
     mode: str
     place: str
-    authorisation: e.Authorisation
+    authorisation: events.Authorisation
     eligibility: str
     convened_at: datetime
     starts_at: datetime  # as last appointed
@@ -206,7 +206,7 @@ class SessionFacts:
         return tuple(a for a in self.absent if not a.with_reason)
 
 
-ENDS = (e.Closed, e.Adjourned, e.Abandoned)
+ENDS = (events.Closed, events.Adjourned, events.Abandoned)
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,7 +228,7 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
     read: State | None = None
     ended, course = None, log
     for index, logged in enumerate(log[1:], 2):
-        if isinstance(logged.event, e.MinutesRead) and ended is None:
+        if isinstance(logged.event, events.MinutesRead) and ended is None:
             read = state if logged.event.verbatim else None
         state = apply(state, logged)
         if isinstance(logged.event, ENDS) and ended is None:
@@ -395,12 +395,12 @@ def _remarks(state: State, item: str | None) -> tuple[Remark, ...]:
 
 
 def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:
-    agreed = [entry.time for entry in log if isinstance(entry.event, e.MinutesAgreed)]
+    agreed = [entry.time for entry in log if isinstance(entry.event, events.MinutesAgreed)]
     return agreed[-1] if agreed else None
 
 
 def _recording(state: State, log: Sequence[LoggedEvent]) -> RecordingFacts:
-    points = [entry.event for entry in log if isinstance(entry.event, e.Checkpointed)]
+    points = [entry.event for entry in log if isinstance(entry.event, events.Checkpointed)]
     return RecordingFacts(
         checkpoints=len(points),
         last_checkpoint=points[-1].hash if points else "",

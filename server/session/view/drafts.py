@@ -8,12 +8,12 @@ from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
 from server.session.log.resolution import DraftTask, Part, ids_up_to, labels
 from server.session.log.resolution_difference import RowChange, difference, word_runs
 from server.session.log.state import State
-from server.session.view import draft_models as m
+from server.session.view import draft_models
 
 Names = Mapping[str | None, str]
 
 
-def drafts_view(state: State) -> list[m.DraftShown]:
+def drafts_view(state: State) -> list[draft_models.DraftShown]:
     """Returns the views of all draft resolutions, in agenda order."""
     drafts = [draft for item in state.items if (draft := state.draft_of(item))]
     pending = state.pending
@@ -21,10 +21,10 @@ def drafts_view(state: State) -> list[m.DraftShown]:
     return [_draft(draft, _names(state), draft.item == voted) for draft in drafts]
 
 
-def version_view(state: State, draft: Draft, version: int) -> m.DraftTextShown:
+def version_view(state: State, draft: Draft, version: int) -> draft_models.DraftTextShown:
     """Returns the view of one draft version, with its diff from the previous one."""
     names: Names = dict(_names(state))
-    return m.DraftTextShown(**_text(draft, version, max(1, version - 1), names))
+    return draft_models.DraftTextShown(**_text(draft, version, max(1, version - 1), names))
 
 
 def _names(state: State) -> tuple[tuple[str, str], ...]:
@@ -32,12 +32,14 @@ def _names(state: State) -> tuple[tuple[str, str], ...]:
 
 
 @lru_cache(maxsize=64)
-def _draft(draft: Draft, people: tuple[tuple[str, str], ...], voting: bool) -> m.DraftShown:
+def _draft(
+    draft: Draft, people: tuple[tuple[str, str], ...], voting: bool
+) -> draft_models.DraftShown:
     names: Names = dict(people)
     text = _text(draft, draft.current.number, draft.circulated, names)
     text["parts"] = [_with_origin(draft, part) for part in text["parts"]]
     undecided: Any = "rejected" if draft.rejected == draft.current.number else "open"
-    return m.DraftShown(
+    return draft_models.DraftShown(
         **text,
         id=draft.item,
         state="voting" if voting else "adopted" if draft.adopted_by else undecided,
@@ -66,20 +68,22 @@ def _change(diff: RowChange[Any]) -> dict[str, Any]:
     return {"change": diff.change, "moved": diff.moved, "runs": runs}
 
 
-def _part(diff: RowChange[Part], label: str) -> m.PartShown:
+def _part(diff: RowChange[Part], label: str) -> draft_models.PartShown:
     part = diff.row
-    return m.PartShown(id=part.id, kind=part.kind, label=label, text=part.text, **_change(diff))
+    return draft_models.PartShown(
+        id=part.id, kind=part.kind, label=label, text=part.text, **_change(diff)
+    )
 
 
-def _with_origin(draft: Draft, part: m.PartShown) -> m.PartShown:
+def _with_origin(draft: Draft, part: draft_models.PartShown) -> draft_models.PartShown:
     origin = None if part.change == "kept" else draft.origin(part.id)
     known = {"changed_in": origin and origin.number, "settled": part.id in draft.settled}
     return part.model_copy(update=known)
 
 
-def _task(diff: RowChange[DraftTask], names: Names) -> m.DraftTaskShown:
+def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskShown:
     task, old = diff.row, diff.old or diff.row
-    return m.DraftTaskShown(
+    return draft_models.DraftTaskShown(
         id=task.id,
         person=task.person,
         name=names.get(task.person, ""),
@@ -91,15 +95,15 @@ def _task(diff: RowChange[DraftTask], names: Names) -> m.DraftTaskShown:
     )
 
 
-def _version(version: DraftVersion, names: Names) -> m.DraftVersionShown:
+def _version(version: DraftVersion, names: Names) -> draft_models.DraftVersionShown:
     by, asked_by = names.get(version.by, ""), names.get(version.asked_by, "")
-    return m.DraftVersionShown.from_row(version, by=by, asked_by=asked_by)
+    return draft_models.DraftVersionShown.from_row(version, by=by, asked_by=asked_by)
 
 
-def _amendment(draft: Draft, change: DraftAmendment, names: Names) -> m.AmendmentShown:
+def _amendment(draft: Draft, change: DraftAmendment, names: Names) -> draft_models.AmendmentShown:
     old, new = (part.text if part else "" for part in (change.old, change.new))
     before = ids_up_to(draft.text_of(change.version), change.after)
-    return m.AmendmentShown.from_row(
+    return draft_models.AmendmentShown.from_row(
         change,
         name=names.get(change.person, ""),
         after=next((name for name in before if draft.current.text.part(name)), None),

@@ -7,7 +7,7 @@ from server.session.law.case import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.decided import overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
-from server.session.view import models as m
+from server.session.view import models
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
 from server.session.view.secret_ballots import box_view, own_box_view
 from voting.paper import needed_on
@@ -53,14 +53,16 @@ def current_motion_id(state: State) -> str | None:
     return (last if last.slip and motions[-1].opened_seq else motions[-1]).id
 
 
-def motion_view(state: State, motion: Motion, sight: MotionVisibility, now: datetime) -> m.Motion:
+def motion_view(
+    state: State, motion: Motion, sight: MotionVisibility, now: datetime
+) -> models.Motion:
     """Builds a motion's view at this visibility, without the viewer's own ballot."""
     counted = tally_of(motion) if motion.base and motion.slip is None else None
     knows = counted is not None and sight is not MotionVisibility.TEXT
     base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
     threshold, slip = motion.rule.threshold, motion.slip
     in_box = len(motion.box.ballots) if motion.box else 0
-    return m.Motion(
+    return models.Motion(
         id=motion.id,
         item_id=motion.item,
         text=motion.text,
@@ -102,7 +104,7 @@ def still_to_vote(motion: Motion) -> list[str]:
     return [person for person in motion.base.members if not motion.has_voted(person)]
 
 
-def with_own_ballot(case: CommandContext, motion: Motion, shown: m.Motion) -> m.Motion:
+def with_own_ballot(case: CommandContext, motion: Motion, shown: models.Motion) -> models.Motion:
     own = _own_ballot(motion, case.actor)
     if shown.box and case.actor:
         own["box"] = own_box_view(case, motion, shown.box)
@@ -128,13 +130,13 @@ def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
     }
 
 
-def _ballots(motion: Motion) -> list[m.BallotShown]:
+def _ballots(motion: Motion) -> list[models.BallotShown]:
     shown = []
     for person in motion.base.members if motion.base else ():
         cast = motion.cast_of(person)
         if cast is not None:
             shown.append(
-                m.BallotShown(
+                models.BallotShown(
                     person=person,
                     choice=cast.choice.value,
                     at=cast.at,

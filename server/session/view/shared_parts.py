@@ -17,7 +17,7 @@ from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
-from server.session.view import models as m
+from server.session.view import models
 from server.session.view.agenda_models import AgendaItem, ShownPlace
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
@@ -35,9 +35,11 @@ _DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint woul
 class SharedViewParts:
     """The view parts that all viewers of one state share, each built on first use."""
 
-    def __init__(self, state: State, context: ViewContext, now: datetime, head: m.Head) -> None:
+    def __init__(
+        self, state: State, context: ViewContext, now: datetime, head: models.Head
+    ) -> None:
         self.state, self.context, self.now, self.head = state, context, now, head
-        self._motions: dict[tuple[str, MotionVisibility], m.Motion] = {}
+        self._motions: dict[tuple[str, MotionVisibility], models.Motion] = {}
 
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
@@ -94,7 +96,7 @@ class SharedViewParts:
         """The text of the minutes so far, shown to chair and secretary."""
         return minutes_to_read_out(self.state)
 
-    def motion(self, motion: Motion, sight: MotionVisibility) -> m.Motion:
+    def motion(self, motion: Motion, sight: MotionVisibility) -> models.Motion:
         """Returns the motion's view at this visibility level, cached."""
         key = (motion.id, sight)
         if key not in self._motions:
@@ -112,11 +114,11 @@ def _title(state: State, member: Member) -> str:
     return say("session.title.secretary") if takes_minutes else member.line.title
 
 
-def _person(state: State, member: Member, context: ViewContext) -> m.Person:
+def _person(state: State, member: Member, context: ViewContext) -> models.Person:
     line = member.line
     live = context.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
     barred = member.barred if member.noted else None
-    return m.Person(
+    return models.Person(
         id=line.id,
         name=line.name,
         title=_title(state, member),
@@ -147,9 +149,9 @@ def _excuse(member: Member, context: ViewContext) -> str:
     return context.excuses.get(member.line.id, "") if waited_for else ""
 
 
-def _quorum(state: State) -> m.Quorum:
+def _quorum(state: State) -> models.Quorum:
     count = quorum_now(state)
-    return m.Quorum(
+    return models.Quorum(
         present=count.present,
         base=count.base,
         needed_half=count.needed_half,
@@ -162,7 +164,7 @@ def _quorum(state: State) -> m.Quorum:
     )
 
 
-def _items(state: State) -> list[m.ItemState]:
+def _items(state: State) -> list[models.ItemState]:
     """Builds the agenda items' views. They do not depend on the clock: clients count seconds."""
     shown = []
     expected = state.opened_at or state.starts_at
@@ -187,7 +189,7 @@ def _items(state: State) -> list[m.ItemState]:
             contents=list(line.contents),
         )
         shown.append(
-            m.ItemState(
+            models.ItemState(
                 item=agenda,
                 state=enum_value(item.stage),
                 started_at=begun,
@@ -200,24 +202,24 @@ def _items(state: State) -> list[m.ItemState]:
     return shown
 
 
-def _mute_order(state: State) -> m.MuteOrder | None:
+def _mute_order(state: State) -> models.MuteOrder | None:
     if state.all_muted is None:
         return None
     seq, order = state.all_muted
-    return m.MuteOrder(seq=seq, spared=order.spared)
+    return models.MuteOrder(seq=seq, spared=order.spared)
 
 
-def _floor(state: State) -> m.Speaking | None:
+def _floor(state: State) -> models.Speaking | None:
     if state.floor is None:
         return None
-    return m.Speaking(
+    return models.Speaking(
         person=state.floor.person,
         since=state.floor.began_at,
         limit_seconds=state.rules.number("floor.seconds"),
     )
 
 
-def _recorder(state: State, context: ViewContext, now: datetime) -> m.RecorderState:
+def _recorder(state: State, context: ViewContext, now: datetime) -> models.RecorderState:
     recorder_status = context.recorder
     recorder_state = state.recorder
     stage = enum_value(recorder_state.stage)
@@ -230,12 +232,12 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> m.RecorderSt
     reason = recorder_state.reason
     if unlogged := recording.unlogged_outage_reason(state, recorder_status, now):
         stage, reason = "stopped", unlogged
-    return m.RecorderState(
+    return models.RecorderState(
         state=stage,
         since=recorder_state.since,
         reason=reason_text(reason),
         gaps=[
-            m.Gap(**{"from": g.start}, to=g.end, reason=reason_text(g.reason))
+            models.Gap(**{"from": g.start}, to=g.end, reason=reason_text(g.reason))
             for g in recorder_state.gaps
         ],
         tracks=len(recorder_status.tracks) if recorder_status else 0,
@@ -243,12 +245,12 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> m.RecorderSt
     )
 
 
-def _delivery(state: State, context: ViewContext) -> m.Delivery:
+def _delivery(state: State, context: ViewContext) -> models.Delivery:
     facts = context.delivery
     receipt = None
     if state.report_received is not None:
         event = state.report_received
-        receipt = m.Receipt(
+        receipt = models.Receipt(
             committee=event.committee,
             number=event.number,
             received_at=from_text(event.received_at),
@@ -260,13 +262,13 @@ def _delivery(state: State, context: ViewContext) -> m.Delivery:
     due = None
     if reported and state.ended_at is not None:
         due = state.ended_at + timedelta(days=state.rules.number("report.deadline_days"))
-    stages: list[tuple[bool, m.DeliveryStage]] = [
+    stages: list[tuple[bool, models.DeliveryStage]] = [
         (not reported, "none"),
         (receipt is not None, "acknowledged"),
         (not state.report_sealed, "drafting"),
         (facts.attempts > 0, "sending"),
     ]
-    return m.Delivery(
+    return models.Delivery(
         state=next((name for holds, name in stages if holds), "sealed"),
         attempts=facts.attempts,
         next_try_at=facts.next_try_at,
@@ -297,23 +299,29 @@ def _review(state: State) -> Review | None:
     )
 
 
-def _contributions(state: State) -> list[m.Contribution]:
+def _contributions(state: State) -> list[models.Contribution]:
     return [
-        m.Contribution(person=t.person, item_id=t.item, began_at=t.began_at, ended_at=t.ended_at)
+        models.Contribution(
+            person=t.person, item_id=t.item, began_at=t.began_at, ended_at=t.ended_at
+        )
         for t in state.turns
     ]
 
 
-def _guests(state: State) -> tuple[m.GuestShown, ...]:
+def _guests(state: State) -> tuple[models.GuestShown, ...]:
     return tuple(
-        m.GuestShown(id=key, name=who.name, committee=who.committee, admitted=who.stage == "in")
+        models.GuestShown(
+            id=key, name=who.name, committee=who.committee, admitted=who.stage == "in"
+        )
         for key, who in state.guests.items()
         if who.stage != "out" and state.stage not in ENDED
     )
 
 
-def _chat(state: State) -> list[m.Message]:
-    return [m.Message(person=c.person, text=c.text, at=c.at) for c in state.chat[-_CHAT_SHOWN:]]
+def _chat(state: State) -> list[models.Message]:
+    return [
+        models.Message(person=c.person, text=c.text, at=c.at) for c in state.chat[-_CHAT_SHOWN:]
+    ]
 
 
 def _witnessed(state: State) -> Witnessed | None:

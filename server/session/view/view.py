@@ -8,7 +8,7 @@ from server.session.law.tasks import note_revision
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
 from server.session.minutes.minutes import text_hash
-from server.session.view import models as m
+from server.session.view import models
 from server.session.view.agenda_models import Document
 from server.session.view.context import ViewContext, Viewer
 from server.session.view.evidence_models import DeviceKeyShown
@@ -23,13 +23,13 @@ from server.session.view.shared_parts import SharedViewParts
 
 
 def view(
-    state: State, context: ViewContext, viewer: Viewer, now: datetime, head: m.Head
-) -> m.SessionView:
+    state: State, context: ViewContext, viewer: Viewer, now: datetime, head: models.Head
+) -> models.SessionView:
     """Builds the session view for one viewer, with only what they may see."""
     return view_of(SharedViewParts(state, context, now, head), viewer)
 
 
-def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
+def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     """Builds one viewer's session view from the parts that all viewers share."""
     state, context = parts.state, parts.context
     me = viewer.person if viewer.person in state.members else None
@@ -40,7 +40,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
         with_own_ballot(case, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
     ]
-    return m.SessionView(
+    return models.SessionView(
         **parts.shared_fields,
         me=me,
         my_roles=_roles(state, me),
@@ -51,7 +51,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
         room_code=context.room_code if presides else None,
         minutes_draft=text,
         minutes_hash=text_hash(text) if text else "",
-        next=step_in_sequence(case) if me else m.NextStep(act=None, blocked=None, others=[]),
+        next=step_in_sequence(case) if me else models.NextStep(act=None, blocked=None, others=[]),
         may=allowed_commands(case) if me else [],
         my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
         my_counter=_my_counter(state, me),
@@ -63,10 +63,10 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
     )
 
 
-def _roles(state: State, me: str | None) -> list[m.ViewerRole]:
+def _roles(state: State, me: str | None) -> list[models.ViewerRole]:
     if me is None:
         return ["guest"]
-    roles: list[m.ViewerRole] = []
+    roles: list[models.ViewerRole] = []
     if me == state.chair:
         roles.append("chair")
     if me == state.deputy:
@@ -77,10 +77,10 @@ def _roles(state: State, me: str | None) -> list[m.ViewerRole]:
     return roles
 
 
-def _note(state: State, note: Note) -> m.Note:
+def _note(state: State, note: Note) -> models.Note:
     turns = (t for t in reversed(state.turns) if (t.person, t.item) == (note.person, note.item))
     turn = next((t for t in turns if t.began_at <= note.at), None)
-    return m.Note(
+    return models.Note(
         id=note.id,
         item_id=note.item,
         person=note.person,

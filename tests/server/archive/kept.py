@@ -12,7 +12,7 @@ from server.base.times import to_text
 from server.recordings.queries import status as status_store
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.session.law.drafts import circulate
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.resolution import ResolutionText
 from server.store.attachment_blobs import file_blob
 from server.store.federation import handovers, peers
@@ -52,7 +52,7 @@ async def held(
     m, services = meeting_of(cell), cell.services
     file = {"pages": 1, "size": len(PAPER), "sha256": hashlib.sha256(PAPER).hexdigest()}
     file["late_reason"] = "Cấp trên mới gửi"
-    paper = e.DocumentLine(
+    paper = events.DocumentLine(
         id="d1", item_id="i1", name="Kế hoạch", uploaded_at=to_text(m.now), **file
     )
     m = Meeting(replace(m.state.convened, documents=(paper,), title="=Sinh hoạt\ntháng 12"))
@@ -71,14 +71,14 @@ async def held(
     by = {"key_id": signed["X-Key-Id"]}
     point = {"manifest_seq": disk.seq, "manifest_head": disk.head, "nonce": "", "tracks": 2}
     point |= {"hash": hashlib.sha256(body.encode()).hexdigest(), "segments": 2, "bytes": disk.size}
-    m.append([e.Checkpointed(**point, **by)], e.RECORDER)
+    m.append([events.Checkpointed(**point, **by)], events.RECORDER)
     m.to_vote()
     if draft:
         m.give("p01", "put-draft", item="i2", version=1, open=False)
     m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
     facts = disk.end(True)
     end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
-    m.append([e.RecordingFinished(**end)], e.RECORDER)
+    m.append([events.RecordingFinished(**end)], events.RECORDER)
     people = await people_of(cell, m)
     listed = asdict(paper) | {"session_id": SESSION, "uploaded_at": m.now, "uploaded_by": "p01"}
     await services.database.write(convening.create_document, DocumentRow(**listed, stays=False))

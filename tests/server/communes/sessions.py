@@ -17,7 +17,7 @@ from recording.disk import SessionDisk
 from recording.encryption import encryptor
 from server.recordings.keys import session_keys
 from server.recordings.queries import status
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.fold import fold
 from server.store.meeting import events, sessions
 from tests.server.communes.browser import Official
@@ -82,7 +82,7 @@ def _record(server: Server, meeting: Meeting, sound: bytes) -> SessionDisk:
     recorded.segment("TR_mic1", 0, "p01", "microphone", 0)
     head = {"session_id": session_id, "seq": disk.seq, "head": disk.head}
     body = json.dumps(head | {"state": "recording", "tracks": [], "disk_free": 2**40})
-    checkpoint = e.Checkpointed(
+    checkpoint = log_events.Checkpointed(
         hash=hashlib.sha256(body.encode()).hexdigest(),
         key_id=signer.key_id,
         manifest_seq=disk.seq,
@@ -92,7 +92,7 @@ def _record(server: Server, meeting: Meeting, sound: bytes) -> SessionDisk:
         segments=disk.segments,
         bytes=disk.size,
     )
-    meeting.append([checkpoint], e.RECORDER)
+    meeting.append([checkpoint], log_events.RECORDER)
     signed = {"key_id": signer.key_id, "signature": signer.headers(body.encode())["X-Signature"]}
     row = head | signed | {"body": body, "received_at": meeting.now}
     server.run(write(sessions.add_checkpoint, row))

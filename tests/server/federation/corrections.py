@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from server.session.log import events as e
+from server.session.log.events import ReportCorrected
 from tests.support.installations import SESSION, Installation
 
 DOSSIER = f"/api/officer/sessions/{SESSION}"
@@ -14,7 +14,7 @@ async def corrected(cell_side: Installation) -> None:
     """Appends the secretary's addendum to a returned report to the session's log."""
     entries = await cell_side.events("report-reviewed")
     review = entries[-1].event
-    text = e.ReportCorrected(2, review.sha256, TEXT)
+    text = ReportCorrected(2, review.sha256, TEXT)
 
     def decided(state: Any, _now: Any) -> list[Any]:
         return [text]

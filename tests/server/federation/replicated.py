@@ -16,7 +16,7 @@ from server.recordings.queries import transcripts
 from server.recordings.transcription import storage
 from server.recordings.transcription.models import Transcript, Utterance
 from server.secret_ballots.queries import ballots
-from server.session.log import events as e
+from server.session.log.events import DocumentLine, VoteVoided
 from server.store.accounts import accounts
 from server.store.attachment_blobs import file_blob
 from server.store.columns import whole_schema
@@ -105,7 +105,7 @@ async def attachment(pair: Pair) -> None:
     meeting = meeting_of(cell)
     file = {"pages": 1, "size": len(pdf), "sha256": hashlib.sha256(pdf).hexdigest()}
     file |= {"late_reason": "Cấp trên mới gửi", "uploaded_at": to_text(meeting.now)}
-    line = e.DocumentLine(id="d1", item_id="i1", name="Kế hoạch", **file)
+    line = DocumentLine(id="d1", item_id="i1", name="Kế hoạch", **file)
     meeting = Meeting(replace(meeting.state.convened, documents=(line,)))
     meeting.gather().open().roll_call().to_items().to_vote()
     await cell.hold(meeting.voted(p01="approve", p02="approve", p03="approve").to_close())
@@ -169,7 +169,7 @@ async def secret_vote(pair: Pair) -> None:
     await cell.stop()
     async with secret_vote_between(cell, committee) as both:
         await both.counted()
-        vote = both.vote.log(e.VoteVoided(MOTION, "Lỗi đường truyền"))
+        vote = both.vote.log(VoteVoided(MOTION, "Lỗi đường truyền"))
         vote.m.give("p01", "abandon", reason="Mất điện")
         await both.trustee()
         await cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))

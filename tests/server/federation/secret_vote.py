@@ -6,7 +6,7 @@ from typing import Any
 
 from server.base.times import to_text
 from server.secret_ballots.protocol import BoxCount, TrusteeSignature
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.box_state import BoxAddress
 from server.session.log.events_box import KeySignature
 from tests.support.boxes import chance, keyed
@@ -30,13 +30,13 @@ class SecretVote:
         self.texts: dict[str, str] = {}
         m.gather().open().roll_call().to_items().item("i1")
         self.log(
-            e.MotionProposed(
+            log_events.MotionProposed(
                 MOTION, "i1", "Bầu chi ủy", "a" * 64, "elect_committee", 1, None, MATTER
             )
         )
 
-    def log(self, *events: e.Event) -> "SecretVote":
-        self.m.wait(1).append(events, e.SYSTEM)
+    def log(self, *events: log_events.Event) -> "SecretVote":
+        self.m.wait(1).append(events, log_events.SYSTEM)
         return self
 
     def request(self) -> "SecretVote":
@@ -44,7 +44,9 @@ class SecretVote:
         self.id = belenios.box_id("installation1", "s1", MOTION, self.attempt)
         self.address = BoxAddress("installation1", "s1", MOTION, self.id)
         return self.log(
-            e.BoxRequested(MOTION, self.id, self.attempt, belenios.FORMAT, MATTER.slip, BOARD, 2)
+            log_events.BoxRequested(
+                MOTION, self.id, self.attempt, belenios.FORMAT, MATTER.slip, BOARD, 2
+            )
         )
 
     def key_of(self, trustee: str) -> PrivateKey:
@@ -72,8 +74,8 @@ class SecretVote:
         signed = tuple(KeySignature(**sig.model_dump()) for sig in (*self.signatures, *committee))
         rule = self.m.state.motions[MOTION].rule
         return self.log(
-            e.BoxKeyed(MOTION, self.id, self.box.election, self.box.trustees, signed),
-            e.VoteOpened(
+            log_events.BoxKeyed(MOTION, self.id, self.box.election, self.box.trustees, signed),
+            log_events.VoteOpened(
                 *(MOTION, rule.rule_version, rule.threshold.value, tuple(base), (), 3, 5),
                 closes_at=to_text(self.m.now),
                 slip=MATTER.slip,
@@ -91,7 +93,9 @@ class SecretVote:
         signed = self.m.ballot(person, belenios.digest(text), MOTION, **change)
         ballot, credential = signed["ballot"], belenios.credential_of(text)
         return self.log(
-            e.BoxBallot(MOTION, ballot, signed["signature"], statement_hash(ballot), credential)
+            log_events.BoxBallot(
+                MOTION, ballot, signed["signature"], statement_hash(ballot), credential
+            )
         )
 
     def cast_all(self, *people: str) -> "SecretVote":
@@ -106,7 +110,9 @@ class SecretVote:
 
     def close(self, counted: Sequence[tuple[str, str]] = ()) -> "SecretVote":
         listed = tuple(counted or self.last_ballots())
-        return self.log(e.VoteClosed(MOTION, ()), e.BoxClosed(MOTION, self.id, listed))
+        return self.log(
+            log_events.VoteClosed(MOTION, ()), log_events.BoxClosed(MOTION, self.id, listed)
+        )
 
     def share(self, *trustees: str, of: Sequence[tuple[str, str]] = ()) -> "SecretVote":
         """Logs trustees' decryption shares; by default cell and board, for all last ballots."""
@@ -116,15 +122,17 @@ class SecretVote:
             secret, key = self.parts.secrets[owners[trustee]], self.key_of(trustee)
             share = belenios.make_share(self.box, tally, secret, chance(trustee))
             signature = key.sign(self.address.share_statement(digest, share, trustee, key.key_id))
-            self.log(e.BoxShare(MOTION, self.id, trustee, key.key_id, digest, share, signature))
+            self.log(
+                log_events.BoxShare(MOTION, self.id, trustee, key.key_id, digest, share, signature)
+            )
         return self
 
     def counted(self, count: BoxCount) -> "SecretVote":
         digest, voted = belenios.digest(count.tally), len(self.last_ballots())
         sheet = belenios.sheet(MATTER.slip, count.result, len(VOTERS), voted)
         return self.log(
-            e.BoxShare(
+            log_events.BoxShare(
                 MOTION, self.id, "committee", count.device, digest, count.share, count.signature
             ),
-            e.BoxCounted(MOTION, self.id, count.tally, count.result, sheet),
+            log_events.BoxCounted(MOTION, self.id, count.tally, count.result, sheet),
         )

@@ -14,7 +14,7 @@ from server.oversight.confirmations.statement import statement_of
 from server.secret_ballots.committee import checks
 from server.secret_ballots.committee.checks import read_countersigned
 from server.secret_ballots.protocol import COUNT_ENTRIES
-from server.session.log import events as e
+from server.session.log.events import DeviceKeyRevoked, VoteVoided
 from tests.server.federation.secret_vote import MARKS, MOTION, RULING, VOTERS, SecretVote
 from tests.support.ballot_box import APPROVE, BoxHall, online
 from tests.support.meeting import meeting
@@ -134,7 +134,7 @@ def signs_for_a_voter(vote: SecretVote) -> None:
 
 
 def uses_a_revoked_key(vote: SecretVote) -> None:
-    revoked = e.DeviceKeyRevoked("p04", vote.m.keys["p04"].key_id, "member")
+    revoked = DeviceKeyRevoked("p04", vote.m.keys["p04"].key_id, "member")
     vote.open().log(revoked).cast_all().close()
 
 
@@ -159,7 +159,7 @@ def gives_a_second_share(vote: SecretVote) -> None:
 
 
 def voids_first(vote: SecretVote) -> None:
-    vote.open().cast_all().close().share().log(e.VoteVoided(MOTION, "Bỏ phiếu lại"))
+    vote.open().cast_all().close().share().log(VoteVoided(MOTION, "Bỏ phiếu lại"))
 
 
 def logs_another_key(vote: SecretVote) -> None:
@@ -213,7 +213,7 @@ def test_count_refusal_identifies_dropped_or_changed_ballot(vote: SecretVote) ->
 
 
 def test_witness_statement_shows_secret_vote_participation_but_not_choice(vote: SecretVote) -> None:
-    vote.open().cast_all("p01", "p02").log(e.VoteVoided(MOTION, "Thiếu phiếu"))
+    vote.open().cast_all("p01", "p02").log(VoteVoided(MOTION, "Thiếu phiếu"))
     vote.m.give("p01", "abandon", reason="Mất điện cả bản")
     voter, other, silent = (statement_of(vote.m.state, person) for person in ("p01", "p02", "p05"))
     assert voter.votes == other.votes

@@ -18,7 +18,7 @@ from server.oversight.verdict.secret_ballots import compare_counts
 from server.secret_ballots.cell.committee_client import BoxRefused, CommitteeTrustee
 from server.secret_ballots.committee.api import erase_abandoned_parts
 from server.secret_ballots.queries import ballots, committee_boxes
-from server.session.log import events as e
+from server.session.log.events import VoteVoided
 from server.store.composition import build_core
 from server.verify.chain import VerifiedEntry
 from tests.server.federation.secret_vote import MOTION
@@ -105,7 +105,7 @@ async def test_committee_decrypts_tally_once_and_stores_result(both: Both):
 async def test_voided_count_shows_in_verdict_and_lost_ballots_are_resent(both: Both):
     await both.counted()
     vote, upper_db = both.vote, both.committee.services.database
-    vote.log(e.VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
+    vote.log(VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
     await both.trustee()
     await both.cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))
     async with running(both.cell):

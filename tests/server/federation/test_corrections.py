@@ -11,7 +11,7 @@ from server.base.times import from_text, to_text
 from server.documents.reports.bundle import unpack_report
 from server.federation.protocol import statements
 from server.federation.protocol.models import ReportStatus
-from server.session.log import events as e
+from server.session.log import events
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.verify.command import verify
@@ -24,12 +24,12 @@ from voting.signing import PublicKey, from_base64url
 
 
 def sealed(m: Meeting) -> Meeting:
-    m.append([e.ReportSealed("a" * 64, (), "", "")], e.SYSTEM)
+    m.append([events.ReportSealed("a" * 64, (), "", "")], events.SYSTEM)
     return m
 
 
 def returned(m: Meeting, sha256: str = "a" * 64, at: str = "2026-12-04T01:00:00.000Z") -> Meeting:
-    m.append([e.ReportReviewed(sha256, "returned", NOTE, at, "", "")], e.UPPER)
+    m.append([events.ReportReviewed(sha256, "returned", NOTE, at, "", "")], events.UPPER)
     return m
 
 
@@ -146,7 +146,7 @@ async def test_returned_report_cannot_be_replaced_with_different_log(pair: Pair)
     assert (refused.status_code, refused.json()["code"]) == (409, "report_differs")
     digest = unpack_report(first).sha256
     elsewhere = closed(cell_side, "rà soát danh sách")
-    elsewhere.append([e.ReportSealed(digest, (), "", "")], e.SYSTEM)
+    elsewhere.append([events.ReportSealed(digest, (), "", "")], events.SYSTEM)
     returned(elsewhere, digest).give("p03", "correct-report", text=TEXT)
     refused = await deliver(cell_side, committee, package_of(cell_side, elsewhere))
     assert (refused.status_code, refused.json()["code"]) == (409, "report_log_differs")
@@ -156,7 +156,7 @@ async def test_returned_report_cannot_be_replaced_with_different_log(pair: Pair)
 async def test_verifier_flags_non_consecutive_report_version(pair: Pair, tmp_path, version: int):
     cell_side, _ = pair
     m = returned(sealed(closed(cell_side)))
-    m.append([e.ReportCorrected(version, "a" * 64, TEXT)], "p03", f"command-{version}")
+    m.append([events.ReportCorrected(version, "a" * 64, TEXT)], "p03", f"command-{version}")
     path = tmp_path / "report.zip"
     path.write_bytes(package_of(cell_side, m))
     assert zipfile.ZipFile(io.BytesIO(path.read_bytes())).testzip() is None
@@ -167,8 +167,8 @@ async def test_verifier_flags_non_consecutive_report_version(pair: Pair, tmp_pat
 def test_correction_must_answer_every_section_of_return_note():
     m, digest = meeting().gather().open().give("p01", "abandon", reason="Mất điện"), "a" * 64
     note = "Xem lại\n[Biên bản] Thiếu giờ\n[Biểu quyết] Sai số"
-    review = e.ReportReviewed(digest, "returned", note, to_text(m.now), "", "")
-    m.append([e.ReportSealed(digest, (), "", ""), review], e.SYSTEM)
+    review = events.ReportReviewed(digest, "returned", note, to_text(m.now), "", "")
+    m.append([events.ReportSealed(digest, (), "", ""), review], events.SYSTEM)
     for text in ("[Biên bản] Đã ghi", "[Biểu quyết] \n[Biên bản] Đã ghi, [Biểu quyết] cũng vậy"):
         refusal = m.refused("p03", "correct-report", text=text, by_section=True)
         assert (refusal.code, refusal.params) == ("section_unanswered", {"section": "Biểu quyết"})

@@ -12,7 +12,7 @@ from server.federation.cell.progress import build_live_status, header_of
 from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import RELEASE_0_2_0, Formats, own_formats
 from server.routes import ROUTES
-from server.session.log import events as e
+from server.session.log import events
 from server.store.federation import outbox
 from server.store.federation import peers as store
 from tests.support.delivery import closed
@@ -36,8 +36,8 @@ def ours_but(**changes: Any) -> Formats:
     return own_formats().model_copy(update=changes)
 
 
-def without_type(kind: type[e.Event]) -> Formats:
-    return ours_but(release="0.2.9", entry_types=sorted(set(e.BY_TYPE) - {kind.TYPE}))
+def without_type(kind: type[events.Event]) -> Formats:
+    return ours_but(release="0.2.9", entry_types=sorted(set(events.BY_TYPE) - {kind.TYPE}))
 
 
 @asynccontextmanager
@@ -71,7 +71,10 @@ async def why_it_waits(cell_side: Installation) -> str:
 
 @pytest.mark.parametrize(
     "older",
-    [without_type(e.BallotCast), ours_but(release="0.2.9", versions={"law": e.LAW, "wording": 0})],
+    [
+        without_type(events.BallotCast),
+        ours_but(release="0.2.9", versions={"law": events.LAW, "wording": 0}),
+    ],
     ids=["entry type", "wording"],
 )
 async def test_newer_format_report_is_sent_after_committee_upgrade(
@@ -95,14 +98,14 @@ async def test_compatible_report_is_sent_to_older_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell_side, _ = pair
-    monkeypatch.setattr(peers_api, "own_formats", lambda: without_type(e.RecessBegun))
+    monkeypatch.setattr(peers_api, "own_formats", lambda: without_type(events.RecessBegun))
     async with cell_side.worker():
         await cell_side.hold(closed(cell_side))
         assert await until(lambda: cell_side.events("report-received"))
     assert list(await alarms(cell_side)) == ["committee_older"]
 
 
-@pytest.mark.parametrize(("law", "wording"), [(1, 1), (e.LAW, e.WORDING)])
+@pytest.mark.parametrize(("law", "wording"), [(1, 1), (events.LAW, events.WORDING)])
 async def test_committee_without_formats_route_counts_as_release_0_2_0(
     pair: Pair, law: int, wording: int
 ) -> None:
@@ -131,17 +134,17 @@ async def test_newer_cell_raises_alarm_until_committee_upgrades(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell_side, committee = pair
-    newer = ours_but(release="9.0.0", versions={"law": e.LAW + 1, "wording": e.WORDING})
+    newer = ours_but(release="9.0.0", versions={"law": events.LAW + 1, "wording": events.WORDING})
     answer = await signed_post(cell_side, committee, FORMATS, newer.model_dump_json().encode())
     assert ok(answer) == own_formats().model_dump()
     assert "Chi bộ bản Thử (9.0.0)" in (await alarms(committee))["cell_newer"]
-    monkeypatch.setattr(e, "LAW", e.LAW + 1)
+    monkeypatch.setattr(events, "LAW", events.LAW + 1)
     assert await alarms(committee) == {}
 
 
 async def test_cell_on_older_release_raises_no_alarm(pair: Pair) -> None:
     cell_side, committee = pair
-    older = without_type(e.RecessBegun).model_dump_json().encode()
+    older = without_type(events.RecessBegun).model_dump_json().encode()
     ok(await signed_post(cell_side, committee, FORMATS, older))
     assert await alarms(committee) == {}
 

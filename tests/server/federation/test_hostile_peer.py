@@ -17,7 +17,7 @@ from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.committee import dossiers
 from server.http.peer_signatures import signed_headers
 from server.http.rate_limits import MAX_LARGE_BODIES, REPORT_RATE
-from server.session.log import events as e
+from server.session.log import events
 from server.store.blobs import LocalBlobs
 from server.store.database import Connection
 from server.store.federation import peers as store
@@ -166,9 +166,9 @@ async def test_accepting_superseded_report_version_is_refused(pair: Pair):
     seen = ok(await signed_post(cell_side, committee, "/api/peer/reports", first))["sha256"]
     async with await committee.officer() as officer, await committee.officer() as other:
         ok(await review(officer, accept=False, note="Thiếu phần giao việc"))
-        m.append([e.ReportSealed(seen, (), "", "")], e.SYSTEM)
+        m.append([events.ReportSealed(seen, (), "", "")], events.SYSTEM)
         reviewed = (seen, "returned", "Thiếu", "2026-12-04T01:00:00.000Z", "", "")
-        m.append([e.ReportReviewed(*reviewed)], e.UPPER)
+        m.append([events.ReportReviewed(*reviewed)], events.UPPER)
         m.give("p03", "correct-report", text="Đã giao việc")
         second = report(cell_side, m)
         ok(await signed_post(cell_side, committee, "/api/peer/reports", second))

@@ -19,7 +19,7 @@ from server.federation.cell.reports import ReportPreparer
 from server.federation.protocol.recovery_models import Restores, SignedRestore
 from server.ops.backup.restored_copy import take_over
 from server.routes import ROUTES
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.store.federation import outbox, peers
 from server.store.meeting import events
 from tests.server.documents.issuing.office import ISSUED, Person, people_of, tended
@@ -169,7 +169,13 @@ async def test_session_running_at_backup_time_is_recovered_with_documents(pair: 
     await signed_in_again(cell)
     assert "chờ lấy số" in await chair.notices()
     log = cell.services.session.log  # the restored server writes on, and keeps that in memory
-    await log.append(SESSION, e.SYSTEM, None, datetime.now(UTC), lambda *_: [e.Disconnected("p04")])
+    await log.append(
+        SESSION,
+        log_events.SYSTEM,
+        None,
+        datetime.now(UTC),
+        lambda *_: [log_events.Disconnected("p04")],
+    )
     with pytest.raises(Conflict, match="numbers_wait"):
         await next_number(cell)
     await send_once(cell.services, "restore")

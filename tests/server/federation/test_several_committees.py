@@ -23,7 +23,7 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.federation.queries import register as committee_register
 from server.meeting.convening.notifications import notify_committee
 from server.recordings.keys import session_keys
-from server.session.log import events as e
+from server.session.log.events import HeadWitnessed, ReportReceived
 from server.store.accounts import people
 from server.store.bodies import tree
 from server.store.caller import Actor
@@ -166,7 +166,7 @@ def called_off(meeting: Meeting) -> Meeting:
 
 async def is_reported(province: Province, session_id: str) -> bool:
     log = await province.cells.services.database.read(events.entries_after, session_id, 0)
-    return {e.HeadWitnessed.TYPE, e.ReportReceived.TYPE} <= {entry.type for entry in log}
+    return {HeadWitnessed.TYPE, ReportReceived.TYPE} <= {entry.type for entry in log}
 
 
 async def test_each_committee_receives_only_its_own_cells_data(

@@ -12,7 +12,7 @@ import pytest
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS
 from server.federation.committee import tree as committee_tree
-from server.federation.protocol import tree as m
+from server.federation.protocol import tree
 from server.federation.queries import register
 from server.store import key_values
 from server.store.accounts import people
@@ -237,7 +237,7 @@ async def test_peer_can_place_cells_only_within_own_subtree(cells: Site, commune
         request = json.dumps({"nonce": "n", "digest": "", "version": "", "claim": claimed})
         sites = cells.installation, commune.installation
         return await signed_post(
-            *sites, m.PATH, request.encode(), **{"content-type": "application/json"}
+            *sites, tree.PATH, request.encode(), **{"content-type": "application/json"}
         )
 
     for naming in ({"code": "BEN"}, {"name": "Đảng ủy xã Bên"}, {"known_as": other}):
@@ -264,7 +264,7 @@ async def test_tree_sync_skips_unchanged_tree_and_ignores_unknown_rules(
     ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
     own, answers = committee_tree.binding_rulings, []
 
-    def of_a_later_release(*args: Any) -> list[m.BindingRuling]:
+    def of_a_later_release(*args: Any) -> list[tree.BindingRuling]:
         answers.append(rulings := own(*args))
         later = [("a", "later.rule", 1), ("b", "floor.seconds", {"least": 1.5}), ("c", SECRET, "x")]
         return rulings + [
@@ -290,7 +290,7 @@ async def test_tampered_tree_sync_response_is_ignored(
     assert (await cells.listed(cells.root))["value"] == "90"
 
 
-class Altered(m.TreeAnswer):
+class Altered(tree.TreeAnswer):
     """A tree sync response whose ruling value was changed after signing, as by a proxy."""
 
     def __init__(self, **fields: Any) -> None:

@@ -13,7 +13,7 @@ from server.federation.protocol import statements
 from server.federation.protocol.models import Countersignature
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
-from server.session.log import events as e
+from server.session.log import events
 from server.store import key_values
 from server.store.database import Connection
 from server.store.federation import peers as store
@@ -228,7 +228,10 @@ async def test_countersigning_copes_with_very_many_device_keys(pair: Pair):
     m = meeting_of(cell_side).gather()
     spki, label = to_base64url(PrivateKey.generate().public.spki), "Điện thoại " + "ơ" * 69
     m.append(
-        [e.DeviceCertified("p02", f"{n:016x}", spki, label, "factor", None) for n in range(1500)],
+        [
+            events.DeviceCertified("p02", f"{n:016x}", spki, label, "factor", None)
+            for n in range(1500)
+        ],
         "p02",
     )
     at, messages = 0, 0
@@ -261,8 +264,10 @@ async def test_recording_end_is_sent_to_committee_immediately(pair: Pair, monkey
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
     sums = {"manifest_seq": 1, "tracks": 1, "segments": 1, "bytes": 1}
-    point = e.Checkpointed(hash="0" * 64, key_id="key", manifest_head="0" * 64, nonce="", **sums)
-    m.append([point], e.RECORDER)
+    point = events.Checkpointed(
+        hash="0" * 64, key_id="key", manifest_head="0" * 64, nonce="", **sums
+    )
+    m.append([point], events.RECORDER)
     await cell_side.hold(m.voted(p01="approve").to_close())
     end = {"head": "ab" * 32, "segments": 1, "duration_ms": 1000, "bytes": 10}
 
@@ -273,5 +278,5 @@ async def test_recording_end_is_sent_to_committee_immediately(pair: Pair, monkey
     async with cell_side.worker():
         await until(lambda: cell_side.events("head-witnessed"))
         session, now = cell_side.services.session, datetime.now(UTC)
-        await session.append_system_event(m.state.session, e.RecordingFinished.TYPE, end, now)
+        await session.append_system_event(m.state.session, events.RecordingFinished.TYPE, end, now)
         assert (await until(recorded))["head"] == end["head"]

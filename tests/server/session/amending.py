@@ -5,14 +5,14 @@ from dataclasses import replace
 from typing import Any
 
 from server.session.law.standing import current_eligibility
-from server.session.log import events as e
+from server.session.log.events import EligibilitySum, SummonsAmended
 from server.session.log.fold_people import amended
 from server.session.log.state import State
 
 
 def amendment(
     state: State, changes: Mapping[str, Mapping[str, Any] | None], **more: Any
-) -> e.SummonsAmended:
+) -> SummonsAmended:
     """Builds a summons amendment. `changes` maps people to new values, or None to remove."""
     convened = state.convened
     lines = {line.id: line for line in convened.roster}
@@ -21,7 +21,7 @@ def amendment(
         line = lines.pop(person) if values is None else lines.get(person, new)
         if values is not None:
             lines[person] = replace(line, **values)
-    event = e.SummonsAmended(
+    event = SummonsAmended(
         reason="Theo quyết định của Đảng ủy",
         roster=tuple(lines.values()),
         chair=more.get("chair", convened.chair),
@@ -38,7 +38,7 @@ def amendment(
     )
     names = ("members", "denominator", "cannot_meet", "needed")
     counted = dict(zip(names, sums, strict=True))
-    reckoned = e.EligibilitySum(
+    reckoned = EligibilitySum(
         **counted, eligible=eligibility.eligible, sentence=eligibility.sentence_vi
     )
     return replace(event, eligibility=reckoned)

@@ -8,7 +8,7 @@ import pytest
 from server.session.law.convened import amend_summons
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
+from server.session.log.events import VoteOpened
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.counting.recount import recount
 from server.verify.findings import Findings
@@ -54,7 +54,7 @@ def held() -> Meeting:
 
 def test_vote_is_counted_against_amended_roster(held: Meeting) -> None:
     events = (entry.logged().event for entry in held.entries)
-    [opened] = (event for event in events if isinstance(event, e.VoteOpened))
+    [opened] = (event for event in events if isinstance(event, VoteOpened))
     assert tuple(opened.base) == HERE
     log, findings = verified(held)
     assert findings.intact, findings.found

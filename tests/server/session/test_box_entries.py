@@ -8,7 +8,7 @@ import pytest
 from server.session.law.box_entries import MAX_BALLOTS_EACH, share_events
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.box_state import text_digest
 from server.session.log.decided import live_boxes, voters_now
 from server.session.log.fold import fold
@@ -246,24 +246,28 @@ def test_secret_vote_on_draft_can_be_voided_and_repeated():
 
 
 def test_open_vote_event_has_no_box_field():
-    assert "box" not in e.to_data(at_vote().open_vote().entries[-1].logged().event)
+    assert "box" not in events.to_data(at_vote().open_vote().entries[-1].logged().event)
 
 
 def early_share() -> BoxHall:
     m = closed()
-    m.append([m.share_of("committee")], e.SYSTEM)
+    m.append([m.share_of("committee")], events.SYSTEM)
     return m
 
 
 def share_for_another() -> BoxHall:
     m = closed().shared("cell")
-    m.append([m.share_of("p03")], e.SYSTEM)
+    m.append([m.share_of("p03")], events.SYSTEM)
     return m
 
 
 def ballot_left_out() -> BoxHall:
     m = disciplined().opened().marked(*[APPROVE] * 4)
-    m.append([e.VoteClosed("m1", ()), e.BoxClosed("m1", m.box.id, m.box.counted[1:])], "p01", "c")
+    m.append(
+        [events.VoteClosed("m1", ()), events.BoxClosed("m1", m.box.id, m.box.counted[1:])],
+        "p01",
+        "c",
+    )
     return m
 
 
@@ -272,20 +276,20 @@ def copied_ballot() -> BoxHall:
     ballot = m.encrypted(APPROVE)
     signed = m.send("p01", ballot).ballot("p02", text_digest(ballot))
     sent = (signed["ballot"], signed["signature"], "0" * 64, belenios.credential_of(ballot))
-    m.append([e.BoxBallot("m1", *sent)], "p02")
+    m.append([events.BoxBallot("m1", *sent)], "p02")
     return m
 
 
 def board_of_the_servers_choice() -> BoxHall:
     m = disciplined()
-    m.append([replace(m.entries[-1].logged().event, board=("p01", "p06"))], e.SYSTEM)
+    m.append([replace(m.entries[-1].logged().event, board=("p01", "p06"))], events.SYSTEM)
     return m
 
 
 def opened_unasked() -> BoxHall:
     opened = disciplined().opened().entries[-1].logged().event
     m = disciplined().keyed()
-    m.append([opened], e.SYSTEM)
+    m.append([opened], events.SYSTEM)
     return m
 
 

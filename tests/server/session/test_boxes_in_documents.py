@@ -9,7 +9,7 @@ import pytest
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import fold_history
 from server.documents.reports.bundle import build_signed_report
-from server.session.log import events as e
+from server.session.log import events
 from server.session.minutes.document import plain
 from server.session.minutes.vote_facts import vote_facts
 from server.session.minutes.vote_wording import vote_paragraphs
@@ -85,7 +85,7 @@ def test_voided_uncounted_vote_reports_decryption_progress_without_totals():
     early = voided(m.opened().marked(APPROVE))
     assert "khi hủy đã nhận 1 phiếu. Hòm phiếu chưa được mở." in early
     m.press().opened().marked(*[APPROVE] * 3).press()
-    late = voided(m.shared(e.CELL_TRUSTEE, "p03", "p05"))
+    late = voided(m.shared(events.CELL_TRUSTEE, "p03", "p05"))
     assert "Đảng viên 03, Đảng viên 05 đã bấm mở hòm phiếu, nhưng" in late
     assert "tán thành" not in early + late
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 from server.base.times import clock_vi
 from server.session.law.chair import question_allowed_at
 from server.session.law.leaderless import leaderless_since, leaderless_timeout_events
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import Stage
 from tests.support.evidence import faults
 from tests.support.meeting import START, Meeting, at_vote, convened, meeting
@@ -90,7 +90,7 @@ def test_any_deputy_command_ends_leaderless_state():
 
 def test_session_without_chair_times_out_and_allows_no_presence_check():
     m = meeting().alive("p03").wait(13 * 3600)
-    m.append(leaderless_timeout_events(m.state, START, m.now), e.SYSTEM)
+    m.append(leaderless_timeout_events(m.state, START, m.now), events.SYSTEM)
     assert (m.state.stage, question_allowed_at(m.state)) == (Stage.ABANDONED, None)
 
 

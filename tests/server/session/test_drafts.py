@@ -8,7 +8,7 @@ import pytest
 
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
-from server.session.log import resolution as r
+from server.session.log import resolution
 from server.session.log.resolution import Part
 from server.session.view.drafts import version_view
 from server.session.view.patch import diff
@@ -70,7 +70,9 @@ def test_pasted_draft_is_cleaned_and_empty_rows_dropped() -> None:
         {"id": "b", "kind": "point", "text": " "},
     ]
     m.give("p03", "edit-draft", item="i2", version=0, text={"title": "Nghị\nquyết", "parts": parts})
-    assert current(m) == r.ResolutionText("Nghị quyết", (Part("a", "point", "Họp dân <b>"),))
+    assert current(m) == resolution.ResolutionText(
+        "Nghị quyết", (Part("a", "point", "Họp dân <b>"),)
+    )
     holds(m)
 
 
@@ -83,11 +85,11 @@ def points(count: int, length: int) -> tuple[Part, ...]:
     [
         ({"title": ""}, "draft_empty"),
         ({"parts": ()}, "draft_empty"),
-        ({"parts": points(r.MAX_PARTS + 1, 1)}, "draft_parts_too_many"),
-        ({"parts": points(1, r.MAX_PART + 1)}, "draft_row_too_long"),
-        ({"parts": points(11, r.MAX_PART)}, "draft_too_long"),
+        ({"parts": points(resolution.MAX_PARTS + 1, 1)}, "draft_parts_too_many"),
+        ({"parts": points(1, resolution.MAX_PART + 1)}, "draft_row_too_long"),
+        ({"parts": points(11, resolution.MAX_PART)}, "draft_too_long"),
         ({"parts": TEXT.parts * 2}, "draft_ids_repeated"),
-        ({"tasks": TEXT.tasks * r.MAX_TASKS}, "draft_tasks_too_many"),
+        ({"tasks": TEXT.tasks * resolution.MAX_TASKS}, "draft_tasks_too_many"),
         ({"tasks": (replace(TEXT.tasks[0], text=""),)}, "draft_row_empty"),
         ({"tasks": (replace(TEXT.tasks[0], person="p99"),)}, "draft_task_stranger"),
     ],

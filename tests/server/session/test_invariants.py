@@ -17,7 +17,7 @@ from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import base_now, quorum_now, tally_of
 from server.session.log.chain import GENESIS
 from server.session.log.decided import paper_result
@@ -231,9 +231,11 @@ class Sessions(RuleBasedStateMachine):
         """Tries to correct the report, returned or not, and checks the version numbers."""
         if self.m.state.stage in ENDED and returned:
             seal = f"{len(self.m.entries):064x}"
-            self.m.append([e.ReportSealed(seal, (), "key", "signature")], e.SYSTEM)
-            review = e.ReportReviewed(seal, "returned", "Bổ sung", to_text(self.m.now), "key", "s")
-            self.m.append([review], e.UPPER)
+            self.m.append([events.ReportSealed(seal, (), "key", "signature")], events.SYSTEM)
+            review = events.ReportReviewed(
+                seal, "returned", "Bổ sung", to_text(self.m.now), "key", "s"
+            )
+            self.m.append([review], events.UPPER)
         before = len(self.m.state.corrections)
         self.attempt(actor, "correct-report", text=text)
         after = self.m.state.corrections
@@ -285,7 +287,7 @@ class Sessions(RuleBasedStateMachine):
         if refusal is not None:
             assert refusal.reason
             since = (line.actor for line in self.m.entries[before.seq :])
-            assert self.m.state is before or (dies is not None and set(since) <= {e.SYSTEM})
+            assert self.m.state is before or (dies is not None and set(since) <= {events.SYSTEM})
 
     @invariant()
     def four_counts_make_the_base(self) -> None:
@@ -372,7 +374,7 @@ class Sessions(RuleBasedStateMachine):
         if not hasattr(self, "m"):
             return
         self.m.wait(13 * 3600)  # who presides may have gone: then the session ends itself
-        self.m.append(leaderless_timeout_events(self.m.state, START, self.m.now), e.SYSTEM)
+        self.m.append(leaderless_timeout_events(self.m.state, START, self.m.now), events.SYSTEM)
         self.screens_follow(set())
         for reader in self.readers:
             assert [h["hash"] for h in reader.headers] == [x.hash for x in self.m.entries]
@@ -386,7 +388,7 @@ class Sessions(RuleBasedStateMachine):
         assert list(find_breaches("s1", [x.logged() for x in entries])) == []
 
 
-def _counting(first: e.Convened) -> Hall:
+def _counting(first: events.Convened) -> Hall:
     """Returns a session with a tied paper count that one board member has confirmed."""
     m = Hall(first)
     m.code_good = True

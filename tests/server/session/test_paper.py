@@ -9,7 +9,7 @@ import pytest
 from server.cli import main
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
+from server.session.log.events import DeviceCertified
 from server.session.minutes.minutes import minutes_to_read_out
 from server.verify.command import verify
 from tests.support.evidence import faults, forged, lines
@@ -131,7 +131,7 @@ def test_count_confirmation_must_be_signed_by_own_device():
     wrong = confirmation(m, "p07") | {"signature": first["signature"]}
     assert m.refused("p07", "confirm-count", **wrong).code == "count_signature_invalid"
     spki = base64.urlsafe_b64encode(key.public.spki).decode().rstrip("=")
-    m.append([e.DeviceCertified("p07", key.key_id, spki, "", "factor", "")], "p07")
+    m.append([DeviceCertified("p07", key.key_id, spki, "", "factor", "")], "p07")
     m.keys["p07"] = key
     assert m.refused("p07", "confirm-count", **confirmation(m, "p07")).code == "count_same_device"
 

@@ -8,7 +8,6 @@ import pytest
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import Breach, find_breaches
-from server.session.log import events as e
 from server.session.log.attendance import (
     base_now,
     count_attendance,
@@ -16,6 +15,7 @@ from server.session.log.attendance import (
     quorum_now,
     seconds_present,
 )
+from server.session.log.events import AllMuted, HandLowered
 from server.session.log.state import Attendance, Place
 from server.session.minutes.document import time_vi
 from server.session.minutes.minutes import minutes_to_read_out
@@ -526,7 +526,7 @@ def test_chair_can_lower_only_disconnected_members_hand():
     assert m.view("p01").queue == ["p05"]
     assert m.connect("p04").give("p04", "ask-floor").view("p01").queue == ["p05", "p04"]
     assert faults(m.entries) == breaches(m) == []
-    m.append([e.HandLowered("p05")], "p01", "forged-command")
+    m.append([HandLowered("p05")], "p01", "forged-command")
     assert [breach.type for breach in breaches(m)] == ["hand-lowered"]
 
 
@@ -544,7 +544,7 @@ def test_mute_all_spares_chair_speaker_and_speakers_room():
 
     def spared() -> tuple[str, ...]:
         event = m.give("p01", "mute-all").entries[-1].logged().event
-        assert isinstance(event, e.AllMuted)
+        assert isinstance(event, AllMuted)
         shown = m.view("p05").all_muted
         assert shown is not None
         assert (shown.seq, shown.spared) == (m.entries[-1].seq, event.spared)
@@ -560,7 +560,7 @@ def test_mute_all_spares_chair_speaker_and_speakers_room():
     m.give("p04", "check-in-by-code", code="123456")
     assert spared() == ("p01", "p04", "room")
     assert faults(m.entries) == breaches(m) == []
-    m.append([e.AllMuted(("p01",))], "p01", "forged-command")
+    m.append([AllMuted(("p01",))], "p01", "forged-command")
     assert [breach.type for breach in breaches(m)] == ["all-muted"]
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.minutes.minutes import text_hash
 from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.replaying import judged
@@ -19,7 +19,7 @@ def absent_ballot() -> Meeting:
     m = at_vote().open_vote().cast("p01", "approve").cast("p02", "approve")
     ballot = m.ballot("p04", "approve", "m1")
     m.give("p04", "leave")
-    cast = e.BallotCast(ballot["ballot"], ballot["signature"], "0" * 64)
+    cast = events.BallotCast(ballot["ballot"], ballot["signature"], "0" * 64)
     m.append([cast], "p04", FORGED)
     return m
 
@@ -30,7 +30,7 @@ def suspended_ballot() -> Meeting:
     standing = {"standing": "suspended", "since": "2026-12-01", "document": "Quyết định 15-QĐ/ĐU"}
     m.give("p01", "note-standing", person="p04", **standing).open_vote()
     ballot = m.ballot("p04", "approve", "m1")
-    m.append([e.BallotCast(ballot["ballot"], ballot["signature"], "0" * 64)], "p04", FORGED)
+    m.append([events.BallotCast(ballot["ballot"], ballot["signature"], "0" * 64)], "p04", FORGED)
     return m
 
 
@@ -39,8 +39,8 @@ def unannounced() -> Meeting:
     m = at_vote().open_vote()
     for person in ("p02", "p03", "p04"):
         m.cast(person, "disapprove")
-    m.append([e.VoteClosed("m1", ())], "p01", FORGED)
-    m.append([e.ItemFinished("i2", "Chi bộ nhất trí thông qua.")], "p01", FORGED + "2")
+    m.append([events.VoteClosed("m1", ())], "p01", FORGED)
+    m.append([events.ItemFinished("i2", "Chi bộ nhất trí thông qua.")], "p01", FORGED + "2")
     return m
 
 
@@ -50,7 +50,7 @@ def struck_voter() -> Meeting:
     m.check_in("p01").check_in("p02").check_in("p03").give("p03", "mark-in-room", person="p04")
     m.give("p01", "finish-roll-call").to_items().to_vote().open_vote()
     m.give("p03", "enter-hand", motion="m1", person="p04", choice="approve")
-    m.append([e.CheckInStruck("p04")], "p03", FORGED)
+    m.append([events.CheckInStruck("p04")], "p03", FORGED)
     return m
 
 
@@ -59,7 +59,7 @@ def other_minutes() -> Meeting:
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2")
     m.give("p01", "postpone-item", item="i3", reason="Thiếu").give("p01", "conclude", text="Xong")
-    m.append([e.MinutesRead("Giao quỹ cho thủ quỹ.", "0" * 64, verbatim=True)], "p01", FORGED)
+    m.append([events.MinutesRead("Giao quỹ cho thủ quỹ.", "0" * 64, verbatim=True)], "p01", FORGED)
     return m
 
 
@@ -67,20 +67,20 @@ def too_few() -> Meeting:
     """Forges a session whose roll call ends with only two of five members present."""
     m = meeting().gather("p01", "p03").open().give("p01", "start-roll-call")
     m.check_in("p01").check_in("p03")
-    m.append([e.RollCallFinished(2, 5)], "p01", FORGED)
+    m.append([events.RollCallFinished(2, 5)], "p01", FORGED)
     return m
 
 
 def by_no_command() -> Meeting:
     m = at_vote()
-    m.append([e.ItemPostponed("i2", "Thiếu hồ sơ")], "p01")
+    m.append([events.ItemPostponed("i2", "Thiếu hồ sơ")], "p01")
     return m
 
 
 def broken_off() -> Meeting:
     """Forges a session that is called off without a command while a vote is open."""
     m = at_vote().open_vote().cast("p02", "disapprove")
-    m.append([e.Abandoned("Mất điện")], "p01")
+    m.append([events.Abandoned("Mất điện")], "p01")
     return m
 
 
@@ -116,7 +116,7 @@ def test_replay_accepts_lawful_session() -> None:
 
 def test_breach_under_unversioned_law_is_reported_as_unchecked() -> None:
     m = Meeting(replace(convened(), law=0)).gather("p01", "p03").open()
-    m.append([e.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
+    m.append([events.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     [(level, sentence)] = judged(m)
     assert level == "unchecked"
     assert "phiên bản khác" in sentence
@@ -130,17 +130,17 @@ def test_replay_recomputes_online_eligibility_from_roster() -> None:
     assert "phải có ít nhất 4 trên 6 đồng chí" in sentence
 
 
-def twice(first: e.Convened) -> e.Convened:
+def twice(first: events.Convened) -> events.Convened:
     line = replace(first.roster[3], id="p99")
     return replace(first, roster=(*first.roster, line))
 
 
-def permitted_later(first: e.Convened) -> e.Convened:
+def permitted_later(first: events.Convened) -> events.Convened:
     return replace(first, authorisation=replace(first.authorisation, date="2027-06-01"))
 
 
-def late_paper(first: e.Convened) -> e.Convened:
-    paper = e.DocumentLine(
+def late_paper(first: events.Convened) -> events.Convened:
+    paper = events.DocumentLine(
         id="d1",
         item_id="i2",
         name="Dự thảo nghị quyết",
@@ -161,7 +161,7 @@ def late_paper(first: e.Convened) -> e.Convened:
     ],
 )
 def test_replay_detects_invalid_convening(
-    change: Callable[[e.Convened], e.Convened], why: str
+    change: Callable[[events.Convened], events.Convened], why: str
 ) -> None:
     m = Meeting(change(convened()))
     sentence = next(text for level, text in judged(m) if level == "broken")
@@ -171,9 +171,9 @@ def test_replay_detects_invalid_convening(
 
 def test_replay_continues_after_first_unlawful_entry() -> None:
     m = meeting()
-    m.append([e.WaitingOpened()], "p01", FORGED)
+    m.append([events.WaitingOpened()], "p01", FORGED)
     m.gather().open()
-    m.append([e.SecretaryNamed("p09")], "p01", FORGED + "2")
+    m.append([events.SecretaryNamed("p09")], "p01", FORGED + "2")
     first, second = judged(m)
     assert first[1].startswith("Dòng 2 (waiting-opened)")
     assert second[1].startswith(f"Dòng {m.state.seq} (secretary-named)")
@@ -190,7 +190,7 @@ def test_replay_checks_minutes_of_session_under_older_law() -> None:
             "p01", "conclude", text="Xong"
         )
         text = first_version_minutes(m.state) + words
-        m.append([e.MinutesRead(text, text_hash(text))], "p01", FORGED)
+        m.append([events.MinutesRead(text, text_hash(text))], "p01", FORGED)
         return m
 
     assert [level for level, _ in judged(read(""))] == ["ok"]
@@ -202,8 +202,8 @@ def test_replay_checks_minutes_of_session_under_older_law() -> None:
     assert "khác với điều đã ghi" in sentence
 
 
-@pytest.mark.parametrize("later", [{"law": e.LAW + 1}, {"wording": e.WORDING + 1}])
+@pytest.mark.parametrize("later", [{"law": events.LAW + 1}, {"wording": events.WORDING + 1}])
 def test_session_from_newer_release_is_reported_as_unchecked(later: dict[str, int]) -> None:
     m = Meeting(replace(convened(), **later)).gather("p01", "p03").open()
-    m.append([e.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
+    m.append([events.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     assert [level for level, _ in judged(m)] == ["unchecked"]

@@ -5,17 +5,17 @@ from dataclasses import replace
 import pytest
 
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.view.models import Act
 from tests.support.meeting import AGENDA, Meeting, at_vote, convened, meeting
 from tests.support.working import full_marks
 
 
-def with_closing(*titles: str, law: int = e.LAW) -> Meeting:
+def with_closing(*titles: str, law: int = events.LAW) -> Meeting:
     """Returns a session after roll call whose agenda is a report followed by these items."""
     lines = [
-        e.AgendaLine(id=f"i{n}", number=n, kind="other", title=title, minutes=5)
+        events.AgendaLine(id=f"i{n}", number=n, kind="other", title=title, minutes=5)
         for n, title in enumerate(titles, 2)
     ]
     first = replace(convened(items=(AGENDA[0], *lines)), law=law)

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
+from server.session.log.events import Convened, HandStruck
 from tests.support.evidence import faults
 from tests.support.hall import people, recounted
 from tests.support.meeting import Meeting, convened
@@ -13,7 +13,7 @@ from tests.support.meeting import Meeting, convened
 ROOM = people(4, 8)
 
 
-def at_roll(first: e.Convened | None = None) -> Meeting:
+def at_roll(first: Convened | None = None) -> Meeting:
     m = Meeting(first or convened(official=8)).gather("p01", "p02", "p03").open()
     m.give("p01", "start-roll-call")
     for person in ("p01", "p02", "p03"):
@@ -94,7 +94,7 @@ def test_hand_cannot_be_struck_after_vote_closes():
     m = at_open_vote().give("p03", "enter-hands", **sheet(p04="disapprove"))
     m.give("p01", "close-vote", motion="m1")
     assert m.refused("p03", "enter-hands", **sheet(p04=None)).code == "hand_motion_closed"
-    m.append([e.HandStruck("m1", "p04")], "p03", "forged-command")
+    m.append([HandStruck("m1", "p04")], "p03", "forged-command")
     assert [breach.type for breach in breaches(m)] == ["hand-struck"]
 
 

@@ -8,7 +8,7 @@ import pytest
 from server.base.times import to_text
 from server.recordings.timeline import RecordingClock, showings
 from server.session.law import showing
-from server.session.log import events as e
+from server.session.log.events import DocumentLine, PaperShown
 from tests.server.session.replaying import judged
 from tests.server.session.showing import REPORT
 from tests.support.evidence import faults
@@ -51,7 +51,7 @@ def test_items_document_is_presented_throughout_and_timed_for_playback() -> None
     ids=["of no item", "about people", "of a vote", "under the older law"],
 )
 def test_unrelated_or_sensitive_documents_are_not_presented_automatically(
-    paper: e.DocumentLine, more: dict[str, Any]
+    paper: DocumentLine, more: dict[str, Any]
 ) -> None:
     state = Meeting(replace(convened(), documents=(paper,), **more)).state
     assert showing.opening_paper(state, state.items["i1"].line) == []
@@ -66,7 +66,7 @@ def test_only_chair_presents_and_only_existing_pages(monkeypatch: pytest.MonkeyP
     m.give("p01", "show-paper", **PLACE)
     assert m.refused("p01", "show-paper", document="d1").code == "shown_too_often"
     assert m.give("p01", "put-paper-away").state.shown is None
-    m.append([e.PaperShown("d1", 9)], "p01", "command-forged")
+    m.append([PaperShown("d1", 9)], "p01", "command-forged")
     assert [level for level, _ in judged(m)] == ["broken"]
 
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 from typing import Any
 
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
 from server.session.log.chain import Entry
+from server.session.log.events import SingleSignOn
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.session import read_session
@@ -14,10 +14,10 @@ from tests.support.evidence import faults, forged, lines
 from tests.support.meeting import Meeting, convened, meeting
 
 ISSUER = "https://id.example.vn"
-LOCAL, PROVIDER = e.SingleSignOn(ISSUER, "local"), e.SingleSignOn(ISSUER, "provider")
+LOCAL, PROVIDER = SingleSignOn(ISSUER, "local"), SingleSignOn(ISSUER, "provider")
 
 
-def called(m: Meeting, **ways: e.SingleSignOn | None) -> Meeting:
+def called(m: Meeting, **ways: SingleSignOn | None) -> Meeting:
     m.gather().open().give("p01", "start-roll-call")
     for person, way in ways.items():
         m.sso = way

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.attendance import tally_of
 from server.session.log.state import MotionStage
 from server.session.view.motions import MotionVisibility
@@ -223,8 +223,8 @@ def test_brief_gap_reported_by_recorder_is_shown_once():
     m = at_vote()
     ago = int((m.now - timedelta(seconds=3)).timestamp() * 1000)
 
-    def gap_event(number: int, track: str = "") -> e.RecordingGap:
-        return e.RecordingGap(
+    def gap_event(number: int, track: str = "") -> events.RecordingGap:
+        return events.RecordingGap(
             number=number,
             track=track,
             participant="",
@@ -233,12 +233,12 @@ def test_brief_gap_reported_by_recorder_is_shown_once():
             reason="recorder-restart",
         )
 
-    m.append([gap_event(1), gap_event(2, "TR_one")], e.RECORDER)
+    m.append([gap_event(1), gap_event(2, "TR_one")], events.RECORDER)
     (gap,) = m.view("p01").recorder.gaps
     assert gap.to - gap.from_ == timedelta(seconds=2.7)
     assert gap.reason == "máy ghi khởi động lại"
     m.recorder_stops()
-    m.append([replace(gap_event(3), from_ms=ago + 4000, to_ms=ago + 20_000)], e.RECORDER)
+    m.append([replace(gap_event(3), from_ms=ago + 4000, to_ms=ago + 20_000)], events.RECORDER)
     m.recorder_returns()
     _, second = m.view("p01").recorder.gaps  # once, and as long as the recorder says
     assert second.to - second.from_ == timedelta(seconds=16)

@@ -9,7 +9,7 @@ from dataclasses import asdict
 from typing import Any
 
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.decided import elected, standing_matters, voters_now
 from server.session.log.state import Motion, MotionStage
 from server.session.view.paper_ballots import matter_offers
@@ -118,7 +118,7 @@ class Walk:
             for person in voters_now(m.state, m.motion):
                 if person in m.keys and chance.random() < 0.8:
                     m.mark(person, _marks(chance, box.slip))
-        elif e.COMMITTEE_TRUSTEE in box.shares:
+        elif events.COMMITTEE_TRUSTEE in box.shares:
             m.report(m.count_of())
         elif box.stage != "keying":
             able = [who for who in box.all_trustees if who in m.keys or who not in box.board]
@@ -151,7 +151,11 @@ def decided_once(m: Meeting) -> None:
     """Asserts that no result or seat is awarded twice and that a recount agrees."""
     state, log = m.state, [line.logged() for line in m.entries]
     assert all(recounted(m))
-    ids = [x.event.motion for x in log if isinstance(x.event, e.CountAnnounced | e.VoteAnnounced)]
+    ids = [
+        x.event.motion
+        for x in log
+        if isinstance(x.event, events.CountAnnounced | events.VoteAnnounced)
+    ]
     assert len(ids) == len(set(ids))
     for office in ELECTIONS:
         seats = [matter.seats for _, matter in standing_matters(state, office) if matter.of is None]

@@ -9,7 +9,7 @@ from typing import Any
 from server.base.times import to_text
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.federation.protocol import statements
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 from server.verify.command import verify
 from tests.server.verify.exports import COMMITTEE, RECORDER, SEAL, stated, written
@@ -41,22 +41,22 @@ def whole() -> tuple[list[Entry], bytes]:
     point = {"manifest_seq": 3, "manifest_head": heads[2], "nonce": "", "tracks": 1}
     point |= {"segments": 1, "bytes": 7, "key_id": RECORDER.key_id}
     digest = hashlib.sha256(stated(heads[2])).hexdigest()
-    m.append([e.Checkpointed(hash=digest, **point)], e.RECORDER)
+    m.append([events.Checkpointed(hash=digest, **point)], events.RECORDER)
     m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
     package = build_signed_report("s1", m.entries, SEAL)
-    sealed = e.ReportSealed(package.sha256, (), package.key_id, package.signature)
-    m.append([sealed], e.SYSTEM)
+    sealed = events.ReportSealed(package.sha256, (), package.key_id, package.signature)
+    m.append([sealed], events.SYSTEM)
     head = (m.state.seq, m.state.head)
     statement = statements.countersignature("s1", *head, m.now)
     by_upper = (COMMITTEE.key_id, COMMITTEE.sign(statement))
-    m.append([e.HeadWitnessed(*head, to_text(m.now), *by_upper)], e.UPPER)
+    m.append([events.HeadWitnessed(*head, to_text(m.now), *by_upper)], events.UPPER)
     name = "Đảng ủy xã Thử"
     receipt = statements.receipt("s1", package.sha256, "BN 0001", name, m.now)
     signed = (COMMITTEE.key_id, COMMITTEE.sign(receipt))
-    got = e.ReportReceived(name, "BN 0001", to_text(m.now), package.sha256, *signed)
-    m.append([got], e.UPPER)
+    got = events.ReportReceived(name, "BN 0001", to_text(m.now), package.sha256, *signed)
+    m.append([got], events.UPPER)
     end = {"head": heads[2], "segments": 2, "duration_ms": 2000, "bytes": 14}
-    m.append([e.RecordingFinished(**end)], e.RECORDER)
+    m.append([events.RecordingFinished(**end)], events.RECORDER)
     return m.entries, pack_report(package, SEAL.public.spki)
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from server.session.law.convened import amend_summons
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
+from server.session.log.events import RecessBegun
 from server.verify.answers import Answer, Ground, Outside, Presence, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
@@ -318,7 +318,7 @@ def test_verdict_headline_mentions_substitute_signer(five_to_two: Meeting):
 
 def test_forbidden_log_entry_makes_verdict_unlawful():
     m = seven()
-    m.append([e.RecessBegun()], "p04", "command-forged")
+    m.append([RecessBegun()], "p04", "command-forged")
     verdict = answers(m)
     assert (verdict.lawful.headline, verdict.intact.tone) == ("Sai thủ tục", "bad")
 

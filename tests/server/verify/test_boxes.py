@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from server.session.law.replay import replay_findings
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.box_state import text_digest
 from server.session.log.chain import Entry
 from server.verify.answers import Answers, Outside, Statement
@@ -61,7 +61,7 @@ def smuggle(m: BoxHall, person: str, text: str, credential: str = "", **change: 
     credential = credential or belenios.credential_of(text)
     fields = signed["ballot"], signed["signature"], statement_hash(signed["ballot"]), credential
     m.stored[text_digest(text)] = text
-    m.append([e.BoxBallot(m.motion.id, *fields)], person)
+    m.append([events.BoxBallot(m.motion.id, *fields)], person)
     return m
 
 
@@ -299,9 +299,12 @@ def test_altered_log_marks_ballot_checks_as_inconclusive() -> None:
 
 def test_decrypting_fewer_than_minimum_ballots_is_detected() -> None:
     m = at_election().opened().marked(KEPT, KEPT)
-    closing = [e.VoteClosed(m.motion.id, ()), e.BoxClosed(m.motion.id, m.box.id, m.box.counted)]
+    closing = [
+        events.VoteClosed(m.motion.id, ()),
+        events.BoxClosed(m.motion.id, m.box.id, m.box.counted),
+    ]
     m.append(closing, "p01")
-    m.append([m.share_of("cell")], e.SYSTEM)
+    m.append([m.share_of("cell")], events.SYSTEM)
     assert "mở hòm phiếu khi chỉ có 2 phiếu" in reported(checked(m))
 
 

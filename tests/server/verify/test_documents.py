@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
-from server.session.log import events as e
+from server.session.log.events import ItemFinished, MinutesRead
 from server.verify.command import verify
 from tests.server.oversight.portal.resealing import resealed, reworded
 from tests.server.verify.exports import SEAL
@@ -60,7 +60,7 @@ def test_resealed_report_with_altered_conclusion_is_detected(tmp_path: Path, end
     path = tmp_path / "report.zip"
     path.write_bytes(pack_report(forgery, SEAL.public.spki))
     assert unpack_report(path.read_bytes()).files != package.files
-    line = next(entry.seq for entry in m.entries if entry.type == e.ItemFinished.TYPE)
+    line = next(entry.seq for entry in m.entries if entry.type == ItemFinished.TYPE)
     fault = verify(path).first_break
     assert fault is not None
     assert f"không có kết luận ghi ở dòng {line} của nhật ký: “Nhất trí." in fault.sentence
@@ -78,5 +78,5 @@ def test_minutes_differing_from_agreed_text_are_detected(tmp_path: Path) -> None
     path.write_bytes(pack_report(resealed(package, files, SEAL), SEAL.public.spki))
     fault = verify(path).first_break
     assert fault is not None
-    line = next(entry.seq for entry in m.entries if entry.type == e.MinutesRead.TYPE)
+    line = next(entry.seq for entry in m.entries if entry.type == MinutesRead.TYPE)
     assert f"Biên bản không có đoạn đã đọc ghi ở dòng {line} của nhật ký" in fault.sentence

@@ -10,7 +10,7 @@ import pytest
 from server.documents.reports.bundle import report_contents
 from server.session.law.drafts import revision
 from server.session.law.replay import find_breaches
-from server.session.log import events as e
+from server.session.log.events import Event, RevisionCause, TaskGiven, TaskWithdrawn, VoteAnnounced
 from server.session.log.resolution import Part, text_hash, with_part
 from server.verify.chain import read_log
 from server.verify.files.documents import wording_faults
@@ -25,17 +25,17 @@ FORGED = "command-forged"
 DEARER = with_part(TEXT, Part("levy", "point", "Mỗi đảng viên góp 5.000.000 đồng."))
 
 
-def revised(m: Meeting, cause: e.RevisionCause = "edited", command: str | None = FORGED) -> Meeting:
+def revised(m: Meeting, cause: RevisionCause = "edited", command: str | None = FORGED) -> Meeting:
     m.append([revision(m.state, "i2", DEARER, cause)], "p01", command)
     return m
 
 
-def announced_with(m: Meeting, *following: e.Event) -> Meeting:
+def announced_with(m: Meeting, *following: Event) -> Meeting:
     """Passes the open vote and appends these events instead of the lawful consequences."""
     for person in ("p01", "p02", "p03"):
         m.cast(person, "approve")
     m.give("p01", "close-vote", motion="m1")
-    result = e.VoteAnnounced("m1", 3, 0, 0, 2, 5, 3, True, "3/5, cần 3: thông qua")
+    result = VoteAnnounced("m1", 3, 0, 0, 2, 5, 3, True, "3/5, cần 3: thông qua")
     m.append([result, *following], "p01", FORGED)
     return m.give("p04", "ask-floor")
 
@@ -44,7 +44,7 @@ def in_vote() -> Meeting:
     return at_draft().give("p01", "put-draft", item="i2", version=1)
 
 
-def appended(m: Meeting, event: e.Event) -> Meeting:
+def appended(m: Meeting, event: Event) -> Meeting:
     m.append([event], "p01", FORGED)
     return m
 
@@ -59,7 +59,7 @@ def proposed() -> Meeting:
     return m.give("p01", "put-draft", **seen(m), open=False)
 
 
-LEVY_TASK = e.TaskGiven("t1", "p04", "Thu tiền", "2026-12-20", "m1")
+LEVY_TASK = TaskGiven("t1", "p04", "Thu tiền", "2026-12-20", "m1")
 FORGERIES: dict[str, tuple[Callable[[], Meeting], str]] = {
     "changed in the vote": (lambda: revised(in_vote()), "thay đổi dự thảo đang biểu quyết"),
     "changed after it": (lambda: revised(adopt(at_draft())), "hoặc đã thông qua"),
@@ -76,7 +76,7 @@ FORGERIES: dict[str, tuple[Callable[[], Meeting], str]] = {
         lambda: appended(adopt(at_draft()), replace(LEVY_TASK, id="t2")),
         "giao việc khác với nghị quyết",
     ),
-    "a task dropped": (lambda: appended(adopt(at_draft()), e.TaskWithdrawn("t1")), "bỏ một việc"),
+    "a task dropped": (lambda: appended(adopt(at_draft()), TaskWithdrawn("t1")), "bỏ một việc"),
     "a result ignored": (
         lambda: announced_with(amend(at_draft()).give("p01", "put-amendment", amendment="a1")),
         "khác với kết quả biểu quyết riêng",

@@ -9,7 +9,7 @@ import pytest
 
 from server.base.times import to_text
 from server.session.law.leaderless import leaderless_since
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 from server.verify.log.authors import AUTHORS
 from server.verify.log.session import UNCOUNTED
@@ -21,7 +21,7 @@ from tests.support.hall import classified
 from tests.support.meeting import START, Meeting, at_vote, convened
 from tests.support.working import worked
 
-PAPER = e.DocumentLine(
+PAPER = events.DocumentLine(
     id="d1", item_id=None, name="Dự thảo", pages=1, size=9, sha256="0" * 64, uploaded_at=""
 )
 LATER = "2026-12-31T12:00:00.000Z"
@@ -31,9 +31,11 @@ def begun() -> Meeting:
     """Returns a rescheduled, amended session after a roll call with vouching and an absence."""
     first = convened(official=7)
     m = Meeting(first)
-    moved = e.Rescheduled(to_text(m.state.starts_at), "Nhà văn hóa", "Mưa", first.authorisation)
-    papers = [e.DocumentAdded(PAPER, "p02"), e.DocumentWithdrawn(PAPER, "Nhầm", None)]
-    papers.append(e.DocumentAdded(replace(PAPER, id="d2"), "p02"))
+    moved = events.Rescheduled(
+        to_text(m.state.starts_at), "Nhà văn hóa", "Mưa", first.authorisation
+    )
+    papers = [events.DocumentAdded(PAPER, "p02"), events.DocumentWithdrawn(PAPER, "Nhầm", None)]
+    papers.append(events.DocumentAdded(replace(PAPER, id="d2"), "p02"))
     m.append([*papers, moved], "p02")
     m.append([amendment(m.state, {"p04": {"name": "Đảng viên Bốn"}})], "p02")
     m.gather("p01", "p02", "p03", "p04", "p05", "p07").open().give("p01", "start-roll-call")
@@ -47,8 +49,10 @@ def begun() -> Meeting:
 
 def spoken() -> Meeting:
     m = begun().give("p01", "allow-chat", allowed=True).give("p04", "say", text="Nghe rõ")
-    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã", "d")], e.SYSTEM)
-    m.give("p01", "answer-guest", guest="g", admitted=True).append([e.GuestLeft("g")], e.SYSTEM)
+    m.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã", "d")], events.SYSTEM)
+    m.give("p01", "answer-guest", guest="g", admitted=True).append(
+        [events.GuestLeft("g")], events.SYSTEM
+    )
     m.give("p01", "recess").give("p01", "resume").item("i1")
     m.give("p01", "show-paper", document="d2").give("p01", "put-paper-away")
     m.give("p04", "ask-floor").drop("p04").give("p01", "lower-hand", person="p04").connect("p04")
@@ -67,10 +71,10 @@ def spoken() -> Meeting:
 
 def voted() -> Meeting:
     m = spoken().recorder_stops().recorder_returns()
-    gap = e.RecordingGap(
+    gap = events.RecordingGap(
         number=1, track="", participant="", from_ms=1, to_ms=2, reason="disconnected"
     )
-    m.append([gap], e.RECORDER)
+    m.append([gap], events.RECORDER)
     m.give("p01", "finish-item", item="i1").item("i2").open_vote()
     m.give("p01", "extend-vote", motion="m1", seconds=60).cast("p01", "approve")
     m.give("p02", "object", motion="m1", text="Chưa rõ").give("p01", "close-vote", motion="m1")
@@ -91,15 +95,15 @@ def reported() -> Meeting:
     m = voted().to_close()
     head, seal = m.state.head, "a" * 64
     upper = [
-        e.HeadWitnessed(m.state.seq, head, LATER, "key", "signature"),
-        e.ReportReceived("Đảng ủy xã", "1", LATER, seal, "key", "signature"),
-        e.ReportReviewed(seal, "returned", "Bổ sung", LATER, "key", "signature"),
+        events.HeadWitnessed(m.state.seq, head, LATER, "key", "signature"),
+        events.ReportReceived("Đảng ủy xã", "1", LATER, seal, "key", "signature"),
+        events.ReportReviewed(seal, "returned", "Bổ sung", LATER, "key", "signature"),
     ]
-    m.append([e.RecordingFinished("0" * 64, 1, 1, 1)], e.RECORDER)
-    m.append([e.DocumentsNumbered(2026, (("minutes", 1),))], e.SYSTEM)
-    m.append([e.ReportSealed(seal, (), "key", "signature")], e.SYSTEM)
-    m.append([e.TranscriptMade("b" * 64, 1, "viet-asr")], e.SYSTEM)
-    m.append(upper, e.UPPER)
+    m.append([events.RecordingFinished("0" * 64, 1, 1, 1)], events.RECORDER)
+    m.append([events.DocumentsNumbered(2026, (("minutes", 1),))], events.SYSTEM)
+    m.append([events.ReportSealed(seal, (), "key", "signature")], events.SYSTEM)
+    m.append([events.TranscriptMade("b" * 64, 1, "viet-asr")], events.SYSTEM)
+    m.append(upper, events.UPPER)
     return m.give("p01", "correct-report", text="Đã bổ sung")
 
 
@@ -123,9 +127,9 @@ def with_kind(kind: str) -> list[Entry]:
 
 
 def test_verifier_knows_exactly_the_existing_event_types() -> None:
-    assert set(AUTHORS) == set(e.BY_TYPE)
-    assert set(e.BY_TYPE) > UNCOUNTED
-    assert {line.type for log in sessions() for line in log} == set(e.BY_TYPE)
+    assert set(AUTHORS) == set(events.BY_TYPE)
+    assert set(events.BY_TYPE) > UNCOUNTED
+    assert {line.type for log in sessions() for line in log} == set(events.BY_TYPE)
 
 
 def test_lawful_sessions_pass_verification() -> None:
@@ -134,17 +138,17 @@ def test_lawful_sessions_pass_verification() -> None:
 
 def leaderless(by: str, minutes: float, voting: bool = True) -> list[Entry]:
     """Returns the log of a session that `by` ends after its leaders were offline `minutes`."""
-    m, ending = at_vote(), list[e.Event]()
+    m, ending = at_vote(), list[events.Event]()
     if voting:
         m.open_vote()
-        ending = [e.VoteVoided("m1", "Mất điện")]
+        ending = [events.VoteVoided("m1", "Mất điện")]
     else:
         m.give("p04", "ask-floor").give("p01", "give-floor", person="p04")
-        ending = [e.FloorEnded("p04")]
+        ending = [events.FloorEnded("p04")]
     m.drop("p01", "p02").wait(minutes * 60)
     since = leaderless_since(m.state)
     assert since is not None
-    m.append([*ending, e.Abandoned("Mất điện", to_text(since))], by)
+    m.append([*ending, events.Abandoned("Mất điện", to_text(since))], by)
     return m.entries
 
 
@@ -185,7 +189,7 @@ def moved_to_other_rules() -> Meeting:
     """Returns a session rescheduled to a day with a lower quorum, voting with four of five."""
     m = Meeting(convened(rules={"quorum.attendance_floor": "1"}))
     of_the_day = convened()
-    moved = e.Rescheduled(
+    moved = events.Rescheduled(
         to_text(m.state.starts_at),
         "Nhà văn hóa",
         "Mưa",
@@ -226,7 +230,7 @@ def _as_note(old: Entry, data: dict[str, Any]) -> bool:
     return True
 
 
-@pytest.mark.parametrize("kind", sorted(e.BY_TYPE))
+@pytest.mark.parametrize("kind", sorted(events.BY_TYPE))
 def test_entry_by_unauthorised_actor_is_detected(kind: str) -> None:
     entries = with_kind(kind)
     place = next(n for n, line in enumerate(entries) if line.type == kind)
@@ -334,7 +338,7 @@ def test_server_may_end_chairless_waiting_room_after_twelve_hours() -> None:
         m.wait(610 + minutes * 60)  # gathered ten minutes before the hour
         since = leaderless_since(m.state)
         assert since == START
-        m.append([e.Abandoned("Không có ai", to_text(since))], "system")
+        m.append([events.Abandoned("Không có ai", to_text(since))], "system")
         return m.entries
 
     assert faults(ended_after(720)) == []

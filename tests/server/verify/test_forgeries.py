@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from server.base.keys import fingerprint
-from server.session.log import events as e
 from server.session.log.chain import Entry
+from server.session.log.events import CheckedIn
 from server.verify.command import main, verify
 from tests.server.verify.exports import COMMITTEE, SEAL
 from tests.server.verify.tampering import altered, broken, lay, whole
@@ -22,7 +22,7 @@ def test_ballot_signature_cannot_be_reused_as_check_in() -> None:
     cast = m.ballot("p04", "approve", counter=7)
     m.give("p04", "cast-ballot", **cast).give("p04", "leave")
     m.append(
-        [e.CheckedIn("p04", "remote", "device", cast["ballot"], cast["signature"])], "p04"
+        [CheckedIn("p04", "remote", "device", cast["ballot"], cast["signature"])], "p04"
     )  # the law would have refused it
     (fault,) = faults(m.entries)
     assert fault == f"Điểm danh ở dòng {m.state.seq}: chữ ký trên một việc khác."

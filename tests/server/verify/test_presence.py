@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from server.session.log import events as e
 from server.session.log.chain import Entry
+from server.session.log.events import CheckedIn, Vouched
 from tests.support.evidence import faults, forged
 from tests.support.meeting import Meeting, meeting
 
@@ -25,7 +25,7 @@ def at_roll_call() -> Meeting:
 )
 def test_forged_check_in_is_detected(place: Any, how: Any, fault: str) -> None:
     m = at_roll_call()
-    m.append([e.Vouched("p04", "secretary"), e.CheckedIn("p04", place, how)], "p03")
+    m.append([Vouched("p04", "secretary"), CheckedIn("p04", place, how)], "p03")
     assert faults(m.entries) == [f"Dòng {m.state.seq} (checked-in) {fault}."]
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from server.base.times import to_text
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.chain import Entry
 from server.verify.command import main, verify
 from tests.server.verify.exports import COMMITTEE, SEAL, written
@@ -48,14 +48,14 @@ def held() -> Meeting:
     }
     m.append(
         [
-            e.HeadWitnessed(
+            events.HeadWitnessed(
                 m.state.seq,
                 m.state.head,
                 to_text(m.now),
                 COMMITTEE.key_id,
                 COMMITTEE.sign(witnessed),
             ),
-            e.ReportReceived(
+            events.ReportReceived(
                 "Đảng ủy xã Thử",
                 "7",
                 to_text(m.now),
@@ -64,7 +64,7 @@ def held() -> Meeting:
                 COMMITTEE.sign(received),
             ),
         ],
-        e.UPPER,
+        events.UPPER,
     )
     return m
 
@@ -210,7 +210,7 @@ def test_false_attendance_count_at_close_is_detected(tmp_path: Path, entries: li
 def test_result_announced_during_recorder_outage_is_detected(tmp_path: Path) -> None:
     m = at_vote(seal=SEAL).open_vote().cast("p01", "approve").recorder_stops()
     m.give("p01", "close-vote", motion="m1")
-    result = e.VoteAnnounced("m1", 1, 0, 0, 4, 5, 3, False, "1/5, cần 3: không thông qua")
+    result = events.VoteAnnounced("m1", 1, 0, 0, 4, 5, 3, False, "1/5, cần 3: không thông qua")
     m.append([result], "p01")  # the law would have refused it
     assert "khi máy ghi đang dừng" in first_break(written(tmp_path, m.entries))
 

@@ -7,7 +7,7 @@ from datetime import date
 from functools import lru_cache
 from typing import Literal
 
-from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.places import Place, PlaceTracker, are_namesakes, normalise_code
@@ -183,7 +183,7 @@ class _Reading:
                 self._add_code(level, text, source)
 
     def _add_code(self, place: Place, text: str, source: Source) -> None:
-        if c.has_no_phone(text):
+        if lists_cells.has_no_phone(text):
             return
         if (code := normalise_code(text)) is None:
             self.refuse(source, "bad_code", value=shorten(text, 40))
@@ -199,7 +199,7 @@ class _Reading:
         offices = _offices(written)
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
-        has_left = not c.has_no_phone(row.cells.get("left", ""))
+        has_left = not lists_cells.has_no_phone(row.cells.get("left", ""))
         if self._officers:
             if has_left or not (only_officer or "officer" in offices):
                 listing.passed += 1
@@ -236,9 +236,9 @@ class _Reading:
 def _is_person(row: Row, table: Table) -> bool:
     """Returns whether a row is a person rather than a heading, a total or a signature line."""
     name = row.cells["name"]
-    if not c.phones(row.cells.get("phone", "")):
+    if not lists_cells.phones(row.cells.get("phone", "")):
         if not name or _names_a_body(name):
-            return fold_for_matching(row.cells.get("kind", "")) in c.KINDS
+            return fold_for_matching(row.cells.get("kind", "")) in lists_cells.KINDS
         if _offices(row.cells.get("office", "")[:300]):
             row = replace(row, cells={**row.cells, "office": "x"})
     return is_person(row, table)

@@ -9,8 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import pairwise
 
-from server.accounts.people.lists import cells as c
-from server.accounts.people.lists import party_cells
+from server.accounts.people.lists import cells, party_cells
 from server.accounts.people.lists.table import Row, Table
 from server.base.names import canonical_spelling, fold_for_matching, normalized
 from server.base.user_text import one_line
@@ -76,7 +75,7 @@ def normalise_code(text: str) -> str | None:
     A spreadsheet that takes the digits for a number drops a leading zero, or rounds them.
     """
     code = "".join(text.strip("'’ ").split())
-    if c.is_rounded(code):
+    if cells.is_rounded(code):
         return None
     digits = re.sub(r"[.,-]", "", re.sub(r"^(\d{13,})\.0$", r"\1", code))
     if re.fullmatch(r"[0-9]{13,14}", digits):
@@ -180,7 +179,7 @@ def _has_cell_headings(table: Table) -> bool:
 @lru_cache(4096)
 def _body(text: str) -> Unit | None:
     name = one_line(normalized("NFC", text)).strip(" :.-–")
-    if c.has_no_phone(name) or _DIRECT.fullmatch(fold_for_matching(name)):
+    if cells.has_no_phone(name) or _DIRECT.fullmatch(fold_for_matching(name)):
         return None
     return Unit(body_key(name), name)
 
@@ -188,4 +187,4 @@ def _body(text: str) -> Unit | None:
 @lru_cache(4096)
 def _cell(text: str) -> Unit | None:
     name = one_line(normalized("NFC", text))
-    return None if c.has_no_phone(name) else Unit(party_cells.key_of(name), name)
+    return None if cells.has_no_phone(name) else Unit(party_cells.key_of(name), name)

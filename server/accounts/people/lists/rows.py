@@ -7,7 +7,7 @@ from datetime import date
 from itertools import islice
 from typing import TypeVar
 
-from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
@@ -151,7 +151,7 @@ def _rows_by_cell(table: Table, current: str, names: dict[str, str]) -> dict[str
         between.append(row)
         written = row.cells.get("party_cell", "")
         if is_person(with_name(row), table):
-            current = current if c.has_no_phone(written) or written == "nt" else written
+            current = current if lists_cells.has_no_phone(written) or written == "nt" else written
             current = " ".join(normalized("NFC", current).split())[:120]
             name = names.setdefault(party_cells.key_of(current), current)
             by_cell.setdefault(name, []).extend(between)
@@ -166,7 +166,10 @@ def _rows_by_cell(table: Table, current: str, names: dict[str, str]) -> dict[str
 def is_person(row: Row, table: Table) -> bool:
     name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
     numbered = any(char.isdigit() for char in row.cells.get("number", ""))
-    known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
+    known = (
+        bool(lists_cells.phones(phone))
+        or fold_for_matching(row.cells.get("kind", "")) in lists_cells.KINDS
+    )
     if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
         return False
     if not known and (party_cells.named_in(name) or _is_header(row)):
@@ -224,7 +227,7 @@ class TableReader:
                 text = " ".join((*row.cells.values(), *row.others)).strip()
                 self._passed.append(shorten(" ".join(text.split()), 60))
                 section = section_of(text) or section
-            elif not c.has_no_phone(row.cells.get("left", "")):
+            elif not lists_cells.has_no_phone(row.cells.get("left", "")):
                 self._left.append(shorten(row.cells["name"], 60))
             else:
                 yield row, section
@@ -252,28 +255,28 @@ class TableReader:
         name = judged(missing, "name", normalise_name(cells.get("name", "")))
         phone = self._phone(cells.get("phone", ""), errors, notes)
         kind = self._standing.resolve(row, section, errors)
-        for flag, pattern in c.STANDINGS.items():
+        for flag, pattern in lists_cells.STANDINGS.items():
             if not cells.get(flag) and any(
                 pattern.fullmatch(fold_for_matching(text)) for text in row.others
             ):
                 cells[flag] = "x"
                 notes.append(say(f"csv.{flag}"))
-            elif c.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
+            elif lists_cells.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
                 hints.append(say(f"csv.{flag}"))
         for remark in row.others:
             words = fold_for_matching(remark)
-            understood = any(pattern.fullmatch(words) for pattern in c.STANDINGS.values())
-            if c.REMARK.search(words) and not understood:
+            understood = any(pattern.fullmatch(words) for pattern in lists_cells.STANDINGS.values())
+            if lists_cells.REMARK.search(words) and not understood:
                 hints.append(say("csv.remark", remark=shorten(" ".join(remark.split()), 40)))
         values = {
             "name": name,
             "phone": phone,
             "email": mail_address(pasted_mail_address(cells.get("email", ""))),
             "kind": kind,
-            "exempt": word("bad_flag", "exempt", c.FLAGS),
-            "suspended": word("bad_flag", "suspended", c.FLAGS),
-            "temporary": word("bad_place", "temporary", c.TEMPORARY),
-            "circumstance": word("bad_circumstance", "circumstance", c.CIRCUMSTANCES),
+            "exempt": word("bad_flag", "exempt", lists_cells.FLAGS),
+            "suspended": word("bad_flag", "suspended", lists_cells.FLAGS),
+            "temporary": word("bad_place", "temporary", lists_cells.TEMPORARY),
+            "circumstance": word("bad_circumstance", "circumstance", lists_cells.CIRCUMSTANCES),
         }
         shares_with = None
         if phone:
@@ -303,12 +306,12 @@ class TableReader:
 
     def _phone(self, text: str, errors: list[str], notes: list[str]) -> str:
         """Returns the first valid phone number in the text, or "". Appends errors and notes."""
-        if c.has_no_phone(text):
+        if lists_cells.has_no_phone(text):
             return ""
-        if c.is_rounded(text):
+        if lists_cells.is_rounded(text):
             errors.append(say("csv.phone_rounded", value=shorten(text, 40)))
             return ""
-        phones = c.phones(text)
+        phones = lists_cells.phones(text)
         if not phones:
             errors.append(say("csv.bad_phone", value=shorten(" ".join(text.split()), 40)))
             return ""
@@ -369,7 +372,7 @@ class TableReader:
 def with_name(row: Row) -> Row:
     """Returns the row with a single name value, joining family and given name if separate."""
     family, given = row.cells.get("family", ""), row.cells.get("given", "")
-    name = c.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
+    name = lists_cells.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
     return replace(row, cells={**row.cells, "name": name})
 
 

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from server.accounts.people.lists import cells as c
+from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists.table import Row, Table
 from server.accounts.people.models import MemberKind
 from server.accounts.people.party_dates import PARTY_FOUNDED
@@ -29,24 +29,31 @@ class MemberKindResolver:
         def holds(field: str, least: int = 1) -> bool:
             # A column in which nobody has anything says nothing about those in it.
             values = [row.cells.get(field, "") for row in table.rows]
-            return any(len(c.days(v)) >= least or (least == 1 and c.is_mark(v)) for v in values)
+            return any(
+                len(lists_cells.days(v)) >= least or (least == 1 and lists_cells.is_mark(v))
+                for v in values
+            )
 
         self._official = holds("official")
         self._both = holds("dates", 2)
-        self._marked = any(c.is_mark(row.cells.get("probationary", "")) for row in table.rows)
+        self._marked = any(
+            lists_cells.is_mark(row.cells.get("probationary", "")) for row in table.rows
+        )
         self.by_date = self._official or self._both
 
     def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
         """Returns whether the person is official or probationary; if unclear, None and an error."""
         kind_text = row.cells.get("kind", "")
         if kind_text:
-            if (kind := c.KINDS.get(fold_for_matching(kind_text))) is None:
+            if (kind := lists_cells.KINDS.get(fold_for_matching(kind_text))) is None:
                 errors.append(say("csv.bad_kind", value=shorten(kind_text, 40)))
             return kind
         official, admitted = self._days(row)
-        if c.is_mark(row.cells.get("official", "")) or (official and official <= self._today):
+        if lists_cells.is_mark(row.cells.get("official", "")) or (
+            official and official <= self._today
+        ):
             return "official"
-        if c.is_mark(row.cells.get("probationary", "")) or official:
+        if lists_cells.is_mark(row.cells.get("probationary", "")) or official:
             return "probationary"
         if self.by_date and admitted:
             if self._today - admitted > PROBATION:
@@ -63,16 +70,16 @@ class MemberKindResolver:
 
     def _days(self, row: Row) -> tuple[date | None, date | None]:
         """Returns the row's dates of official membership and of admission."""
-        both = c.days(row.cells.get("dates", ""))
-        official = c.days(row.cells.get("official", "")) or both[1:2]
-        admitted = c.days(row.cells.get("probationary", "")) or both[:1]
+        both = lists_cells.days(row.cells.get("dates", ""))
+        official = lists_cells.days(row.cells.get("official", "")) or both[1:2]
+        admitted = lists_cells.days(row.cells.get("probationary", "")) or both[:1]
         return next(iter(official), None), next(iter(admitted), None)
 
 
 def month_first_date(table: Table) -> str:
     """Returns a month-first date from the table, or "". One makes all its dates ambiguous."""
     cells = (row.cells.get(column, "") for row in table.rows for column in _DATE_COLUMNS)
-    return next(filter(None, map(c.month_first, cells)), "")
+    return next(filter(None, map(lists_cells.month_first, cells)), "")
 
 
 def party_dates(row: Row, today: date) -> dict[str, date] | None:
@@ -83,8 +90,8 @@ def party_dates(row: Row, today: date) -> dict[str, date] | None:
     dates: dict[str, date] = {}
     for column, names in _DATE_COLUMNS.items():
         text = row.cells.get(column, "")
-        days = c.exact_days(text)
-        if len(days) < c.written_dates(text):
+        days = lists_cells.exact_days(text)
+        if len(days) < lists_cells.written_dates(text):
             return None
         dates |= dict(zip(names, days, strict=False))
     admitted, official = dates.get("admitted_on"), dates.get("official_on")

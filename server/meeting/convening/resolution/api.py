@@ -9,8 +9,8 @@ from server.http.call import Call
 from server.meeting.convening.preparation import load_preparation, stray_tasks
 from server.meeting.convening.queries import drafts as store
 from server.meeting.convening.resolution import agenda_tie
-from server.meeting.convening.resolution import models as m
 from server.meeting.convening.resolution.circulation import circulated, logged_texts, member_ids
+from server.meeting.convening.resolution.models import CommentBody, PreparedDrafts, SaveDraftBody
 from server.meeting.convening.resolution.views import (
     draft_revision,
     find_session,
@@ -33,12 +33,12 @@ async def state_of(call: Call) -> State | None:
     return None if stage in (None, "draft") else await call.services.session.state(session_id)
 
 
-async def list_drafts(call: Call) -> m.PreparedDrafts:
+async def list_drafts(call: Call) -> PreparedDrafts:
     session_id, state = call.path["session_id"], await state_of(call)
     return await call.services.database.read(prepared_drafts, session_id, call.principal, state)
 
 
-async def save_draft(call: Call[m.SaveDraftBody]) -> m.PreparedDrafts:
+async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
     """Saves a draft resolution. After the convening, each changed text logs a new version."""
     session_id, body, text = call.path["session_id"], call.body, call.body.text.to_text()
     require_fit_text(text)
@@ -72,7 +72,7 @@ async def save_draft(call: Call[m.SaveDraftBody]) -> m.PreparedDrafts:
     return await _change(call, in_row, in_log, beside)
 
 
-async def withdraw_draft(call: Call) -> m.PreparedDrafts:
+async def withdraw_draft(call: Call) -> PreparedDrafts:
     """Withdraws a draft resolution. Circulated versions and their comments are kept."""
     session_id, item_id = call.path["session_id"], call.path["item_id"]
 
@@ -99,7 +99,7 @@ async def _change(
     in_row: Callable[[Connection], None],
     in_log: Callable[[State, str], Events],
     beside: Callable[[Connection], None],
-) -> m.PreparedDrafts:
+) -> PreparedDrafts:
     """Applies a draft change to the database before the convening, and to the log afterwards."""
     services, session_id = call.services, call.path["session_id"]
 
@@ -129,7 +129,7 @@ def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str
             store.put_comment(conn, replace(row, session_id=session_id, item_id=item_id))
 
 
-async def put_comment(call: Call[m.CommentBody]) -> m.PreparedDrafts:
+async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
     """Creates or replaces the caller's comment on one part of a draft resolution."""
     if not call.body.text:
         raise BadInput("comment_empty")
@@ -151,7 +151,7 @@ async def put_comment(call: Call[m.CommentBody]) -> m.PreparedDrafts:
     return await list_drafts(call)
 
 
-async def withdraw_comment(call: Call) -> m.PreparedDrafts:
+async def withdraw_comment(call: Call) -> PreparedDrafts:
     key = _comment_key(call)
 
     def delete(conn: Connection) -> None:

@@ -18,7 +18,7 @@ from server.documents.papers.text import UnreadableText
 from server.http.call import Call
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
-from server.meeting.convening.resolution import models as m
+from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.api import state_of
 from server.meeting.convening.resolution.blocks import Block, paper_blocks, pasted_blocks
 from server.meeting.convening.resolution.circulation import logged_texts, member_ids, with_persons
@@ -36,12 +36,12 @@ MAX_INPUT = 2 * MAX_CHARACTERS  # with what is left out
 SESSIONS_BACK = 6
 
 
-async def import_text(call: Call[m.PastedDraftBody]) -> m.ImportedDraft:
+async def import_text(call: Call[models.PastedDraftBody]) -> models.ImportedDraft:
     _require_short(len(call.body.text))
     return await _imported(call, await in_thread_pool(pasted_blocks, call.body.text))
 
 
-async def import_file(call: Call) -> m.ImportedDraft:
+async def import_file(call: Call) -> models.ImportedDraft:
     """Parses an uploaded text document into a preview of a draft resolution."""
     assert isinstance(call.request, Request)
     try:
@@ -66,7 +66,7 @@ def _require_short(characters: int) -> None:
         raise BadInput("draft_import_too_long", most=MAX_CHARACTERS)
 
 
-async def _imported(call: Call, blocks: Sequence[Block]) -> m.ImportedDraft:
+async def _imported(call: Call, blocks: Sequence[Block]) -> models.ImportedDraft:
     session, roster = await _session_and_roster(call)
     day = vietnamese_day(session.starts_at)
     outline = await in_thread_pool(read_outline, blocks, roster, day)
@@ -74,7 +74,7 @@ async def _imported(call: Call, blocks: Sequence[Block]) -> m.ImportedDraft:
         raise BadInput("draft_import_empty")
     text = replace(outline.text, title=outline.text.title or _usual_title(day))
     require_fit_text(text)
-    return m.ImportedDraft.from_row(outline, text=text)
+    return models.ImportedDraft.from_row(outline, text=text)
 
 
 async def _session_and_roster(call: Call) -> tuple[CellSession, dict[str, str]]:
@@ -88,11 +88,11 @@ def _usual_title(day: date) -> str:
     return say("draft_template.title", month=day.month, year=day.year)
 
 
-async def list_sources(call: Call) -> m.DraftSources:
+async def list_sources(call: Call) -> models.DraftSources:
     """Lists texts to start a draft from: undecided drafts, the last resolution, the template."""
     session, roster = await _session_and_roster(call)
     earlier = await call.services.database.read(drafts.ended_sessions, session, SESSIONS_BACK)
-    sources: list[m.DraftSource] = []
+    sources: list[models.DraftSource] = []
     for row in earlier:
         if row.kind != session.kind and (row.kind in PARTIAL or session.kind in PARTIAL):
             continue  # another body's
@@ -103,19 +103,19 @@ async def list_sources(call: Call) -> m.DraftSources:
     body = read_outline(pasted_blocks(say("draft_template.body")), {}, day).text
     template = replace(body, title=_usual_title(day))
     sources.append(
-        m.DraftSource(id="template", kind="template", held_at=None, text=template, notes=[])
+        models.DraftSource(id="template", kind="template", held_at=None, text=template, notes=[])
     )
-    return m.DraftSources(sources=sources)
+    return models.DraftSources(sources=sources)
 
 
-def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m.DraftSource]:
+def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[models.DraftSource]:
     """Yields an earlier session's adopted resolutions, and its drafts if it ended early."""
     ids = member_ids(state)
     adopted = {passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)}
     drafted = {} if row.stage == "closed" else logged_texts(state)
     for item_id, text in (drafted | adopted).items():
         text = with_persons(text, {member_id: member_id for member_id in roster})
-        yield m.DraftSource(
+        yield models.DraftSource(
             id=f"{row.id}:{item_id}",
             kind="adopted" if item_id in adopted else "unfinished",
             held_at=row.starts_at,

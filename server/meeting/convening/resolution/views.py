@@ -9,7 +9,7 @@ from server.http.authorise import leads
 from server.meeting.convening.preparation import load_preparation
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.queries.drafts import NamedComment
-from server.meeting.convening.resolution import models as m
+from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.session.log.resolution import ResolutionText, labels
@@ -36,16 +36,16 @@ def find_session(conn: Connection, session_id: str) -> CellSession:
 
 def draft_people(
     conn: Connection, session: CellSession, state: State | None
-) -> list[m.DraftPerson]:
+) -> list[models.DraftPerson]:
     """Lists the members who can be named in a draft's task, in roster order."""
     if state is None:
         prepared = load_preparation(conn, session)
         return [
-            m.DraftPerson(id=row.id, name=row.name, summoned=prepared.barred(row) is None)
+            models.DraftPerson(id=row.id, name=row.name, summoned=prepared.barred(row) is None)
             for row in prepared.members
         ]
     return [
-        m.DraftPerson(
+        models.DraftPerson(
             id=member.line.member_id,
             name=member.line.name,
             summoned=person in state.members
@@ -57,7 +57,7 @@ def draft_people(
 
 def prepared_drafts(
     conn: Connection, session_id: str, viewer: Principal, state: State | None
-) -> m.PreparedDrafts:
+) -> models.PreparedDrafts:
     """Returns a session's draft resolutions with the comments that the viewer may see.
 
     Leaders, chair and session secretary see all comments; others see their own.
@@ -77,7 +77,7 @@ def prepared_drafts(
         text = texts.get(item.id)
         remarks = [_comment(row, text, viewer) for row in comments if row.item_id == item.id]
         if text or remarks:
-            draft = m.PreparedDraft(
+            draft = models.PreparedDraft(
                 item_id=item.id,
                 item_number=item.number,
                 version=state.drafts[item.id].current.number if state and text else 0,
@@ -90,7 +90,7 @@ def prepared_drafts(
     named = {task.person for text in texts.values() for task in text.tasks}
     gathering = state is not None and state.stage in GATHERING
     before_opening = state is None or (gathering and state.convened.under_law(2))
-    return m.PreparedDrafts(
+    return models.PreparedDrafts(
         drafts=shown,
         people=[who for who in draft_people(conn, session, state) if i_lead or who.id in named],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
@@ -104,11 +104,13 @@ def quote_of(text: ResolutionText | None, part_id: str) -> str | None:
     if text is None:
         return None
     words = {row.id: row.text for rows in (text.parts, text.tasks) for row in rows}
-    return "" if part_id == m.WHOLE else words.get(part_id)
+    return "" if part_id == models.WHOLE else words.get(part_id)
 
 
-def _comment(row: NamedComment, text: ResolutionText | None, viewer: Principal) -> m.DraftComment:
+def _comment(
+    row: NamedComment, text: ResolutionText | None, viewer: Principal
+) -> models.DraftComment:
     now = quote_of(text, row.part_id)
     since: Literal["same", "changed", "deleted"]
     since = "deleted" if now is None else "same" if now == row.quote else "changed"
-    return m.DraftComment.from_row(row, mine=row.member_id == viewer.member_id, since=since)
+    return models.DraftComment.from_row(row, mine=row.member_id == viewer.member_id, since=since)

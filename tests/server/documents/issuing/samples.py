@@ -15,7 +15,7 @@ from server.documents.issuing.kinds import (
 from server.documents.render import pdf
 from server.documents.reports.report import report_document
 from server.documents.signatures.messages import Signer
-from server.session.log import events as e
+from server.session.log.events import AgendaLine
 from server.session.minutes.document import Document
 from server.session.minutes.minutes import minutes_document
 from tests.support.meeting import START, Meeting, convened, meeting
@@ -40,7 +40,7 @@ def set_otherwise(document: Document, rules: str) -> bytes:
 def large() -> Meeting:
     """Returns a session of sixty long-named members and forty votes; the first two pass."""
     items = tuple(
-        e.AgendaLine(
+        AgendaLine(
             id=f"i{n}",
             number=n,
             kind="vote",

@@ -25,7 +25,7 @@ from server.documents.render.pdf import render_pdf
 from server.documents.reports.bundle import LOG, unpack_report
 from server.documents.signatures import isolation, visible_text
 from server.session.law.drafts import circulate
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
@@ -135,7 +135,7 @@ def without_draft(wording: int) -> Meeting:
 
 def test_text_added_after_session_is_printed_only_inside_frame(held):
     kinds = set()
-    for m in (held, without_draft(1), without_draft(e.WORDING), classified().closed()):
+    for m in (held, without_draft(1), without_draft(events.WORDING), classified().closed()):
         course = fold_history(m.entries)
         for name in set(issuable_names(course)) - {"minutes", "report"}:
             places = [text.key for text in editable_texts(course, name) if text.key != "recipients"]
@@ -165,7 +165,7 @@ def test_added_text_frame_repeats_heading_on_every_page():
 
 
 def test_new_session_cannot_use_legacy_unframed_layout():
-    old, new = (fold_history(without_draft(n).entries) for n in (1, e.WORDING))
+    old, new = (fold_history(without_draft(n).entries) for n in (1, events.WORDING))
     for course, framed in ((old, False), (new, True)):
         issue = replace(version_of(course, {"plan": LEVY}), set_apart=False)
         assert (FRAME in repr(draft_document(course, issue))) == framed

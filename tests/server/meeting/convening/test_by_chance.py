@@ -21,7 +21,7 @@ from server.session.law.commands import LAWS
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
 from server.session.law.scoring import score_sheet
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.view.next_step import next_step
@@ -80,7 +80,7 @@ class Walk:
             alive = frozenset(p for p in state.members if chance.random() < 0.6)
             await self.instances[0].log.append(
                 state.session,
-                e.SYSTEM,
+                events.SYSTEM,
                 None,
                 self.now,
                 lambda s, at: system.presence_events(s, alive, at),
@@ -112,7 +112,7 @@ class Walk:
             ("withdraw-task", {"task": "t2"}),
             ("review-task", {"task": earlier, "outcome": pick(["done", "ongoing"])}),
             ("petition", {"text": text}),
-            ("begin-step", {"item": state.current or "", "step": pick(get_args(e.Step))}),
+            ("begin-step", {"item": state.current or "", "step": pick(get_args(events.Step))}),
             ("note", {"item": state.current, "person": person, "text": text}),
             ("correct-note", {"note": "n1", "text": pick(["", text])}),
             ("claim-score", {"points": {row.key: pick([0, row.most]) for row in judged}}),

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.session.log import events as e
+from server.session.log.events import Convened
 from server.store.meeting import convening as store
 from server.store.tables.federation import outbox, peer
 from tests.support.convening import SESSION, STARTS, Cell, draft_body
@@ -18,7 +18,7 @@ class Log:
 
     def __init__(self, real: Any) -> None:
         self.real = real
-        self.given: list[tuple[str, e.Convened, str]] = []
+        self.given: list[tuple[str, Convened, str]] = []
         self.broken = False
         self.dies = False
 
@@ -26,7 +26,7 @@ class Log:
         return getattr(self.real, name)
 
     async def convene(
-        self, session_id: str, convened: e.Convened, actor: str, now: datetime, *more: Any
+        self, session_id: str, convened: Convened, actor: str, now: datetime, *more: Any
     ) -> None:
         if self.broken:
             raise ConnectionError

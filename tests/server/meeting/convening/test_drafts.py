@@ -10,7 +10,7 @@ from server.base.errors import BadInput, Conflict, NotFound, Refused
 from server.base.times import to_text
 from server.documents.papers import office
 from server.meeting.convening.queries import drafts as draft_store
-from server.session.log import events as e
+from server.session.log.events import Abandoned, Adjourned, Event, SecretaryNamed
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import events as event_store
@@ -47,7 +47,7 @@ async def comments(cell: Cell, session: str, n: int = 0) -> list[tuple[str, str,
     return sorted((row.text, row.quote, row.since) for row in draft.comments)
 
 
-async def append(cell: Cell, session: str, *events: e.Event) -> None:
+async def append(cell: Cell, session: str, *events: Event) -> None:
     await cell.desk.services.session.log.append(session, "p01", None, NOW, lambda *_: list(events))
 
 
@@ -152,7 +152,7 @@ async def test_draft_version_is_logged_at_convening_and_each_change(
         cell.members[4].name,
         cell.members[4].id,
     )
-    await append(cell, circulated, e.Abandoned("Bão"))
+    await append(cell, circulated, Abandoned("Bão"))
     with pytest.raises(Refused, match="ended"):
         await save(cell, circulated)
 
@@ -204,7 +204,7 @@ async def test_draft_comments_are_private_to_author_and_session_leaders(
     with pytest.raises(NotFound):
         await comment(cell, circulated, 3, "nowhere", "Ý kiến.")
     state = await cell.desk.services.session.state(circulated)
-    await append(cell, circulated, e.SecretaryNamed(state.person_of(cell.members[5].id) or ""))
+    await append(cell, circulated, SecretaryNamed(state.person_of(cell.members[5].id) or ""))
     assert await comments(cell, circulated, 5) == both
     await cancel(cell, circulated)
     for words in ("Muộn.", ""):
@@ -227,7 +227,7 @@ async def test_draft_and_comments_carry_over_after_adjournment(cell: Cell, circu
     await comment(cell, circulated, 3, "levy", "Xin giảm.")
     last = await save(cell, circulated, LABOUR)
     later = STARTS + timedelta(days=7)
-    await append(cell, circulated, e.Adjourned("Mất điện", to_text(later)))
+    await append(cell, circulated, Adjourned("Mất điện", to_text(later)))
     body = {"starts_at": later.isoformat()}
     copy = await cell.desk("POST", SESSION + "/copy", body, session_id=circulated)
     anew = await cell.draft(starts_at=later.isoformat())

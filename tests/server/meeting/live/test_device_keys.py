@@ -15,7 +15,7 @@ from server.http.authenticate import csrf_token
 from server.http.services import Services
 from server.session.law.devices import MAX_DEVICE_KEYS
 from server.session.law.refusal import Unlawful
-from server.session.log import events as e
+from server.session.log import events
 from server.store.database import Connection
 from server.store.meeting import events as event_store
 from server.store.tables.accounts import account, sign_in
@@ -80,9 +80,9 @@ def intact(m: Meeting) -> list[str]:
 def test_verifier_reports_ballot_signed_by_revoked_key():
     m = voting()
     late = m.ballot("p02", "disapprove")
-    m.append([e.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "reset")], e.SYSTEM)
+    m.append([events.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "reset")], events.SYSTEM)
     line = m.state.seq
-    forced = e.BallotCast(late["ballot"], late["signature"], statement_hash(late["ballot"]))
+    forced = events.BallotCast(late["ballot"], late["signature"], statement_hash(late["ballot"]))
     m.append([forced], "p02")
     assert intact(m) == [f"Phiếu ở dòng {line + 1} ký bằng khóa máy đã thu hồi ở dòng {line}."]
 
@@ -90,7 +90,7 @@ def test_verifier_reports_ballot_signed_by_revoked_key():
 @pytest.mark.parametrize("actor", ["p03", "system"])
 def test_verifier_reports_unauthorised_key_revocation(actor: str):
     m = voting()
-    m.append([e.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "member")], actor)
+    m.append([events.DeviceKeyRevoked("p02", m.keys["p02"].key_id, "member")], actor)
     assert f"Thu hồi khóa máy ở dòng {m.state.seq} không hợp lệ." in intact(m)
 
 

@@ -8,7 +8,7 @@ from server.app import build_services
 from server.base.times import VIETNAM, clock_vi
 from server.config import Config
 from server.session.law import leaderless
-from server.session.log import events as e
+from server.session.log import events
 from server.session.log.stages import ENDED, Stage
 from server.store.tables.messages import notice
 from tests.support.live_session import SESSION
@@ -26,7 +26,8 @@ def alone(**settings: Any) -> Meeting:
 def lapse(m: Meeting) -> Meeting:
     """Applies the leaderless timeout check that the application runs every few seconds."""
     m.append(
-        leaderless.leaderless_timeout_events(m.state, START - timedelta(days=1), m.now), e.SYSTEM
+        leaderless.leaderless_timeout_events(m.state, START - timedelta(days=1), m.now),
+        events.SYSTEM,
     )
     return m
 
@@ -93,7 +94,7 @@ def test_leaderless_session_ends_automatically_after_two_hours():
     m = alone().wait(119 * MINUTE)
     assert lapse(m).state.stage is Stage.ITEMS
     lapse(m.wait(MINUTE))
-    assert (m.state.stage, m.state.ended_by) == (Stage.ABANDONED, e.SYSTEM)
+    assert (m.state.stage, m.state.ended_by) == (Stage.ABANDONED, events.SYSTEM)
     assert m.state.end_reason == "Không có ai được quyền chủ trì trong phòng họp."
     assert lapse(m).state.seq == m.state.seq
 
@@ -181,14 +182,18 @@ async def test_leaderless_timeout_ends_session_and_notifies_members(config: Conf
     services = build_services(config, clock=lambda: now)
     hub, log = services.session.hub, services.session.log
 
-    def joined(*people: str) -> list[e.Event]:
-        return [e.Connected(person) for person in people]
+    def joined(*people: str) -> list[events.Event]:
+        return [events.Connected(person) for person in people]
 
     await log.append(
-        SESSION, e.SYSTEM, None, begun, lambda *_: [e.WaitingOpened(), *joined("p01", "p03")]
+        SESSION,
+        events.SYSTEM,
+        None,
+        begun,
+        lambda *_: [events.WaitingOpened(), *joined("p01", "p03")],
     )
     await log.append(
-        SESSION, "p01", None, begun, lambda s, _: [e.Opened("", 0, "", s.rules.version)]
+        SESSION, "p01", None, begun, lambda s, _: [events.Opened("", 0, "", s.rules.version)]
     )
     await hub.reconcile_presence(SESSION)  # no lease is held: both have dropped
     assert not (await log.state(SESSION)).members["p01"].connected
@@ -198,7 +203,7 @@ async def test_leaderless_timeout_ends_session_and_notifies_members(config: Conf
     now = begun + timedelta(minutes=121)
     await hub.reconcile_presence(SESSION)
     state = await log.state(SESSION)
-    assert (state.stage, state.ended_by) == (Stage.ABANDONED, e.SYSTEM)
+    assert (state.stage, state.ended_by) == (Stage.ABANDONED, events.SYSTEM)
     notices = await services.database.read(lambda conn: conn.execute(notice.select()).all())
     assert {row.code for row in notices} == {"session_leaderless"}
     assert len({row.account_id for row in notices}) == len(notices) == 6

@@ -20,7 +20,7 @@ from server.app import build_services
 from server.base.times import to_text
 from server.config import Config
 from server.meeting.live.context import recently_witnessed
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.session.log.chain import Entry
 from server.store import database
 from server.store.meeting import events
@@ -203,8 +203,10 @@ def test_countersignature_status_lapses_and_recovers_with_committee() -> None:
     m = meeting().gather().open()
 
     def witnessed() -> None:
-        event = e.HeadWitnessed(m.state.seq, m.state.head, to_text(m.now), "key", "signature")
-        m.append([event], e.UPPER)
+        event = log_events.HeadWitnessed(
+            m.state.seq, m.state.head, to_text(m.now), "key", "signature"
+        )
+        m.append([event], log_events.UPPER)
 
     assert not recently_witnessed(m.state, m.now)
     witnessed()

@@ -12,7 +12,7 @@ from pathlib import Path
 from server.app import build_services
 from server.config import Config
 from server.session.law.case import Events
-from server.session.log import events as e
+from server.session.log.events import NoteAdded
 from server.session.log.state import State
 from tests.support.live_session import SESSION
 from tests.support.settings import settings
@@ -27,7 +27,7 @@ async def write(folder: Path, url: str, name: str, count: int) -> None:
             text = f"{name}.{n}.{i}"
 
             def decide(state: State, _now: datetime, text: str = text) -> Events:
-                return [e.NoteAdded(f"n{len(state.notes) + 1}", None, None, text, "opinion")]
+                return [NoteAdded(f"n{len(state.notes) + 1}", None, None, text, "opinion")]
 
             await log.append(SESSION, "p01", text, datetime.now(UTC), decide)
             print(text, flush=True)

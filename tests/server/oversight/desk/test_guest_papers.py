@@ -5,7 +5,7 @@ from dataclasses import replace
 import httpx
 
 from server.base.times import to_text
-from server.session.log import events as e
+from server.session.log.events import PaperShown
 from server.store.attachment_blobs import page_blob, text_blob
 from tests.server.session.showing import REPORT
 from tests.support.correspondence import exchange, of_cell
@@ -19,7 +19,7 @@ async def test_admitted_guest_sees_only_presented_non_personnel_attachment(pair:
     report = replace(REPORT, uploaded_at=to_text(m.now), late_reason="Mới viết xong")
     papers = (report, replace(report, id="d2", item_id="i3"))  # the item admits a member
     m = Meeting(replace(m.state.convened, documents=papers)).gather().open()
-    m.append([e.PaperShown("d1", 2)], "p01", "command-show")
+    m.append([PaperShown("d1", 2)], "p01", "command-show")
     for paper in papers:
         await pair[0].services.blobs.put(text_blob(paper.id), b'{"source": "pdf"}')
         await pair[0].services.blobs.put(page_blob(paper.id, 1), b"picture")

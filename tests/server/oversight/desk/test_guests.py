@@ -9,7 +9,7 @@ from sqlalchemy import delete
 
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
-from server.session.log import events as e
+from server.session.log import events
 from server.store.tables.ops import job_lease
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import exchange, of_cell
@@ -22,7 +22,7 @@ from tests.support.witness import say, told
 def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:
     m, nobody = at_vote(), AuthorisedDevices(frozenset(), {})
     quorum = m.view("p04").quorum
-    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
+    m.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], events.SYSTEM)
     assert not may_join_media_room(m.state, "guest.g", nobody)
     m.refused("p04", "answer-guest", guest="g", admitted=True)
     for wanted in (True, False):
@@ -36,7 +36,7 @@ def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:
 
 def test_guest_cannot_be_admitted_after_minutes_are_agreed() -> None:
     m = at_vote()
-    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
+    m.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], events.SYSTEM)
     m.voted(p01="approve", p02="approve", p03="approve").to_agreement()
     assert m.refused("p01", "answer-guest", guest="g", admitted=True).code == "guests_no_more"
     m.give("p01", "answer-guest", guest="g", admitted=False)

@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any
 
 from server.documents.reports.bundle import log_as_jsonl
-from server.session.log import events as e
+from server.session.log import events
 from server.verify.chain import read_log
 from server.verify.findings import Finding, Findings
 from server.verify.log.session_times import session_timeline
@@ -29,7 +29,7 @@ class Room:
         return round((self.m.now.timestamp() + after) * 1000)
 
     def head(self) -> None:
-        point = e.Checkpointed(
+        point = events.Checkpointed(
             hash="0" * 64,
             key_id="",
             manifest_seq=len(self.records),
@@ -39,7 +39,7 @@ class Room:
             segments=1,
             bytes=1,
         )
-        self.m.append([point], e.RECORDER)
+        self.m.append([point], events.RECORDER)
 
     def segment(self, person: str, seconds: float, after: float = 0) -> None:
         row = {"type": "segment", "track": f"TR_{person}", "kind": "audio"}
@@ -61,8 +61,8 @@ class Room:
         self.records.append({"type": "gap", "track": track, "participant": "", **times})
         number = sum(record["type"] == "gap" for record in self.records)
         if told:
-            event = e.RecordingGap(number=number, track=track, participant="", **times)
-            self.m.append([event], e.RECORDER)
+            event = events.RecordingGap(number=number, track=track, participant="", **times)
+            self.m.append([event], events.RECORDER)
 
     def speaks(self, person: str, minutes: int, *heard: str) -> "Room":
         self.m.give(person, "ask-floor").give("p01", "give-floor", person=person)
@@ -82,8 +82,8 @@ class Room:
 
     def finishes(self) -> "Room":
         self.m.wait(3)
-        end = e.RecordingFinished(head="0" * 64, segments=1, duration_ms=1, bytes=1)
-        self.m.append([end], e.RECORDER)
+        end = events.RecordingFinished(head="0" * 64, segments=1, duration_ms=1, bytes=1)
+        self.m.append([end], events.RECORDER)
         return self
 
     def found(self, came_after: float = 5) -> list[Finding]:

@@ -9,7 +9,7 @@ import pytest
 
 from server.documents.reports.bundle import log_as_jsonl
 from server.oversight.verdict import other_sessions, permits
-from server.session.log import events as e
+from server.session.log.events import TaskLine
 from server.store.federation.dispatch_models import Dispatch
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
@@ -29,7 +29,7 @@ def log_of(m: Meeting) -> Sequence[VerifiedEntry]:
 def test_carried_over_tasks_are_checked_against_previous_report() -> None:
     earlier = [log_of(worked())]
 
-    def findings(*tasks: e.TaskLine, days: int = 31, **more: Any) -> str:
+    def findings(*tasks: TaskLine, days: int = 31, **more: Any) -> str:
         first = convened(starts_at=START + timedelta(days=days), tasks=tasks, **more)
         return " ".join(
             row.sentence

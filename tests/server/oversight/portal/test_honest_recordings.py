@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from server.base.times import to_text
-from server.session.log import events as e
+from server.session.log import events
 from server.verify.findings import Finding
 from tests.server.oversight.portal.contradictions import contradictions_in, sentences
 from tests.server.oversight.portal.room import Room
@@ -110,7 +110,7 @@ def test_recorder_crash_after_vote_announcement_is_only_noted():
     quiet_since = room.ms(2)
     room.m.wait(30)
     room.votes().m.wait(20)
-    room.m.append([e.RecorderChanged("stopped", "silent")], e.RECORDER)
+    room.m.append([events.RecorderChanged("stopped", "silent")], events.RECORDER)
     room.m.wait(20).recorder_returns()
     room.gap(quiet_since, room.ms())
     assert "Máy ghi dừng sau khi công bố" in calm(room.goes_on(2, "p01").closes().found())

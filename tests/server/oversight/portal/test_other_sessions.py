@@ -9,16 +9,16 @@ from server.oversight.verdict.other_sessions import (
     SameDaySession,
     check_against_other_sessions,
 )
-from server.session.log import events as e
+from server.session.log import events
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from tests.support.meeting import START, Meeting, convened
 
 
-def log(first: e.Convened | None = None, number: int = 1) -> Sequence[VerifiedEntry]:
+def log(first: events.Convened | None = None, number: int = 1) -> Sequence[VerifiedEntry]:
     m = Meeting(first or convened())
     papers = (("minutes", number), ("report", number))
-    m.append([e.DocumentsNumbered(2026, papers)], e.SYSTEM)
+    m.append([events.DocumentsNumbered(2026, papers)], events.SYSTEM)
     return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
 
 

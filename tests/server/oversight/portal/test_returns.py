@@ -8,7 +8,7 @@ from server.base.times import from_text
 from server.documents.reports.bundle import log_as_jsonl
 from server.federation.protocol.statements import review
 from server.oversight.verdict.returns import check_returned_reports
-from server.session.log import events as e
+from server.session.log import events
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.support.meeting import meeting
@@ -36,8 +36,10 @@ def test_misquoted_report_return_reason_is_flagged(
     at: datetime = from_text(AT)
     signature = OURS.sign(review("s1", sha256, "returned", signed, at)) if signed else ""
     m = meeting()
-    event = e.ReportReviewed(sha256, "returned", note, AT, OURS.key_id if signed else "", signature)
-    m.append([event], e.UPPER)
+    event = events.ReportReviewed(
+        sha256, "returned", note, AT, OURS.key_id if signed else "", signature
+    )
+    m.append([event], events.UPPER)
     log = read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
     text = " ".join(
         row.sentence for row in check_returned_reports(log, {"a" * 64: TRUE}, [OURS.public])

@@ -6,7 +6,7 @@ import pytest
 
 from recording.app_client import Signer
 from recording.disk import SessionDisk
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.store.meeting import events, sessions
 from server.store.tables import people as people_tables
 from server.store.tables.meeting import session
@@ -27,7 +27,7 @@ def held() -> Meeting:
     held.drop("p05").wait(7).connect("p05")
     held.recorder_stops()
     held.recorder_on = True
-    held.append([e.RecorderChanged("recording", "")], e.RECORDER)
+    held.append([log_events.RecorderChanged("recording", "")], log_events.RECORDER)
     held.give("p01", "finish-item", item="i1", conclusion="Nhất trí báo cáo.")
     held.item("i2").voted(p01="approve", p02="approve", p04="approve")
     held.give("p02", "reserve-opinion", text="Xin bảo lưu ý kiến.")
@@ -56,7 +56,7 @@ async def recorded(desk: Desk, held: Meeting, media: dict[str, bytes]) -> Record
     body = b'{"session_id":"s1","state":"recording"}'
     facts = disk.end(True)
     end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
-    held.append([e.RecordingFinished(**end)], e.RECORDER)
+    held.append([log_events.RecordingFinished(**end)], log_events.RECORDER)
 
     def keep(conn: Any) -> None:
         cell = {"id": "cell1", "name": "Chi bộ bản Thử", "created_at": NOW}

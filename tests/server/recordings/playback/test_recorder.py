@@ -13,7 +13,7 @@ from server.base.errors import Conflict, Forbidden
 from server.http.call import Call
 from server.recordings.queries import status as status_store
 from server.routes import ROUTES
-from server.session.log import events as e
+from server.session.log.events import RecordingFinished
 from server.store.meeting import events, sessions
 from server.store.tables import people as people_tables
 from server.store.tables.meeting import session
@@ -233,7 +233,7 @@ async def test_repeated_finish_report_is_logged_once(
     assert stored.finished_at == desk.now - timedelta(seconds=5)
     state = await desk.services.session.state(SESSION)
     assert state.recording_finished
-    assert e.RecordingFinished.TYPE == "recording-finished"
+    assert RecordingFinished.TYPE == "recording-finished"
 
 
 def end() -> dict[str, Any]:

@@ -7,7 +7,7 @@ from recording.app_client import Signer
 from server.base.errors import NotFound
 from server.base.times import from_text
 from server.federation.protocol.statements import countersignature
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.store.meeting import events
 from server.store.tables.federation import peer
 from tests.support.desk import NOW, Desk
@@ -137,7 +137,9 @@ async def test_countersignature_of_different_log_head_is_detected(
     async def countersign(seq: int, head: str) -> None:
         before, at = len(held.entries), "2026-12-03T14:00:00.000Z"
         signature = upper.sign(countersignature(SESSION, seq, head, from_text(at)))
-        held.append([e.HeadWitnessed(seq, head, at, upper.key_id, signature)], e.UPPER)
+        held.append(
+            [log_events.HeadWitnessed(seq, head, at, upper.key_id, signature)], log_events.UPPER
+        )
         news = held.entries[before:]
         await desk.services.database.write(events.append, SESSION, news, "closed", NOW, NOW)
 

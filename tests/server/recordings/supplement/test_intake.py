@@ -9,7 +9,7 @@ import pytest
 from server.base.errors import Conflict
 from server.recordings.supplement.intake import accept_piece, load_coverage
 from server.recordings.supplement.models import LatePiece
-from server.session.log import events as e
+from server.session.log import events
 from server.verify.recording import supplement
 from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded
 from tests.server.recordings.transcription.speaking import silence
@@ -168,8 +168,8 @@ async def test_late_audio_is_refused_too_early_or_after_deadline(
 @pytest.mark.parametrize("logged", [True, False])
 async def test_dropout_before_first_word_is_reported_and_awaited(turn: Turn, logged: bool) -> None:
     meeting, services = turn.sitting.meeting, turn.sitting.site.services
-    for event in (e.Disconnected(SPEAKER), e.Connected(SPEAKER)):
-        meeting.wait(3).append([event] if logged else [], e.SYSTEM)
+    for event in (events.Disconnected(SPEAKER), events.Connected(SPEAKER)):
+        meeting.wait(3).append([event] if logged else [], events.SYSTEM)
     await turn.over(4)
     if not logged:
         assert await turn.told("unheard", "p01") == []

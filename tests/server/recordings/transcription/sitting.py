@@ -20,7 +20,7 @@ from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.transcription import recogniser_api
 from server.recordings.transcription.protocol import START, Recognised, TrackText
-from server.session.log import events as e
+from server.session.log import events as log_events
 from server.store.meeting import events
 from server.store.tables.meeting import session, summons
 from tests.support.installations import SESSION, Installation, ok
@@ -88,7 +88,7 @@ class Sitting:
         self.meeting.item("i2").voted(p01="approve", p02="approve", p04="approve").to_close()
         facts = self.disk.end(True)
         del facts["session_id"]
-        self.meeting.append([e.RecordingFinished(**facts)], e.RECORDER)
+        self.meeting.append([log_events.RecordingFinished(**facts)], log_events.RECORDER)
         await self.site.hold(self.meeting)
 
     def set(self, **settings: Any) -> None:
