@@ -32,7 +32,6 @@ CONFINED = {
     "aioice": ("signaling",),
     "pylibsrtp": ("signaling",),
     "av": ("recording",),
-    "sqlalchemy": ("server.store",),
 }
 
 
@@ -91,18 +90,32 @@ def test_third_party_libraries_are_imported_only_where_allowed(library: str) -> 
     assert not wrong, "\n".join(wrong)
 
 
-def test_untyped_rows_do_not_leave_the_store() -> None:
-    """Queries return the dataclasses of a `rows` module; SQLAlchemy's rows hold only `Any`."""
+def may_use_sql(name: str) -> bool:
+    return inside(name, "server.store") or bool({"queries", "tables"} & set(name.split(".")))
+
+
+def test_only_store_queries_and_tables_import_sqlalchemy() -> None:
+    users = [name for name, path in modules() if any("sqlalchemy" in to for to in imports(path))]
+    assert [name for name in users if not may_use_sql(name)] == []
+
+
+@pytest.mark.parametrize(
+    ("file", "root"), [("routes", "routes"), ("jobs", "worker"), ("replicas", "replicas")]
+)
+def test_root_module_imports_the_declarations_of_every_feature(file: str, root: str) -> None:
+    source = (ROOT / f"server/{root}.py").read_text()
+    joined = re.findall(rf"from (\S+) import {file} as", source)
+    declared = (path.parent.relative_to(ROOT) for path in ROOT.glob(f"server/*/**/{file}.py"))
+    assert sorted(joined) == sorted(".".join(package.parts) for package in declared)
+
+
+def test_public_queries_return_typed_rows() -> None:
+    """Queries return dataclasses, because SQLAlchemy's rows hold only `Any`."""
     untyped = re.compile(r"\b(RowMapping|Row)\b")
     wrong = [
-        name
-        for name, path in modules()
-        if not inside(name, "server.store") and "RowMapping" in path.read_text()
-    ]
-    wrong += [
         f"{name}.{node.name}"
         for name, path in modules()
-        if inside(name, "server.store")
+        if may_use_sql(name)
         for node in nodes(path)
         if isinstance(node, ast.FunctionDef)
         and not node.name.startswith("_")

@@ -88,7 +88,7 @@ def texts() -> tuple[tuple[str, str], ...]:
     """Returns every Vietnamese text with its place, as `file: key`."""
     collected = [(f"voting/rules: {rule.key}", rule.note_vi) for rule in ENTRIES]
     for pattern, read in (
-        ("server/**/*.toml", of_catalogue),
+        ("server/*/texts/*.toml", of_catalogue),
         ("server/**/texts.toml", of_catalogue),
         ("web/src/**/*.ts", of_web),
         ("web/src/**/*.svelte", of_web),

@@ -21,8 +21,8 @@ from voting.signing import to_base64url
 
 OFFICER = "0900000141"
 AS_ADMINISTRATOR = {
-    *(Who.ADMINISTRATOR, Who.ANY_ADMINISTRATOR, Who.CELL_KEEPER, Who.ADMINISTRATOR_OF_CELL),
-    *(Who.ADMINISTRATOR_OF_BODY, Who.ADMINISTRATOR_OF_BODY_STEPPED_UP),
+    *("administrator", "any_administrator", "cell_keeper", "administrator_of_cell"),
+    *("administrator_of_body", "administrator_of_body_stepped_up"),
 }
 
 
@@ -107,7 +107,7 @@ class Target:
             path = path.replace("{" + name + "}", str(value).replace("/", "%2F"))
         if route.who is Who.OFFICER or route.who.name.startswith("READER"):
             browser = self.browsers[OFFICER]
-        elif route.who in AS_ADMINISTRATOR:
+        elif route.permission in AS_ADMINISTRATOR:
             browser = self.browsers[ADMINISTRATOR]
         else:
             browser = self.browsers[SECRETARY]

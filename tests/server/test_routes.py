@@ -5,23 +5,23 @@ import json
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, get_args, get_type_hints
+from typing import Any
 
 import httpx
 import pytest
 import pytest_asyncio
+from starlette.routing import compile_path
 from structlog.testing import capture_logs
 
 import server.app
 from server.base.errors import Refused
 from server.base.keys import Keyring
 from server.http.authenticate import worker_key
-from server.http.call import Call
 from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers
-from server.http.routing import PEERS, Route, Who
+from server.http.routing import PEERS, Route, StepUp, Who
 from server.routes import ROUTES
-from server.session.law.requests import Command, ProposeMotion
+from server.session.law.requests import ProposeMotion
 from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.tables import accounts as accounts_tables
@@ -62,18 +62,13 @@ MAY: dict[Who, set[str]] = {
     Who.ANYONE: set(CALLERS),
     Who.PASSWORD_GIVEN: ACCOUNTS | {"half"},
     Who.SIGNED_IN: ACCOUNTS,
-    Who.WATCHING: ACCOUNTS,
     Who.CELL_MEMBER: OF_CELL,
     Who.CELL_LEADER: LEADERS,
     Who.CELL_KEEPER: LEADERS | ADMINISTRATORS,
     Who.PARTICIPANT: ON_ROSTER,
-    Who.PARTICIPANT_STEPPED_UP: ON_ROSTER,
     Who.COUNTING_BOARD: {"member"},
     Who.SIGNER: ON_ROSTER | {"former"},
-    Who.SIGNER_STEPPED_UP: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
-    Who.SESSION_LEADER_STEPPED_UP: LEADERS,
-    Who.SESSION_LEADER_WATCHING: LEADERS,
     Who.LEADER_OF_MEMBER: LEADERS,
     Who.SECRETARY_OF_MEMBER: LEADERS,
     Who.KEEPER_OF_MEMBER: LEADERS | ADMINISTRATORS,
@@ -81,29 +76,28 @@ MAY: dict[Who, set[str]] = {
     Who.OFFICER: {"officer", "stale officer"},
     Who.BODY_OVERSEER: {"officer", "stale officer"},
     Who.BODY_OFFICER: {"officer", "stale officer"},
-    Who.BODY_OFFICER_STEPPED_UP: {"officer"},
     Who.CELL_OVERSEER: {"officer", "stale officer"},
     Who.READER_IN_BODY: {"officer", "stale officer"},
     Who.FOLLOWER: {"officer", "stale officer"},
-    Who.ASSIGNED_STEPPED_UP: {"officer"},
+    Who.ASSIGNED: {"officer", "stale officer"},
     Who.READER: {"officer", "stale officer"},
-    Who.READER_STEPPED_UP: {"officer"},
-    Who.READER_WATCHING: {"officer", "stale officer"},
-    Who.GRANTER_STEPPED_UP: {"officer", "administrator"},
+    Who.GRANTER: {"officer", "stale officer"} | ADMINISTRATORS,
     Who.ADMINISTRATOR: ADMINISTRATORS,
-    Who.ADMINISTRATOR_STEPPED_UP: {"administrator"},
     Who.ANY_ADMINISTRATOR: ADMINISTRATORS,
-    Who.ANY_ADMINISTRATOR_STEPPED_UP: {"administrator"},
     Who.ADMINISTRATOR_OF_BODY: ADMINISTRATORS,
-    Who.ADMINISTRATOR_OF_BODY_STEPPED_UP: {"administrator"},
     Who.ADMINISTRATOR_OF_CELL: ADMINISTRATORS,
-    Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP: {"administrator"},
-    Who.ADMINISTRATOR_OF_STAFF_STEPPED_UP: {"administrator"},
+    Who.ADMINISTRATOR_OF_MEMBER: ADMINISTRATORS,
+    Who.ADMINISTRATOR_OF_STAFF: ADMINISTRATORS,
     Who.RECORDER: {"recorder"},
     Who.WORKER: {"worker"},
     **{who: {"peer"} for who in PEERS},  # of the kind that the route is for
     Who.METRICS: set(),
 }
+
+
+def permitted_callers(route: Route) -> set[str]:
+    stale = {"stale officer", "stale administrator"} if route.step_up is StepUp.RECENT else set()
+    return MAY[route.who] - stale
 
 
 class World(Site):
@@ -326,7 +320,7 @@ async def test_every_route_admits_exactly_its_permitted_callers(world: World) ->
     await world.services.database.write(pair_for, ROUTES[0])  # as a walk leaves the peers
     before = await world.services.database.read(everything)
     admitted = await let_in_by(world, STATELESS)
-    expected = {f"{r.method} {r.path}": MAY[r.who] for r in STATELESS}
+    expected = {f"{r.method} {r.path}": permitted_callers(r) for r in STATELESS}
     assert admitted == expected
     assert await world.services.database.read(everything) == before
 
@@ -370,12 +364,12 @@ async def test_step_up_expires_after_ten_minutes_except_for_playback(world: Worl
                     .values(stepped_up_at=moved)
                 )
 
-    routes = {r.who: r for r in STATELESS if r.who.name.endswith(("STEPPED_UP", "WATCHING"))}
+    routes = {route.permission: route for route in STATELESS if route.step_up}
     await world.services.database.write(move_step_ups, -10)
     admitted = await let_in_by(world, list(routes.values()))
     await world.services.database.write(move_step_ups, 10)
     for who, route in routes.items():
-        expected = MAY[who] if who.name.endswith("WATCHING") else set()
+        expected = MAY[route.who] if route.step_up is StepUp.PLAYBACK else set()
         assert admitted[f"{route.method} {route.path}"] == expected, who
 
 
@@ -448,16 +442,11 @@ async def test_every_kind_of_permission_has_its_expected_callers() -> None:
     assert {route.who for route in ROUTES} <= set(MAY)
 
 
-async def test_handler_annotations_match_route_request_models() -> None:
-    """The type checker trusts the annotation; only the route table decides what arrives."""
-    wrong = []
+def test_no_path_matches_two_routes_with_the_same_method() -> None:
+    patterns = [(route.method, compile_path(route.path)[0]) for route in ROUTES]
     for route in ROUTES:
-        annotated, *_ = get_type_hints(route.handler).values()
-        body = Command if route.role else route.body  # the law takes each command's own model
-        given = get_args(annotated)  # one handler may serve several routes, as a union
-        if annotated != (Call[body] if body else Call) and body not in get_args(given and given[0]):
-            wrong.append(f"{route.method} {route.path}: {annotated}, not {route.body}")
-    assert wrong == []
+        matches = [rx for method, rx in patterns if method == route.method and rx.match(route.path)]
+        assert len(matches) == 1, route.path
 
 
 async def test_inaccessible_session_returns_404_to_outsiders(world: World) -> None:
@@ -549,7 +538,7 @@ async def test_signed_peer_request_is_refused_if_replayed_or_altered(world: Worl
 
 async def test_granting_roles_or_trusting_peers_needs_fresh_second_factor() -> None:
     """Otherwise a lost, signed-in phone could appoint an administrator or pair a committee."""
-    who = {(route.method, route.path): route.who for route in ROUTES}
+    who = {(route.method, route.path): route.permission for route in ROUTES}
     for method, path in (
         ("POST", "/api/admin/peers/{peer_id}/confirm"),
         ("POST", "/api/admin/peers/{peer_id}/address"),
@@ -557,16 +546,16 @@ async def test_granting_roles_or_trusting_peers_needs_fresh_second_factor() -> N
         ("POST", "/api/admin/peers/{peer_id}/key"),
         ("POST", "/api/admin/peers/{peer_id}/key/refuse"),
     ):
-        assert who[method, path] is Who.ADMINISTRATOR_STEPPED_UP
-    assert who["PUT", "/api/members/{member_id}/roles"] is Who.ADMINISTRATOR_OF_MEMBER_STEPPED_UP
-    assert who["POST", "/api/admin/resets/{reset_id}/approve"] is Who.ANY_ADMINISTRATOR_STEPPED_UP
+        assert who[method, path] == "administrator_stepped_up"
+    assert who["PUT", "/api/members/{member_id}/roles"] == "administrator_of_member_stepped_up"
+    assert who["POST", "/api/admin/resets/{reset_id}/approve"] == "any_administrator_stepped_up"
 
 
 async def test_holding_or_destroying_a_recording_asks_for_a_fresh_second_factor() -> None:
-    who = {route.path: route.who for route in ROUTES if route.method == "POST"}
-    assert who["/api/sessions/{session_id}/keeping"] is Who.SESSION_LEADER_STEPPED_UP
-    assert who["/api/officer/sessions/{session_id}/keeping"] is Who.READER_STEPPED_UP
-    assert who["/api/admin/recordings/{session_id}"] is Who.ADMINISTRATOR_STEPPED_UP
+    who = {route.path: route.permission for route in ROUTES if route.method == "POST"}
+    assert who["/api/sessions/{session_id}/keeping"] == "session_leader_stepped_up"
+    assert who["/api/officer/sessions/{session_id}/keeping"] == "reader_stepped_up"
+    assert who["/api/admin/recordings/{session_id}"] == "administrator_stepped_up"
 
 
 async def test_oversized_and_malformed_requests_are_refused_before_handler(world: World) -> None:

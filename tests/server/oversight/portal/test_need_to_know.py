@@ -83,9 +83,7 @@ async def test_every_dossier_route_enforces_access_and_logs_it(
     committee = pair[1]
     committee.services.rate_limiter.enforced = False
     requests = await urls(committee)
-    assert {Who.READER, Who.READER_IN_BODY, Who.READER_STEPPED_UP, Who.READER_WATCHING} == {
-        route.who for route in READS
-    }
+    assert {Who.READER, Who.READER_IN_BODY} == {route.who for route in READS}
 
     async def lines() -> int:
         rows = await committee.services.database.read(

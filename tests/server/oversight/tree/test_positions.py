@@ -42,7 +42,7 @@ OF_BODY = {"own": OK, "parent": 403}
 OF_CELL = OF_BODY | {"former": 403, "left": 403}
 OF_SESSION = OF_BODY | {"former": OK}
 
-# What each position gets; one that is not listed gets 404. `_STEPPED_UP` changes nothing here.
+# What each position gets; one that is not listed gets 404.
 OFFICERS = {
     "OFFICER": ANYWHERE,
     "BODY_OVERSEER": FROM_ABOVE,
@@ -51,7 +51,6 @@ OFFICERS = {
     "FOLLOWER": OF_CELL,
     "ASSIGNED": OF_CELL,
     "READER": OF_SESSION,
-    "READER_WATCHING": OF_SESSION,
     "READER_IN_BODY": OF_BODY | {"former": 403},
     "GRANTER": OF_BODY,
 }
@@ -67,7 +66,7 @@ ADMINISTRATORS = {
     "GRANTER": FROM_ABOVE,
 }
 EXPECTED = {"officer": OFFICERS, "administrator": ADMINISTRATORS}
-FOR_EVERY_ACCOUNT = (Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, Who.WATCHING)
+FOR_EVERY_ACCOUNT = (Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -92,10 +91,6 @@ def _yesterday(province: Province) -> date:
     return vietnam_day(province.clock() - timedelta(days=1))
 
 
-def relation(route: Route) -> str:
-    return route.who.name.removesuffix("_STEPPED_UP")
-
-
 async def test_route_permissions_match_table_for_every_tree_position(province: Province) -> None:
     """A permission missing from the table must refuse, so new routes are covered by default."""
     wrong, tried = [], set()
@@ -104,8 +99,8 @@ async def test_route_permissions_match_table_for_every_tree_position(province: P
         for (role, key), browser in province.people.items():
             headers = headers_of(browser) | ONLY_PERMISSION
             for route in routes:
-                row = EXPECTED[role].get(relation(route))
-                if relation(route) == "ADMINISTRATOR" and (role, key) == (
+                row = EXPECTED[role].get(route.who.name)
+                if route.who.name == "ADMINISTRATOR" and (role, key) == (
                     "administrator",
                     "province",
                 ):
@@ -125,7 +120,7 @@ async def test_route_permissions_match_table_for_every_tree_position(province: P
 
 
 async def test_routes_open_to_all_staff_take_no_resource_ids() -> None:
-    wide = [row for row in ROUTES if relation(row) in ("OFFICER", "ANY_ADMINISTRATOR")]
+    wide = [row for row in ROUTES if row.who.name in ("OFFICER", "ANY_ADMINISTRATOR")]
     params = ("{body_id}", "{cell_id}", "{session_id}", "{member_id}", "{account_id}")
     assert [row.path for row in wide if any(name in row.path for name in params)] == []
 
@@ -140,8 +135,8 @@ def text_of(answer: httpx.Response) -> str:
 async def everything_shown(province: Province, role: str, key: str, about: str) -> dict[str, str]:
     """Returns the response text of every GET route that this user may call, by route."""
     browser, shown = province.people[role, key], {}
-    relations = {*EXPECTED[role], "SIGNED_IN"} - {"READER", "READER_WATCHING"}
-    for route in (row for row in ROUTES if row.method == "GET" and relation(row) in relations):
+    relations = {*EXPECTED[role], "SIGNED_IN"} - {"READER"}
+    for route in (row for row in ROUTES if row.method == "GET" and row.who.name in relations):
         answer = await browser("GET", address(province, route, about))
         assert answer.status_code < 500, route.path
         shown[route.path] = text_of(answer)
