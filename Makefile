@@ -50,6 +50,7 @@ help:
 	echo 'make docs       generate the tables of commands, settings, routes and log entries'
 	echo 'make guide      take the pictures of the guide again'
 	echo 'make picture    take the picture of the README again'
+	echo 'make routes     print every route with its permission'
 	echo 'make audit      look up the pinned libraries in the databases of advisories'
 	echo 'make wheel      build the installable file, into build/'
 	echo 'make lock       pin the Python libraries again'
@@ -273,6 +274,11 @@ pdfa: .venv/installed-dev build/verapdf
 build/verapdf: tests/pdfa/pom.xml
 	rm -rf $@
 	mvn --quiet --batch-mode --file $< dependency:copy-dependencies -DoutputDirectory=$(CURDIR)/$@
+
+.PHONY: routes
+routes: .venv/installed
+	$(BIN)/python -c 'from server.routes import ROUTES
+	for route in ROUTES: print(f"{route.method:6} {route.path:80} {route.permission} {route.role}")'
 
 .PHONY: audit
 audit: .venv/installed-dev
