@@ -34,7 +34,7 @@ EVERYTHING = "*"  # in place of items: this side wants nothing of the subject
 PRESENT = "present"  # the item of a subject that can have only one
 
 
-def session_rows(
+def _rows(
     conn: Connection,
     table: Table,
     sessions: Ids,
@@ -80,7 +80,7 @@ def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 def received_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     for table in (inbox_former, inbox):
-        rows = session_rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id])
+        rows = _rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id])
         yield from ((row.session_id, row.sha256) for row in rows)
 
 
@@ -89,7 +89,7 @@ def last_schedules(conn: Connection, peer_id: str, sessions: Ids) -> dict[str, d
     sent = outbox.c.peer_id == peer_id, outbox.c.kind == "schedule", outbox.c.state != "waiting"
     bodies = [
         {"seq": 1} | json.loads(row.body)
-        for row in session_rows(conn, outbox, sessions, "body", where=sent)
+        for row in _rows(conn, outbox, sessions, "body", where=sent)
     ]
     return {body["session_id"]: body for body in sorted(bodies, key=lambda body: body["seq"])}
 
@@ -100,7 +100,7 @@ def sent_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def received_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    for row in session_rows(
+    for row in _rows(
         conn, followed, sessions, "seq", "status", where=[followed.c.peer_id == peer_id]
     ):
         seq = max(row.seq, row.status.get("scheduled_at_seq", 0))
@@ -112,9 +112,7 @@ def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str
     col = issued_document.c
     signed = col.peer_id == "", col.send_at.is_not(None) | col.received_at.is_not(None)
     destroyed = destroyed_by_peer(conn, sessions)
-    for row in session_rows(
-        conn, issued_document, sessions, "name", "sha256", "send_at", where=signed
-    ):
+    for row in _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed):
         unwanted = row.name in disposable and (row.session_id, "committee-documents") in destroyed
         if row.send_at or not unwanted:
             yield row.session_id, row.sha256
@@ -124,48 +122,42 @@ def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     of_peer = [issued_document.c.peer_id == peer_id]
     return [
         (row.session_id, row.sha256)
-        for row in session_rows(conn, issued_document, sessions, "sha256", where=of_peer)
+        for row in _rows(conn, issued_document, sessions, "sha256", where=of_peer)
     ]
 
 
 def disposed(conn: Connection, sessions: Ids, kind: str) -> set[str]:
     """Returns the sessions whose documents or attachments (`kind`) were destroyed here."""
     done = disposal.c.kind == kind, disposal.c.destroyed.is_not(None)
-    return {row.session_id for row in session_rows(conn, disposal, sessions, where=done)}
+    return {row.session_id for row in _rows(conn, disposal, sessions, where=done)}
 
 
 def destroyed_recordings(conn: Connection, sessions: Ids) -> set[str]:
     done = [kept_recording.c.certificate != ""]
-    return {row.session_id for row in session_rows(conn, kept_recording, sessions, where=done)}
+    return {row.session_id for row in _rows(conn, kept_recording, sessions, where=done)}
 
 
 def destroyed_by_peer(conn: Connection, sessions: Ids) -> set[tuple[str, str]]:
-    return {
-        (row.session_id, row.item) for row in session_rows(conn, peer_destruction, sessions, "item")
-    }
+    return {(row.session_id, row.item) for row in _rows(conn, peer_destruction, sessions, "item")}
 
 
 def own_attachments(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
     yield from for_each_session(disposed(conn, sessions, "papers"), EVERYTHING)
-    yield from (
-        (row.session_id, row.sha256) for row in session_rows(conn, document, sessions, "sha256")
-    )
+    yield from ((row.session_id, row.sha256) for row in _rows(conn, document, sessions, "sha256"))
 
 
 def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Lists the received attachments, omitting damaged ones so that they are sent again."""
     destroyed = disposed(conn, sessions, "papers")
     intact = received_paper.c.peer_id == peer_id, INTACT
-    rows = session_rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
+    rows = _rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
     return for_each_session(destroyed, EVERYTHING) + [(row.session_id, row.sha256) for row in rows]
 
 
 def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
     """Lists the finished recordings, except those destroyed or truncated by a restore."""
-    finished = session_rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
-    lost = session_rows(
-        conn, recovered_session, sessions, where=[recovered_session.c.recording_lost]
-    )
+    finished = _rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
+    lost = _rows(conn, recovered_session, sessions, where=[recovered_session.c.recording_lost])
     gone = destroyed_recordings(conn, sessions) | {row.session_id for row in lost}
     return for_each_session(
         (row.session_id for row in finished if row.session_id not in gone), PRESENT
@@ -177,18 +169,18 @@ def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     destroyed, col = destroyed_recordings(conn, sessions), handed_file.c
     manifests = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.
-    rows = session_rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)
+    rows = _rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)
     stored = (row.session_id for row in rows if row.kept_at)
     return for_each_session(destroyed, EVERYTHING) + for_each_session(stored, PRESENT)
 
 
 def deposited_keys(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    for row in session_rows(conn, kept_recording, sessions, "deposited_for", "certificate"):
+    for row in _rows(conn, kept_recording, sessions, "deposited_for", "certificate"):
         yield row.session_id, EVERYTHING if row.certificate else row.deposited_for
 
 
 def held_access_heads(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
-    rows = session_rows(conn, held_access_head, sessions, "body")
+    rows = _rows(conn, held_access_head, sessions, "body")
     return [(row.session_id, json.loads(row.body)["head"]) for row in rows]
 
 

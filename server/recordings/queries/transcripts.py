@@ -12,7 +12,6 @@ from server.federation.queries.holdings import (
     Ids,
     destroyed_recordings,
     for_each_session,
-    session_rows,
 )
 from server.recordings.tables import (
     CaptionRow,
@@ -22,7 +21,7 @@ from server.recordings.tables import (
     transcript,
 )
 from server.store import comparisons
-from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent, one_of
 
 _listed = select(*(column for column in transcript.c if column.name != "sealed"))
 
@@ -96,5 +95,6 @@ def finished_transcripts(conn: Connection, _peer_id: str, sessions: Ids) -> Held
     yield from for_each_session(destroyed_recordings(conn, sessions), EVERYTHING)
     col = transcript.c
     finished = col.stage.in_(("logged", "received")), col.revised_at.is_not(None)
-    for row in session_rows(conn, transcript, sessions, "revised_at", where=finished):
+    query = select(col.session_id, col.revised_at).where(one_of(col.session_id, sessions))
+    for row in conn.execute(query.where(*finished)).all():
         yield row.session_id, to_text(row.revised_at)
