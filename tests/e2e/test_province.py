@@ -11,8 +11,8 @@ from server.store.database import Connection
 from server.store.tables.people import cell, member, role
 from tests.e2e.screens import DESKTOP, PHONE, chromium
 from tests.e2e.seating import seated
-from tests.server.oversight.monthly.pdf_text import text_of
-from tests.server.oversight.monthly.reports import PASSWORD, officer_of
+from tests.server.oversight.monthly_summaries.pdf_text import text_of
+from tests.server.oversight.monthly_summaries.reports import PASSWORD, officer_of
 from tests.support.drive import give, press_next, run_session, start_roll_call
 from tests.support.installations import Installation, enrol, ok, pair_committees
 from tests.support.peers import cell_side, committee, province

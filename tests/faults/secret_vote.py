@@ -12,7 +12,7 @@ from pathlib import Path
 import httpx
 
 from server.app import build_services
-from tests.server.meeting.boxes.interrupted import STEPS, Check, interrupted_vote
+from tests.server.secret_ballots.interrupted import STEPS, Check, interrupted_vote
 from tests.support.installations import Installation
 from tests.support.voting_cell import PATIENCE, voting_cell
 from tests.support.waiting import until

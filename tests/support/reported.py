@@ -6,6 +6,7 @@ from server.base.keys import Keyring
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch
+from tests.support.countersigning import say, told
 from tests.support.installations import (
     SESSION,
     Installation,
@@ -16,7 +17,6 @@ from tests.support.installations import (
     signed_post,
 )
 from tests.support.meeting import Meeting
-from tests.support.witness import say, told
 
 
 def closed(cell_side: Installation) -> Meeting:

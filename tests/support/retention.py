@@ -25,11 +25,11 @@ from server.store.tables import people as people_tables
 from server.store.tables.people import role
 from server.verify.command import verify
 from server.verify.findings import Findings
+from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
 from tests.support.waiting import until
-from tests.support.witness import say, told
 
 LEADER = f"/api/sessions/{SESSION}"
 SAID = b"what was said "

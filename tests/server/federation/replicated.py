@@ -26,7 +26,7 @@ from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import people_of
 from tests.server.federation.secret_vote import MOTION
 from tests.server.federation.trustees import secret_vote_between
-from tests.server.oversight.monthly import reports as monthly
+from tests.server.oversight.monthly_summaries import reports as monthly
 from tests.support import retention
 from tests.support.delivery import closed
 from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok, review

@@ -12,10 +12,10 @@ from server.federation.tables import key_directory
 from server.store.database import Connection
 from server.verify.chain import read_log
 from server.verify.findings import Findings
+from tests.support.countersigning import say, told
 from tests.support.delivery import closed, deliver, package_of
 from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
 from tests.support.meeting import Meeting, meeting
-from tests.support.witness import say, told
 from voting.signing import canonical_bytes
 
 

@@ -23,6 +23,7 @@ from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.federation.peer_keys import remember_nonce
 from server.store.tables.oversight import inbox
+from tests.support.countersigning import say, told
 from tests.support.delivery import closed
 from tests.support.installations import (
     SESSION,
@@ -36,7 +37,6 @@ from tests.support.installations import (
 )
 from tests.support.meeting import Meeting
 from tests.support.waiting import until
-from tests.support.witness import say, told
 from voting.signing import PrivateKey
 
 BOARD = "/api/officer/board"

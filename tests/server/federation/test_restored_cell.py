@@ -24,6 +24,7 @@ from server.store.federation import outbox, peers
 from server.store.meeting import events
 from tests.server.documents.issuing.office import ISSUED, Person, people_of, tended
 from tests.server.federation.corrections import corrected
+from tests.support.countersigning import say, told
 from tests.support.delivery import closed
 from tests.support.handover import SILENT, handed_over, reported
 from tests.support.installations import (
@@ -38,7 +39,6 @@ from tests.support.installations import (
 )
 from tests.support.reported import get_verdict, sentences
 from tests.support.restoring import backed_up, restored, signed_in_again
-from tests.support.witness import say, told
 from voting.signing import PrivateKey
 
 YEARS = range(2000, 3000)

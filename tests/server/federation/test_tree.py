@@ -284,7 +284,7 @@ async def test_tampered_tree_sync_response_is_ignored(
     cells: Site, commune: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ok(await commune.rule(commune.root, LENGTH, "100", binding=True))
-    monkeypatch.setattr(committee_tree.m, "TreeAnswer", Altered)
+    monkeypatch.setattr("server.federation.protocol.tree.TreeAnswer", Altered)
     await send_once(cells.installation.services, "tree")
     assert await cells.read(outbox.waiting, commune.root, "tree")
     assert (await cells.listed(cells.root))["value"] == "90"

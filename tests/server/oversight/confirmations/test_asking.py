@@ -29,7 +29,7 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.server.oversight.monthly.reports import add_body
+from tests.server.oversight.monthly_summaries.reports import add_body
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered

@@ -9,9 +9,9 @@ from server.session.log.events import PaperShown
 from server.store.attachment_blobs import page_blob, text_blob
 from tests.server.session.showing import REPORT
 from tests.support.correspondence import exchange, of_cell
+from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.meeting import Meeting
-from tests.support.witness import say, told
 
 
 async def test_admitted_guest_sees_only_presented_non_personnel_attachment(pair: Pair) -> None:

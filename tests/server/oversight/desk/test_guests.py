@@ -13,10 +13,10 @@ from server.session.log import events
 from server.store.tables.ops import job_lease
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import exchange, of_cell
+from tests.support.countersigning import say, told
 from tests.support.evidence import faults
 from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.meeting import at_vote
-from tests.support.witness import say, told
 
 
 def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:

@@ -29,12 +29,12 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise
 from tests.server.oversight.portal.resealing import Files, resealed, reworded
+from tests.support.countersigning import say, told
 from tests.support.evidence import forged
 from tests.support.installations import SESSION, Pair, as_it_ran, ok, signed_post
 from tests.support.meeting import Meeting, convened
 from tests.support.recorded_report import held, recorded, without_end
 from tests.support.reported import get_verdict, sentences
-from tests.support.witness import say, told
 from voting.signing import PrivateKey, canonical_bytes
 
 

@@ -18,6 +18,7 @@ from server.store.federation import peers as store
 from server.store.meeting import convening
 from server.store.tables.accounts import account
 from server.store.tables.people import member, role
+from tests.support.countersigning import say, told
 from tests.support.installations import (
     SESSION,
     Pair,
@@ -28,7 +29,6 @@ from tests.support.installations import (
     send_once,
 )
 from tests.support.reported import closed, delivered, get_verdict, sentences
-from tests.support.witness import say, told
 
 
 async def test_live_board_pushes_session_status_to_officer(pair: Pair):

@@ -2,10 +2,10 @@
 
 from server.base.keys import Keyring
 from server.session.log.events import SheetPhotographed
+from tests.support.countersigning import say, told
 from tests.support.hall import classified
 from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, ok
 from tests.support.reported import delivered, get_verdict, sentences
-from tests.support.witness import say, told
 
 
 async def test_officer_sees_tally_sheet_photo_with_vote_counts(pair: Pair):

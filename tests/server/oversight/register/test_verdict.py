@@ -12,10 +12,10 @@ from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.tables.oversight import followed
 from tests.server.oversight.register.members import MEMBERS
+from tests.support.countersigning import say, told
 from tests.support.installations import AN_HOUR_AGO, SESSION, Pair, meeting_of, ok
 from tests.support.register import first_answer
 from tests.support.reported import delivered
-from tests.support.witness import say, told
 
 
 def grounds(answer: Any) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from server.store.database import Connection, Database
 from server.store.tables.accounts import account, installation
 from server.store.tables.oversight import inbox
 from server.store.tables.people import role
-from tests.server.oversight.monthly.reports import (
+from tests.server.oversight.monthly_summaries.reports import (
     ABSENT,
     LONG_AGO,
     MONTH,

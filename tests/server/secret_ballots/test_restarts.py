@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from server.store.database import Database
-from tests.server.meeting.boxes.interrupted import Check, interrupted_vote
+from tests.server.secret_ballots.interrupted import Check, interrupted_vote
 from tests.support.installations import Installation
 from tests.support.voting_cell import voting_cell
 

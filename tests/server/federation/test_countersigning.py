@@ -19,10 +19,10 @@ from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.tables.oversight import followed, followed_header
 from server.worker import Worker
+from tests.support.countersigning import say, told
 from tests.support.installations import Pair, meeting_of, ok
 from tests.support.meeting import at_vote, meeting
 from tests.support.waiting import until
-from tests.support.witness import say, told
 from voting.signing import PrivateKey, PublicKey, statement_hash, to_base64url
 
 

@@ -16,8 +16,8 @@ from server.store.database import Connection
 from server.store.tables.access import cell_officer
 from server.store.tables.accounts import sign_in
 from tests.server.documents.issuing.authorities import SCRIBE, authorities
-from tests.server.oversight.monthly.pdf_text import text_of
-from tests.server.oversight.monthly.reports import (
+from tests.server.oversight.monthly_summaries.pdf_text import text_of
+from tests.server.oversight.monthly_summaries.reports import (
     ABSENT,
     LONG_AGO,
     MONTH,

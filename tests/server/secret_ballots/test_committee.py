@@ -24,6 +24,7 @@ from server.verify.chain import VerifiedEntry
 from tests.server.federation.secret_vote import MOTION
 from tests.server.federation.trustees import Both, enter_ruling, secret_vote_between
 from tests.support.boxes import chance
+from tests.support.countersigning import say, told
 from tests.support.installations import (
     SESSION,
     Installation,
@@ -33,7 +34,6 @@ from tests.support.installations import (
     send_once,
     signed_post,
 )
-from tests.support.witness import say, told
 from voting import belenios
 
 
