@@ -20,8 +20,8 @@ from server.federation.protocol import statements
 from server.federation.protocol.models import ReportReceipt
 from server.federation.queries import attachments
 from server.http.services import Services
-from server.oversight.exports import cell as of_cell
-from server.oversight.exports import committee as of_committee
+from server.oversight.exports import cell as cell_exports
+from server.oversight.exports import committee as committee_exports
 from server.recordings.playback.export import recording_files
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
@@ -160,9 +160,9 @@ async def load_dossier_source(
 ) -> DossierSource:
     """Exports a session's evidence to build its dossier. Raises NotFound or Unavailable."""
     if row is None:
-        export = await of_cell.write_export(services, session_id, now, with_recording=False)
+        export = await cell_exports.write_export(services, session_id, now, with_recording=False)
     else:
-        export = await of_committee.export(services, row, with_recording=False)
+        export = await committee_exports.export(services, row, with_recording=False)
     return await in_thread_pool(lambda: DossierSource(services, row, _taken_from(export), now))
 
 
@@ -187,7 +187,7 @@ async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in source.parts(with_recording):
         if with_recording:
-            of_cell.require_room(source.services)
+            cell_exports.require_room(source.services)
         if isinstance(content, dict):
             absent.append({"part": name, **content})
         else:

@@ -26,7 +26,7 @@ from server.recordings.queries import films, received_files, transcripts
 from server.recordings.storage import committee_copies, derived
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.storage.segments import read_supplement_list
-from server.recordings.transcription import storage as words
+from server.recordings.transcription import storage
 from server.session.log.events import Checkpointed
 from server.store.archive import disposals, retention
 from server.store.attachment_blobs import file_blob
@@ -180,7 +180,7 @@ class SessionFixityCheck:
     async def transcript(self) -> None:
         """Decrypt the transcript, which fails if it was altered."""
         if row := await self.read(transcripts.get_transcript, self.session):
-            await words.decrypt_transcript(self.services, row)
+            await storage.decrypt_transcript(self.services, row)
             self.files += 1
 
     async def _recording(self) -> None:

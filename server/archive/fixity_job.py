@@ -8,7 +8,7 @@ from server.archive import queries
 from server.base.texts import say
 from server.base.threads import in_long_task_pool
 from server.base.times import VIETNAM
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.store import key_values
 from server.store.accounts.rulings import rules_on
 from server.store.archive import stored_files
@@ -77,7 +77,7 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
         and (due := queries.due_for_fixity_check(conn, request[1], request[1], request[1]))
     ):
         return due
-    if reports_queries.running(conn):
+    if reports.running(conn):
         return []
     return queries.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
 
@@ -87,7 +87,7 @@ def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), queries.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]
-    if reports_queries.running(conn) or (last and now - DAY <= last.checked_at):
+    if reports.running(conn) or (last and now - DAY <= last.checked_at):
         return None
     return now - _period(conn, now)
 

@@ -10,7 +10,7 @@ from server.accounts.identity.throttling import is_any_address_throttled
 from server.base.errors import Unavailable
 from server.base.texts import catalogue, say
 from server.http.call import Call
-from server.jobs import queries as queries_jobs
+from server.jobs import queries as job_queries
 from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import HealthStatus, evaluate_alarms
@@ -71,7 +71,7 @@ async def metrics(call: Call) -> Response:
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
                 services.metrics.set_gauge(name, COUNTED[name], count)
-            statuses = await services.database.read(queries_jobs.all_statuses)
+            statuses = await services.database.read(job_queries.all_statuses)
             for name, (text, values) in job_gauges(statuses).items():
                 services.metrics.set_labelled_gauge(name, text, "name", values)
     for name, (text, value) in gauges(health, call.now).items():
@@ -88,7 +88,7 @@ async def list_alarms(call: Call) -> Alarms:
 
 async def list_jobs(call: Call) -> BackgroundJobs:
     """Lists the background jobs with their next run, last success and last failure."""
-    statuses = await call.services.database.read(queries_jobs.all_statuses)
+    statuses = await call.services.database.read(job_queries.all_statuses)
     return BackgroundJobs(jobs=[describe_job(status) for status in statuses])
 
 

@@ -4,7 +4,7 @@ import contextlib
 
 from starlette.responses import Response
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
 from server.base.errors import NotFound
@@ -64,9 +64,7 @@ async def show_access(call: Call) -> SessionAccess:
     recording's transfer.
     """
     services, session_id = call.services, call.path["session_id"]
-    cell_log = build_access_log(
-        await services.database.read(access_queries.list_entries, session_id)
-    )
+    cell_log = build_access_log(await services.database.read(access_log.list_entries, session_id))
     committee = await services.database.read(
         routing.committee_of_session, session_id, call.actor.today
     )

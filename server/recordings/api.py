@@ -19,8 +19,7 @@ from server.meeting.live.service import session_service
 from server.recordings import models
 from server.recordings.cell.integrity import verify_stored_session
 from server.recordings.playback.cell import build_recording, open_recording_file
-from server.recordings.queries import status as store
-from server.recordings.queries import transcripts
+from server.recordings.queries import status, transcripts
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import recogniser_api
@@ -100,7 +99,7 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     await session_service(services).record_checkpoint(
         statement.session_id, statement, posted.key_id, now, posted.body, posted.signature
     )
-    await services.database.write_batched(store.begin, statement.session_id, now)
+    await services.database.write_batched(status.begin, statement.session_id, now)
     await recogniser_api.start_transcription(services, statement.session_id, now)
     return Done()
 
@@ -126,13 +125,13 @@ async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
     ended = {"end_statement": json.dumps(signed), "moved_at": None}
     await call.services.database.write(retention.change, body.session_id, ended)
-    await call.services.database.write(store.finish, body.session_id, values, call.now)
+    await call.services.database.write(status.finish, body.session_id, values, call.now)
     return Done()
 
 
 def _finish_remnant(conn: Connection, session_id: str, values: Values, now: datetime) -> None:
     """Finishes a restored recording, and marks it lost if its end differs from the stored one."""
-    if store.finish(conn, session_id, values, now):
+    if status.finish(conn, session_id, values, now):
         restores.mark_recording_lost(conn, session_id)
 
 

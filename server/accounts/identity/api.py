@@ -4,8 +4,7 @@ from typing import Annotated
 
 from starlette.responses import Response
 
-from server.accounts.identity import access_grants, codes, models, passwords, sign_in
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import access_grants, codes, models, passwords, sign_in, throttling
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.factor_steps import (
     account_of,
@@ -47,17 +46,17 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
     phone = sign_in_number(body.phone)
     source = client_address(call.request)
     tries = [
-        slow.key(keys, slow.SOURCE, source),
-        slow.key(keys, slow.SOURCE_ACCOUNT, source, phone),
+        throttling.key(keys, throttling.SOURCE, source),
+        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, phone),
     ]
-    await database.write(slow.count_attempt, tries, call.now)
+    await database.write(throttling.count_attempt, tries, call.now)
     account = await database.read(people.account_by_phone, phone)
     valid = await passwords.verify_password(
         account.password_hash if account else None, body.password
     )
     if account is None or not valid or account.disabled:
         raise NotSignedIn("wrong_password")
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
     token = keys.token()
     new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), describe_device(call.request))
     await database.write(sign_in.begin, new, call.principal.sign_in_id, call.now)
@@ -92,13 +91,13 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, model
     database, keys = call.services.database, call.services.keys
     account_id = account_of(call)
     await require_may_add_factor(call)
-    await database.write(slow.count_attempt, throttle_keys(call), call.now)
+    await database.write(throttling.count_attempt, throttle_keys(call), call.now)
     factor_id = await database.write(
         sign_in.confirm_totp, keys, account_id, call.body.code, call.now
     )
     if factor_id is None:
         raise NotSignedIn("wrong_code").with_message(await _wrong_code_reason(call))
-    await database.write(slow.record_success, throttle_keys(call), call.now)
+    await database.write(throttling.record_success, throttle_keys(call), call.now)
     texts = [(new_id(), code) for code in codes.new_recovery_codes()]
     await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
     await database.write(people.write_audit, call.now, account_id, "factor.totp", "")
@@ -129,8 +128,10 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     """Changes the caller's password and ends their other sign-ins."""
     body = call.body
     database, account_id = call.services.database, account_of(call)
-    tries = [slow.key(call.services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    await database.write(slow.count_attempt, tries, call.now)
+    tries = [
+        throttling.key(call.services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")
+    ]
+    await database.write(throttling.count_attempt, tries, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
     if not await passwords.verify_password(account.password_hash, body.old_password):
@@ -138,7 +139,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     passwords.check_password_policy(body.new_password, account.phone)
     hashed = await passwords.hash_password(body.new_password)
     await database.write(accounts.change_password, account_id, hashed, call.now)
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
     await _end_other_devices(call)
     await database.write(people.write_audit, call.now, account_id, "password.change", "")
     return Done()
@@ -183,7 +184,7 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
     body = call.body
     database, keys = call.services.database, call.services.keys
     tries = throttle_keys(call)
-    await database.write(slow.count_attempt, tries, call.now)
+    await database.write(throttling.count_attempt, tries, call.now)
     valid = await database.write(
         sign_in.use_code, keys, account_of(call), body.kind, body.code, call.now
     )
@@ -191,7 +192,7 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
         # A failed step-up does not end the sign-in.
         refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
         raise refused.with_message(await _wrong_code_reason(call))
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
 
 
 async def _wrong_code_reason(call: Call[models.CodeBody]) -> str:

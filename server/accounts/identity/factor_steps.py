@@ -4,8 +4,7 @@ from dataclasses import replace
 
 from starlette.responses import Response
 
-from server.accounts.identity import models, sign_in
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import models, sign_in, throttling
 from server.accounts.identity.me import build_me, with_cookie
 from server.accounts.identity.queries import factors
 from server.base.errors import BadInput, Forbidden
@@ -23,16 +22,16 @@ def account_of(call: Call) -> str:
     return call.principal.account_id
 
 
-def throttle_keys(call: Call) -> list[slow.Key]:
+def throttle_keys(call: Call) -> list[throttling.Key]:
     """Returns the throttle keys that a failed attempt counts against."""
     keys, account_id = call.services.keys, account_of(call)
     if call.principal.complete:
-        return [slow.key(keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+        return [throttling.key(keys, throttling.SIGN_IN, call.principal.sign_in_id or "")]
     source = client_address(call.request)
     return [
-        slow.key(keys, slow.SOURCE, source),
-        slow.key(keys, slow.SOURCE_ACCOUNT, source, account_id),
-        slow.key(keys, slow.FACTOR, account_id),
+        throttling.key(keys, throttling.SOURCE, source),
+        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account_id),
+        throttling.key(keys, throttling.FACTOR, account_id),
     ]
 
 

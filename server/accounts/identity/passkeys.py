@@ -11,8 +11,7 @@ from typing import Annotated, Any
 
 from starlette.responses import Response
 
-from server.accounts.identity import access_grants, models
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import access_grants, models, throttling
 from server.accounts.identity.factor_steps import (
     account_of,
     complete_sign_in,
@@ -112,7 +111,7 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     """Verifies a passkey assertion. Failures are refused and throttled like wrong codes."""
     database, tries = call.services.database, throttle_keys(call)
     challenge, assertion = await _consume_challenge(call), call.body.credential
-    await database.write(slow.count_attempt, tries, call.now)
+    await database.write(throttling.count_attempt, tries, call.now)
     passkeys = await database.read(factors.passkeys, account_of(call))
     row = next((key for key in passkeys if key.credential_id == assertion.get("id")), None)
     refused = Forbidden if call.principal.complete else NotSignedIn
@@ -124,7 +123,7 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
         raise refused("passkey_wrong")
     if not await database.write(_advance_counter, row, counter, call.now):
         raise refused("passkey_copied")
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
 
 
 def _advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:

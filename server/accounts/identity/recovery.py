@@ -10,8 +10,8 @@ from server.accounts.identity import (
     passwords,
     second_person,
     sign_in,
+    throttling,
 )
-from server.accounts.identity import throttling as slow
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.installation import one_time_link_url
 from server.accounts.identity.queries import approvals, control
@@ -40,14 +40,14 @@ async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     """Sets the password of the account the link is for, or makes the first administrator."""
     body = call.body
     database, keys = call.services.database, call.services.keys
-    tries = [slow.key(keys, slow.LINK, client_address(call.request))]
-    await database.write(slow.count_attempt, tries, call.now)
+    tries = [throttling.key(keys, throttling.LINK, client_address(call.request))]
+    await database.write(throttling.count_attempt, tries, call.now)
     phone = normalise_phone(body.phone or "") or ""
     passwords.check_password_policy(body.new_password, phone)
     hashed = await passwords.hash_password(body.new_password)
     name = normalise_name(body.name or "") or ""
     await database.write(_use_link, body, hashed, name, phone, call.now)
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
     return Done()
 
 

@@ -11,8 +11,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.accounts.identity.access_grants import notify_accounts
-from server.accounts.identity.queries import approvals as store
-from server.accounts.identity.queries import control
+from server.accounts.identity.queries import approvals, control
 from server.base.errors import Conflict
 from server.base.texts import say
 from server.store.accounts import accounts, permissions
@@ -35,9 +34,9 @@ def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: st
     if not cell_id:
         tree = tree_on(conn, date.max)
         near = staff_of(conn, STAFF, tree.chain(body_id or tree.root), active=True) - set(concerned)
-        return near or store.active_holders(conn, STAFF, None) - set(concerned)
-    leaders = store.active_holders(conn, permissions.LEADERS, cell_id) - set(concerned)
-    return leaders or store.active_members(conn, cell_id) - set(concerned)
+        return near or approvals.active_holders(conn, STAFF, None) - set(concerned)
+    leaders = approvals.active_holders(conn, permissions.LEADERS, cell_id) - set(concerned)
+    return leaders or approvals.active_members(conn, cell_id) - set(concerned)
 
 
 def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
@@ -60,8 +59,8 @@ def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
 def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
     """Returns whether a readmission needs approval, as others may control the account by now."""
     elsewhere = any(other != cell_id for _, other in permissions.memberships(conn, account_id))
-    exposed = elsewhere or store.reset_was_requested(conn, account_id)
-    returns = exposed and store.was_member(conn, account_id, cell_id)
+    exposed = elsewhere or approvals.reset_was_requested(conn, account_id)
+    returns = exposed and approvals.was_member(conn, account_id, cell_id)
     return returns and _opens_content(conn, actor, account_id, cell_id)
 
 
@@ -74,7 +73,7 @@ def people_behind(conn: Connection, account_id: str, cell_id: str = "") -> set[s
     reached = {account_id: True}
     while more := {
         issuer: administers
-        for issuer, administers in store.link_issuers(conn, list(reached), cell_id).items()
+        for issuer, administers in approvals.link_issuers(conn, list(reached), cell_id).items()
         if issuer not in reached
     }:
         reached |= more
@@ -85,9 +84,9 @@ def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str
     """Returns whether a role would expose content the actor lacks, and an approver exists."""
     if cell_id:
         leads = actor.account_id in accounts.leaders_of(conn, cell_id)
-        gains = not leads and store.has_content(conn, cell_id)
+        gains = not leads and approvals.has_content(conn, cell_id)
     else:  # an administrator counts, as the second person for the next request
-        gains = store.has_reports(conn)
+        gains = approvals.has_reports(conn)
     return gains and bool(deciders(conn, cell_id, actor.account_id, account_id))
 
 
@@ -103,14 +102,14 @@ def ask(
     to: Iterable[str] = (),
 ) -> None:
     """Records an approval request, replacing an identical one, and notifies the approvers."""
-    for earlier in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
+    for earlier in approvals.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if earlier.change == change:
-            store.settle(conn, earlier.id, "replaced", None, actor.now)
+            approvals.settle(conn, earlier.id, "replaced", None, actor.now)
     by = actor.account_id or ""
     row = ApprovalRow(
         actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now, body_id=body_id
     )
-    store.create(conn, row)
+    approvals.create(conn, row)
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
     to = to or deciders(conn, cell_id, by, account_id, body_id=body_id)
     notify_accounts(conn, "approval_asked", to, words, actor.now)
@@ -121,9 +120,9 @@ def withdraw(
     conn: Connection, account_id: str, kind: ApprovalKind, now: datetime, **about: str
 ) -> None:
     """Cancels the account's pending approval requests whose change matches `about`."""
-    for row in store.find(conn, kind=kind, account_id=account_id, state="waiting"):
+    for row in approvals.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if about.items() <= row.change.items():
-            store.settle(conn, row.id, "replaced", None, now)
+            approvals.settle(conn, row.id, "replaced", None, now)
 
 
 def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_id: str) -> bool:
@@ -134,7 +133,7 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
     opened += [
         ("", body_id, say(f"role.{role}")) for role, body_id in staff_roles(conn, account_id)
     ]
-    recorded = store.cells_with_private_entries(conn, account_id=account_id)
+    recorded = approvals.cells_with_private_entries(conn, account_id=account_id)
     for cell_id in sorted(recorded - {held_in for _, held_in in roles}):
         opened.append((cell_id, "", say("approval.has_record")))
     waits = False
@@ -162,7 +161,7 @@ def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: st
 
 def require_link_approved(conn: Connection, account_id: str, link_id: str) -> set[str]:
     """Returns the cells that agreed to the link. Raises Conflict if one has not, or has refused."""
-    requests = store.find(conn, kind="invitation", account_id=account_id)
+    requests = approvals.find(conn, kind="invitation", account_id=account_id)
     requests = [row for row in requests if row.change["link_id"] == link_id]
     for row in requests:
         if row.state in ("waiting", "refused"):

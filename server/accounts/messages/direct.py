@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Literal
 
 from server.accounts.messages.mail import Mail, plain_mail
-from server.accounts.messages.queries import messages as store
+from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import LINK_LIFETIME, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
 from server.base.keys import Keyring
@@ -47,7 +47,7 @@ def enqueue(
     """Queues a message with a link, by default to confirm the session held at `held_at`."""
     values = {"id": message_id, "kind": kind, "way": way, "recipient": to}
     times = {"starts_at": held_at, "due_at": now, "next_try_at": now}
-    store.put(conn, [{**values, **times, "state": "waiting"}])
+    messages.put(conn, [{**values, **times, "state": "waiting"}])
 
 
 def skip_or_postpone(message: MessageRow, now: datetime) -> dict[str, object] | None:

@@ -8,8 +8,7 @@ from datetime import datetime, timedelta
 
 from server.accounts.messages import direct
 from server.accounts.messages.mail import Mail, plain_mail
-from server.accounts.messages.queries import invitations as store
-from server.accounts.messages.queries import messages
+from server.accounts.messages.queries import invitations, messages
 from server.accounts.messages.queue import CHANNELS
 from server.accounts.messages.timing import INVITATION_LASTS, defer_past_quiet_hours
 from server.accounts.messages.wording import without_diacritics
@@ -41,15 +40,17 @@ def link_of(services: CoreServices, link_id: str) -> str:
 
 async def release_next(services: CoreServices, way: str) -> None:
     now, database = services.clock(), services.database
-    if way in CHANNELS and not _is_night(now) and await database.read(store.has_held, way):
-        await database.write(store.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING)
+    if way in CHANNELS and not _is_night(now) and await database.read(invitations.has_held, way):
+        await database.write(
+            invitations.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING
+        )
 
 
 def addressed(conn: Connection, message: MessageRow, now: datetime) -> InvitationMessage | None:
     """Adds the invitee's name and phone. Drops the message and returns None for a dead link."""
-    if (invited := store.invited_by_link(conn, message.id)) is None:
+    if (invited := invitations.invited_by_link(conn, message.id)) is None:
         messages.drop(conn, message.id)
-        store.end_link(conn, message.id, now)
+        invitations.end_link(conn, message.id, now)
         return None
     return InvitationMessage(**asdict(message), **asdict(invited))
 
@@ -62,7 +63,7 @@ def skip_or_postpone(
         return {"state": "failed", "error": message.error or say("outgoing.error.expired")}
     if _is_night(now):
         return {"next_try_at": defer_past_quiet_hours(now, now + TRIED_FOR)}
-    store.set_expiry(conn, message.id, now + INVITATION_LASTS)
+    invitations.set_expiry(conn, message.id, now + INVITATION_LASTS)
     return None
 
 

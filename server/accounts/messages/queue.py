@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Literal
 
-from server.accounts.messages.queries import messages as store
+from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import NEWS_LIFETIME, reminders
 from server.base.keys import new_id
 from server.store.caller import Actor
@@ -26,8 +26,10 @@ def enqueue_notifications(
     Whether a person has that channel is checked at sending. Unsent messages about the
     session are obsolete and are dropped, including reminders of the old time.
     """
-    store.drop_unsent(conn, session_id)
-    _enqueue(conn, actor, session_id, starts_at, news, store.summoned_member_ids(conn, session_id))
+    messages.drop_unsent(conn, session_id)
+    _enqueue(
+        conn, actor, session_id, starts_at, news, messages.summoned_member_ids(conn, session_id)
+    )
 
 
 def enqueue_summons(
@@ -49,8 +51,8 @@ def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: s
 
     The new message has its own id, so a delivery that is under way cannot mark it as sent.
     """
-    for session_id, starts_at in store.coming_sessions_of(conn, member_id, actor.now).items():
-        store.drop_for_members(conn, session_id, [member_id], [way])
+    for session_id, starts_at in messages.coming_sessions_of(conn, member_id, actor.now).items():
+        messages.drop_for_members(conn, session_id, [member_id], [way])
         _enqueue(conn, actor, session_id, starts_at, "summons", [member_id], [way])
 
 
@@ -67,7 +69,7 @@ def enqueue_news(
     """
     if now - at >= NEWS_LIFETIME:
         return
-    store.drop_news(conn, kind, member_ids)
+    messages.drop_news(conn, kind, member_ids)
     same = {"session_id": None, "kind": kind, "state": "waiting"}
     times = {"starts_at": at, "due_at": now, "next_try_at": now}
     rows = [
@@ -75,7 +77,7 @@ def enqueue_news(
         for member_id in member_ids
         for way in CHANNELS
     ]
-    store.put(conn, rows)
+    messages.put(conn, rows)
 
 
 def _enqueue(
@@ -106,4 +108,4 @@ def _enqueue(
         for way in ways
         for kind, time in due.items()
     ]
-    store.put(conn, rows)
+    messages.put(conn, rows)

@@ -16,7 +16,7 @@ from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.invitations import InvitationMessage
 from server.accounts.messages.mail import Mail, SmtpConnection
 from server.accounts.messages.push import PAGES, PushConnections
-from server.accounts.messages.queries import messages as store
+from server.accounts.messages.queries import messages
 from server.accounts.messages.queries.messages import AddressedMessage, NewsMessage
 from server.accounts.messages.timing import defer_past_quiet_hours, is_too_late, retry_backoff
 from server.accounts.messages.wording import Appointment, calendar
@@ -40,7 +40,7 @@ log = structlog.get_logger()
 async def send_due(services: CoreServices, way: str) -> datetime | None:
     """Sends the due messages until the server cannot be used. Returns when the next is due."""
     config, database, clock = services.config, services.database, services.clock
-    due = await database.read(store.due, way, clock(), BATCH_SIZE)
+    due = await database.read(messages.due, way, clock(), BATCH_SIZE)
     invited = 0
     async with AsyncExitStack() as stack:
         mails = config.mail if due and way == "email" else None
@@ -67,7 +67,7 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
             if invited == invitations.AT_A_TIME:  # a summons may have come meanwhile
                 break
     await invitations.release_next(services, way)
-    return await database.read(store.next_due_at, way)
+    return await database.read(messages.next_due_at, way)
 
 
 async def _deliver(
@@ -123,7 +123,7 @@ def _member_mail(config: Config, message: AddressedMessage) -> Mail:
         subject=wording.subject_line(kind, starts_at),
         text=wording.email_body(kind, starts_at, link),
         message_id=f"<{message.id}@{config.mail.domain}>",
-        calendar=calendar(appointment) if kind in store.NEWS else None,
+        calendar=calendar(appointment) if kind in messages.NEWS else None,
     )
 
 
@@ -141,9 +141,9 @@ def _page_of(message: MessageRow) -> str:
 def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None:
     """Claims the message for sending. None if it is not to be sent, or not yet."""
     message = (
-        store.get_message(conn, message_id)
-        or store.get_direct(conn, message_id)
-        or store.get_news(conn, message_id)
+        messages.get_message(conn, message_id)
+        or messages.get_direct(conn, message_id)
+        or messages.get_news(conn, message_id)
     )
     pending = message is not None and message.state in ("waiting", "sending")
     if message is None or not pending or message.next_try_at > now:
@@ -153,16 +153,16 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
     if (isinstance(message, AddressedMessage) and _is_obsolete(conn, message)) or (
         isinstance(message, NewsMessage) and news.is_obsolete(message, now)
     ):
-        store.drop(conn, message_id)
+        messages.drop(conn, message_id)
         return None
     if message.state == "sending":  # its worker never recorded the outcome
         error = say(f"outgoing.error.{message.way}_interrupted")
-        store.change(conn, message_id, {"state": "unknown", "error": error})
+        messages.change(conn, message_id, {"state": "unknown", "error": error})
         return None
     if (instead := _skip_or_postpone(conn, message, now)) is not None:
-        store.change(conn, message_id, instead)
+        messages.change(conn, message_id, instead)
         return None
-    store.change(conn, message_id, {"state": "sending", "next_try_at": now + CLAIM_TIMEOUT})
+    messages.change(conn, message_id, {"state": "sending", "next_try_at": now + CLAIM_TIMEOUT})
     return message
 
 
@@ -183,7 +183,7 @@ def _skip_or_postpone(
         return {"state": "failed", "error": say(f"outgoing.error.no_{message.way}")}
     if (later := defer_past_quiet_hours(now, _needed_by(conn, message, now))) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
-    if message.way == "email" and store.already_sent_to(conn, message, to):
+    if message.way == "email" and messages.already_sent_to(conn, message, to):
         return {"state": "sent", "sent_at": now, "error": ""}
     return None
 
@@ -192,7 +192,7 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
     """Returns the message's deadline: the session's start, or an earlier one already announced."""
     starts_at: datetime = message.starts_at
     notified_start = (
-        store.last_notified_start(conn, message) if message.kind in store.NEWS else None
+        messages.last_notified_start(conn, message) if message.kind in messages.NEWS else None
     )
     return (
         notified_start
@@ -207,9 +207,9 @@ def _is_obsolete(conn: Connection, message: AddressedMessage) -> bool:
         return True
     if message.kind in ("cancelled", "sign"):
         return False
-    if message.stage not in store.AHEAD:
+    if message.stage not in messages.AHEAD:
         return True
-    if message.kind in store.NEWS:
+    if message.kind in messages.NEWS:
         return False
     devices = presence.devices(conn, [message.session_id]) if message.kind == "soon" else []
     return message.reply == "absent" or message.person in {device.person for device in devices}
@@ -225,7 +225,7 @@ def address(message: MessageRow) -> str:
 
 
 def record_success(conn: Connection, message: MessageRow, now: datetime) -> None:
-    store.change(conn, message.id, {"state": "sent", "sent_at": now, "error": ""})
+    messages.change(conn, message.id, {"state": "sent", "sent_at": now, "error": ""})
     failures.note_success(conn, message.way)
 
 
@@ -236,6 +236,8 @@ def record_failure(conn: Connection, message: MessageRow, error: NotSent, now: d
     if error.code == "mail_relay":
         retry_at = min(retry_at, now + AFTER_FAULT)
     state = "unknown" if isinstance(error, Unconfirmed) else "failed" if error.final else "waiting"
-    store.change(conn, message.id, {"state": state, "next_try_at": retry_at, "error": str(error)})
+    messages.change(
+        conn, message.id, {"state": state, "next_try_at": retry_at, "error": str(error)}
+    )
     if not error.personal:
-        store.postpone_channel(conn, message.way, now, retry_at, str(error))
+        messages.postpone_channel(conn, message.way, now, retry_at, str(error))

@@ -9,7 +9,7 @@ from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
 from server.accounts.bodies.staff import apply_reset_request, apply_staff_role
 from server.accounts.identity import access_grants, consent, second_person
-from server.accounts.identity.queries import approvals as store
+from server.accounts.identity.queries import approvals as queries
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people import members
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
@@ -59,7 +59,7 @@ async def list_approvals(call: Call) -> Approvals:
 
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
-    for row in store.waiting_near(conn, actor.account_id or "", MOST_OWN):
+    for row in queries.waiting_near(conn, actor.account_id or "", MOST_OWN):
         approvers = _deciders(conn, row, actor)
         if actor.account_id in {row.asked_by, *approvers} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(
@@ -101,7 +101,7 @@ async def decide(call: Call[ApprovalBody]) -> Approvals:
 
 
 def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> None:
-    row = next(iter(store.find(conn, id=approval_id)), None)
+    row = next(iter(queries.find(conn, id=approval_id)), None)
     if row is None:
         raise NotFound
     if actor.account_id not in _deciders(conn, row, actor):
@@ -110,7 +110,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     access_grants.require_recent_factor(conn, actor)
     state: ApprovalState = "approved" if approve else "refused"
     lapsed = has_lapsed(conn, row, actor.now)
-    if (approve and lapsed) or not store.settle(conn, row.id, state, actor.account_id, actor.now):
+    if (approve and lapsed) or not queries.settle(conn, row.id, state, actor.account_id, actor.now):
         raise Conflict("approval_over")
     actor.audit(conn, "approval.give" if approve else "approval.refuse", row.subject)
     asker = replace(actor, account_id=row.asked_by)

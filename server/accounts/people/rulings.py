@@ -13,7 +13,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
 from server.base.tree import Tree
 from server.base.user_text import one_line
-from server.store.accounts import rulings as kept
+from server.store.accounts import rulings
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import verdicts
@@ -57,8 +57,8 @@ def _require_open(
     conn: Connection, tree: Tree, body_id: str, day: date, decided: list[tuple[Rule, RuleValue]]
 ) -> None:
     """Raises Conflict if a ruling breaks a binding one above, or is reserved to the root."""
-    above = kept.RuleBook(conn).levels(body_id, day)[:-1]
-    limits = kept.resolve_levels(above, day).limits
+    above = rulings.RuleBook(conn).levels(body_id, day)[:-1]
+    limits = rulings.resolve_levels(above, day).limits
     for rule, value in decided:
         if rule.key in OF_INSTALLATION and body_id != tree.root:
             raise Conflict("rule_of_installation", rule=rule.note_vi)
@@ -74,7 +74,7 @@ def _require_open(
 
 def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow) -> None:
     before = _value_on(conn, actor, row)
-    kept.create_ruling(conn, row)
+    rulings.create_ruling(conn, row)
     words = _notice_params(rule, row)
     subject = _audit_subject(tree, row, say("people.ruling_audit", **words))
     actor.audit(
@@ -96,12 +96,12 @@ def withdraw(
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
     tree, body_id = _locked_body(conn, actor, body_id)
-    row = kept.lock_ruling(conn, ruling_id)
+    row = rulings.lock_ruling(conn, ruling_id)
     if row is None or row.body_id != body_id:
         raise NotFound()
     before = _value_on(conn, actor, row)
     line = {"ruling_id": ruling_id, "reason": reason, "account_id": actor.account_id}
-    kept.withdraw_ruling(conn, {**line, "created_at": actor.now})
+    rulings.withdraw_ruling(conn, {**line, "created_at": actor.now})
     verdicts.mark_undecided_stale(conn)
     rule = rules_at(row.effective_from).rule(row.key)
     words = {**_notice_params(rule, row), "reason": reason}
@@ -141,15 +141,15 @@ def _first_effective_day(actor: Actor, row: RulingRow) -> date:
 
 
 def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
-    return kept.rules_on(conn, _first_effective_day(actor, row), row.body_id).rule(row.key).value
+    return rulings.rules_on(conn, _first_effective_day(actor, row), row.body_id).rule(row.key).value
 
 
 def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
     return {
         "rule": rule.note_vi,
-        "value": format_value(rule.key, kept.value_of(row)),
+        "value": format_value(rule.key, rulings.value_of(row)),
         "day": f"{row.effective_from:%d/%m/%Y}",
-        "document": kept.cited(row),
+        "document": rulings.cited(row),
     }
 
 

@@ -8,7 +8,7 @@ from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.texts import in_wording
 from server.base.threads import in_thread_pool
 from server.documents.issuing.kinds import SessionHistory
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
@@ -81,8 +81,8 @@ def download_title(record: Record) -> str:
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
     """Returns all stored versions' signed records and files by name, skipping lost files."""
     sent = await services.database.read(peers.received, session_id)
-    sender, files = sent.peer_id if sent else store.OURS, {}
-    for row in await services.database.read(store.versions, sender, session_id):
+    sender, files = sent.peer_id if sent else issuing.OURS, {}
+    for row in await services.database.read(issuing.versions, sender, session_id):
         record = Record.from_signed_json(row.sealed)
         files[record.file_name("json")] = row.sealed.encode()
         for form in ("pdf",) if sent else ("pdf", "docx"):

@@ -2,7 +2,7 @@
 
 from server.documents.issuing.kinds import IN_SEALED_REPORT, title_of
 from server.documents.issuing.models import OpenSignatures
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import load_session_documents
 from server.store.core import CoreServices
@@ -26,11 +26,11 @@ async def open_signatures(
 def _candidates(conn: Connection, member_id: str) -> list[tuple[str, str]]:
     """Returns (session id, pseudonym) for sessions that may await the member's signature."""
     candidates = []
-    for session_id, person, corrections in store.sessions_of(conn, member_id):
-        rows = store.versions(conn, store.OURS, session_id)
+    for session_id, person, corrections in issuing.sessions_of(conn, member_id):
+        rows = issuing.versions(conn, issuing.OURS, session_id)
         newest = {row.name: Record.from_signed_json(row.sealed) for row in rows}
         named = any(signer.person == person for r in newest.values() for signer in r.unsigned)
         begun = all(name in newest for name in IN_SEALED_REPORT if name != "addendum")
-        if named or ((corrections or not begun) and store.held_office(conn, session_id, person)):
+        if named or ((corrections or not begun) and issuing.held_office(conn, session_id, person)):
             candidates.append((session_id, person))
     return candidates

@@ -11,7 +11,7 @@ from server.base.user_text import shorten
 from server.documents.issuing.files import read_issued_blob
 from server.documents.issuing.kinds import OFFICES, needs_cell_leader, signers_of
 from server.documents.issuing.models import MAX_REASON, ImpededSigner, IssueBody
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import PassedSignature, Record, passing_findings
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
@@ -52,14 +52,14 @@ async def pass_signature(
         await store_sealed_forms(services, course, version)
         pdf = await read_issued_blob(services, version.blobs["pdf"])
         await services.blobs.put(record.blob_name(), pdf)
-    values = record.columns(store.OURS, record.signed_json(services.keys.seal))
+    values = record.columns(issuing.OURS, record.signed_json(services.keys.seal))
     earlier = version.row.findings if version.row else []
     values["findings"] = [*earlier, asdict(passing_findings(record)[-1])]
 
     def save(conn: Connection) -> None:
-        if not store.put(conn, version.row, values):
+        if not issuing.put(conn, version.row, values):
             raise Conflict("issue_changed")
-        index_issued(conn, store.OURS, record.session, course, record.name)
+        index_issued(conn, issuing.OURS, record.session, course, record.name)
         actor.audit(conn, "issued.pass", f"{record.title}: {course.state.convened.title}")
 
     await services.database.write(save)

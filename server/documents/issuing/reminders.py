@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from server.accounts.messages.queries import messages
 from server.base.times import VIETNAM, stamp_vi
 from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import sha256_of
 from server.documents.issuing.session_documents import (
     SessionDocuments,
@@ -61,8 +61,8 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
         for person, titles in pending_titles(folder).items()
         if person in folder.accounts
     ]
-    await services.database.write(store.replace_notices, list(ids.values()), notices)
-    await services.database.write(store.drop_messages, state.session, _members(folder))
+    await services.database.write(issuing.replace_notices, list(ids.values()), notices)
+    await services.database.write(issuing.drop_messages, state.session, _members(folder))
 
 
 def _members(folder: SessionDocuments) -> list[str]:
@@ -85,7 +85,7 @@ def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDoc
     ways = [
         way for way, used in (("email", config.mail), ("sms", config.sms)) if used or config.demo
     ]
-    store.drop_messages(conn, session_id, ())
+    issuing.drop_messages(conn, session_id, ())
     for member_id in _members(folder):
         messages.put(
             conn,
@@ -102,7 +102,7 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
     book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
     return [
         session_id
-        for session_id, cell_id, last in store.last_reminders(conn, now - REMINDER_PERIOD)
+        for session_id, cell_id, last in issuing.last_reminders(conn, now - REMINDER_PERIOD)
         if now - last >= timedelta(hours=book.of_cell(("", cell_id), today).number(INTERVAL_RULE))
     ]
 
@@ -111,7 +111,7 @@ async def send_due_reminders(services: CoreServices) -> None:
     database, now = services.database, services.clock()
     for session_id in await database.read(_due_sessions, now):
         await database.write(
-            store.mark_reminded, session_id, now
+            issuing.mark_reminded, session_id, now
         )  # first: one odd log stops no others
         folder = await load_session_documents(services, session_id)
         await send_reminders(services, folder)

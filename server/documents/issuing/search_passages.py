@@ -17,7 +17,7 @@ from server.documents.issuing.kinds import (
 )
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
-from server.documents.search import queries as search_queries
+from server.documents.search import queries as search_index
 from server.session.minutes.document import Aside, Document, Heading, Paragraph, Table, plain
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.database import Connection
@@ -41,12 +41,12 @@ def index_issued(
         (passage.name, passage.text): passage
         for passage in document_passages(records, course, title)
     }
-    search_queries.put_documents(conn, session_id, unique.values(), title)
+    search_index.put_documents(conn, session_id, unique.values(), title)
 
 
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
     for name in names:
-        search_queries.put_documents(conn, session_id, (), title_of(name))
+        search_index.put_documents(conn, session_id, (), title_of(name))
 
 
 def document_passages(

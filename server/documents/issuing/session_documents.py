@@ -17,11 +17,11 @@ from server.documents.issuing.kinds import (
     recorded_title,
     signers_of,
 )
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.queries.issuing import RosterSigner
 from server.documents.issuing.record import Impediment, Record
 from server.documents.issuing.tables import IssuedDraftRow
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.documents.signatures.messages import Signer
 from server.store.accounts import accounts
 from server.store.archive import disposals
@@ -138,8 +138,8 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
     versions: dict[str, list[DocumentVersion]] = {
         name: [] for name in issuable_names(course) if name not in destroyed
     }
-    errors = outbox.errors(conn, store.OUTBOX_KIND, session_id)
-    for row in store.versions(conn, store.OURS, session_id):
+    errors = outbox.errors(conn, issuing.OUTBOX_KIND, session_id)
+    for row in issuing.versions(conn, issuing.OURS, session_id):
         version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
         versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
@@ -148,13 +148,13 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
             reported_version := _sealed_version(conn, course, name)
         ) and reported_version.record.version not in signed:
             versions[name].append(reported_version)
-    roster = store.roster_of(conn, session_id)
+    roster = issuing.roster_of(conn, session_id)
     people = {row.person: row.account_id for row in roster if row.account_id and row.may_sign}
     former = frozenset(row.person for row in roster if row.left_reason)
     impediments = {row.person: reason for row in roster if (reason := _impediment(row))}
     leading = accounts.leaders_of(conn, course.state.convened.cell_id)
     leaders = frozenset(person for person, account in people.items() if account in leading)
-    drafts = store.drafts(conn, session_id)
+    drafts = issuing.drafts(conn, session_id)
     return SessionDocuments(course, drafts, versions, people, leaders - former, impediments, former)
 
 
@@ -165,9 +165,7 @@ def _impediment(signer: RosterSigner) -> Impediment | None:
 def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
     """Returns the unsigned version in the sealed report, or None until it is rendered."""
     state = course.state
-    pdf, page = (
-        reports_queries.file_row(conn, state.session, name, form) for form in ("pdf", "html")
-    )
+    pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
     if pdf is None or page is None or not (state.report_sealed or state.corrections):
         return None
     version, at, (seq, head) = 1, course.ended.ended_at, source_log_head(course)

@@ -12,7 +12,7 @@ from server.documents.issuing.kinds import (
     issuable_names,
     title_of,
 )
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, passing_findings
 from server.documents.issuing.session_documents import due_at
 from server.store.database import Connection
@@ -90,9 +90,9 @@ def passed_signatures(rows: Rows) -> Iterator[Finding]:
 def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:
     """Stores a one-word status for the board, which is read too often to compute it."""
     verdicts.mark_stale(conn, peer_id, session_id)
-    if stored := store.owed(conn, session_id):
-        rows = store.versions(conn, peer_id, session_id)
+    if stored := issuing.owed(conn, session_id):
+        rows = issuing.versions(conn, peer_id, session_id)
         levels = {fault.level for fault in document_faults(rows)}
         lacking = missing_documents(RequiredDocuments(stored.owed, stored.sign_by), rows)
         worst = (level for level in ("broken", "unchecked") if level in levels)
-        store.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))
+        issuing.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))

@@ -10,7 +10,7 @@ from server.base.names import without_namesake_letter
 from server.base.texts import catalogue
 from server.documents.issuing.files import read_issued_blob, read_version_file
 from server.documents.issuing.kinds import SessionHistory
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, passing_findings, sha256_of, signature_findings
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
@@ -86,9 +86,9 @@ async def sign_version(
     values = await _store_signed_file(services, record, done, actor.now)
 
     def save(conn: Connection) -> None:
-        if not store.put(conn, version.row, values):
+        if not issuing.put(conn, version.row, values):
             raise Conflict("issue_changed")
-        index_issued(conn, store.OURS, record.session, folder.course, record.name)
+        index_issued(conn, issuing.OURS, record.session, folder.course, record.name)
         actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
 
     await services.database.write(save)
@@ -176,7 +176,7 @@ async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> boo
     if done.good_until - RENEW_BEFORE <= now:
         return False
     await services.database.write(
-        store.put, row, await _store_signed_file(services, record, done, now)
+        issuing.put, row, await _store_signed_file(services, record, done, now)
     )
     return True
 
@@ -199,7 +199,7 @@ async def _store_signed_file(
         update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
     )
     await services.blobs.put(record.blob_name(), done.pdf)
-    return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
+    return record.columns(issuing.OURS, record.signed_json(services.keys.seal)) | {
         "findings": [
             asdict(finding)
             for finding in (

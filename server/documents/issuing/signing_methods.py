@@ -8,8 +8,7 @@ from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
 from starlette.requests import Request
 
-from server.accounts.identity import passwords
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import passwords, throttling
 from server.base.errors import BadInput, Forbidden
 from server.documents.issuing.models import Way
 from server.documents.issuing.signature_status import SERVER_KEY
@@ -37,8 +36,8 @@ async def signing_key(
     services = call.services
     if way not in offered:
         raise BadInput("sign_way")
-    tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    await services.database.write(slow.count_attempt, tries, call.now)
+    tries = [throttling.key(services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")]
+    await services.database.write(throttling.count_attempt, tries, call.now)
     key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, secret)
     if way == "server":
         account = await services.database.read(accounts.by_id, call.principal.account_id or "")
@@ -46,7 +45,7 @@ async def signing_key(
             raise Forbidden("sign_password")
         key = await personal_keys.unlock_personal_key(services, call.actor, name, secret)
     yield key
-    await services.database.write(slow.record_success, tries, call.now)
+    await services.database.write(throttling.record_success, tries, call.now)
 
 
 async def signed_upload(call: Call) -> bytes:

@@ -27,7 +27,7 @@ from server.documents.issuing.kinds import (
     signers_of,
 )
 from server.documents.issuing.models import IssueBody, WritingBody, WritingPlace
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import MAX_VERSIONS, Record, unsigned_file_fields
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import SessionDocuments
@@ -106,7 +106,7 @@ async def save_draft(
     stored = folder.drafts[name].revision if name in folder.drafts else 0
     require_revision(body.revision, stored, "issue_changed")
     session_id = folder.course.state.session
-    if not await services.database.write(store.put_draft, session_id, name, stored, texts):
+    if not await services.database.write(issuing.put_draft, session_id, name, stored, texts):
         raise Conflict("issue_changed")
 
 
@@ -170,12 +170,12 @@ async def freeze_version(
     )
     for form, data in files.items():
         await services.blobs.put(record.blob_name(form), data)
-    values = record.columns(store.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
+    values = record.columns(issuing.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
 
     def save(conn: Connection) -> None:
-        if not store.put(conn, None, values):
+        if not issuing.put(conn, None, values):
             raise Conflict("issue_changed")
-        index_issued(conn, store.OURS, record.session, course, name)
+        index_issued(conn, issuing.OURS, record.session, course, name)
         actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
 
     await services.database.write(save)
@@ -186,16 +186,16 @@ def _numbered(
 ) -> VersionInput:
     """Allocates the document's number and stores it with the draft, so a failure skips none."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
-    draft = store.drafts(conn, session_id).get(issue.name)
+    draft = issuing.drafts(conn, session_id).get(issue.name)
     require_revision(read, draft.revision if draft else 0, "issue_changed")
     if draft is None:
-        store.put_draft(conn, session_id, issue.name, 0, issue.texts)
+        issuing.put_draft(conn, session_id, issue.name, 0, issue.texts)
     if issue.number or issue.name in ANNEXES:
         return issue
     years = register_years(rules_of_cell(conn, cell_id, actor.today), actor.now)
     kind = "notice" if issue.name == "summons" else kind_of(issue.name)
     return replace(
-        issue, number=store.number_of(conn, session_id, issue.name, cell_id, years, kind)
+        issue, number=issuing.number_of(conn, session_id, issue.name, cell_id, years, kind)
     )
 
 

@@ -10,7 +10,7 @@ from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
 from server.documents.papers.stored_text import keep_text, paper_file, paper_text
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.jobs.scheduler import Job
 from server.store.core import CoreServices
 
@@ -27,7 +27,7 @@ class PaperTextJob:
 
     async def run(self) -> datetime | None:
         read = self._services.database.read
-        if await read(reports_queries.running):
+        if await read(reports.running):
             return None
         waiting = await read(queries.without_text, find_tesseract() is not None)
         self._recognised = {

@@ -3,7 +3,7 @@
 The cell presents a head that differs, so the committee notices if it has lost entries.
 """
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.federation.protocol.recovery_models import (
     MAX_HEADS,
     AccessHead,
@@ -20,7 +20,7 @@ PATH = "/api/peer/access-heads"
 
 async def _exchange(link: Link, sessions: list[str]) -> None:
     database, key = link.services.database, PublicKey.from_text(link.peer.spki)
-    held = await database.read(access_queries.held_heads, sessions)
+    held = await database.read(access_log.held_heads, sessions)
     heads = {
         session_id: AccessHead.model_validate_json(held[session_id]) if session_id in held else None
         for session_id in sessions
@@ -32,7 +32,7 @@ async def _exchange(link: Link, sessions: list[str]) -> None:
         if session_id in heads and key.verify(head.statement(session_id), head.signature)
     }
     if signed:
-        await database.write(access_queries.hold_heads, signed)
+        await database.write(access_log.hold_heads, signed)
 
 
 async def _exchange_one(link: Link, session_id: str, _head: str) -> None:

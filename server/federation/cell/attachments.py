@@ -9,8 +9,7 @@ from server.base.times import VIETNAM
 from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import PapersHeld
-from server.federation.queries import attachments as store
-from server.federation.queries import holdings
+from server.federation.queries import attachments, holdings
 from server.federation.queries.attachments import ReportedAttachment
 from server.federation.queries.holdings import Held
 from server.federation.replication import (
@@ -48,13 +47,13 @@ def _forwardable(conn: Connection, scope: Scope) -> Held:
     book, today = RuleBook(conn), scope.services.clock().astimezone(VIETNAM).date()
     return [
         (row.session_id, row.sha256)
-        for row in store.reported(conn, scope.subjects)
+        for row in attachments.reported(conn, scope.subjects)
         if may_forward(row) and book.of_cell(("", row.cell_id), today).flag(RULE)
     ]
 
 
 async def _send(link: Link, session_id: str, sha256: str) -> None:
-    rows = await link.services.database.read(store.reported, [session_id])
+    rows = await link.services.database.read(attachments.reported, [session_id])
     blob = next(file_blob(row.id) for row in rows if row.sha256 == sha256)
     data = await link.services.blobs.get(blob)
     if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != sha256:

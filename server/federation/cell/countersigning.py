@@ -10,7 +10,7 @@ from typing import Any
 import structlog
 
 from server.base.times import to_text, vietnam_day
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.progress import (
     build_live_status,
@@ -112,8 +112,8 @@ def _to_countersign(
     conn: Connection, committee_id: str | None, now: datetime
 ) -> tuple[dict[str, PeerRow], list[str]]:
     """Returns the sessions to countersign with their committees, and the ended ones among them."""
-    running = reports_queries.running(conn, committee_id)
-    ended = reports_queries.recently_ended(conn, now - ENDED_LATELY, committee_id)
+    running = reports.running(conn, committee_id)
+    ended = reports.recently_ended(conn, now - ENDED_LATELY, committee_id)
     ids = {*running, *ended} - restores.not_to_countersign(conn, [*running, *ended])
     committees = routing.committees_of_sessions(conn, ids, vietnam_day(now))
     sessions = {

@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from functools import partial
 from typing import get_args
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.messages import member_notices
 from server.accounts.messages.queries import notices
 from server.base.errors import BadInput, NotFound
@@ -240,7 +240,7 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
         if not rows or cell is None:
             raise NotFound
         require_reply_quota(conn, about, "answer")
-        by = access_queries.name_of(conn, call.principal.account_id or "")
+        by = access_log.name_of(conn, call.principal.account_id or "")
         fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
         reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
         store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)

@@ -3,7 +3,7 @@
 from server.base.model import Done
 from server.base.texts import say
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.federation.cell.formats import require_document_formats
 from server.federation.cell.lost_reports import HOLDINGS_PATH
@@ -31,23 +31,23 @@ def _signed(conn: Connection, scope: Scope) -> Held:
 
 
 def _without_receipt(conn: Connection, peer_id: str) -> Held:
-    return [(row.session_id, row.sha256) for row in store.to_send(conn, peer_id)]
+    return [(row.session_id, row.sha256) for row in issuing.to_send(conn, peer_id)]
 
 
 async def _send(link: Link, session_id: str, sha256: str) -> None:
     services = link.services
-    for row in await services.database.read(store.versions, store.OURS, session_id):
+    for row in await services.database.read(issuing.versions, issuing.OURS, session_id):
         if row.sha256 == sha256:
             record = Record.from_signed_json(row.sealed)
             await require_document_formats(services, link.client, link.peer, record)
             pdf = await services.blobs.get(record.blob_name())
             await link.upload(PATH, row.sealed.encode() + b"\n" + pdf, Done)
             sent = {"send_at": None, "received_at": row.received_at or services.clock()}
-            await services.database.write(store.put, row, sent)
+            await services.database.write(issuing.put, row, sent)
 
 
 async def _list_older(link: Link) -> Inventory:
-    delivered = await link.services.database.read(store.delivered, store.OURS, link.peer.id)
+    delivered = await link.services.database.read(issuing.delivered, issuing.OURS, link.peer.id)
     remote = await link.get(HOLDINGS_PATH, Holdings)
     hashes, disposed = set(remote.documents), set(remote.disposed)
     unwanted = (
@@ -71,7 +71,7 @@ def _explain(error: PeerError) -> str:
 
 
 DOCUMENTS = Replica(
-    store.OUTBOX_KIND,
+    issuing.OUTBOX_KIND,
     "documents",
     _signed,
     query(holdings.received_documents),

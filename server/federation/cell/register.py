@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any, Generic, TypeVar
 
-from server.accounts.people import queries as people_queries
+from server.accounts.people import queries as roster_queries
 from server.accounts.people.offices import cited
 from server.base.model import Done
 from server.base.times import vietnam_day
@@ -166,7 +166,7 @@ class _Offices(_RecordSender[CellOffices]):
         # A document belongs to the role that was granted with it, and not to a later one.
         documents: dict[tuple[object, ...], str] = {
             (change.member_id, change.kind, change.entered_at): cited(change)
-            for change in people_queries.changes(conn, cell_id)
+            for change in roster_queries.changes(conn, cell_id)
             if change.date
         }
         holders = [

@@ -14,7 +14,7 @@ import structlog
 
 from server.base.times import VIETNAM, to_text
 from server.documents.issuing.queries import register
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.documents.reports.bundle import (
     FORMS,
     KINDS,
@@ -92,7 +92,7 @@ class ReportPreparer:
     async def advance_all(self) -> None:
         """Advances every unreported session. One that fails does not hold up the others."""
         failure: Exception | None = None
-        for session_id in await self.services.database.read(reports_queries.unreported):
+        for session_id in await self.services.database.read(reports.unreported):
             try:
                 await self.advance(session_id)
             except BlobMissing as error:
@@ -107,10 +107,10 @@ class ReportPreparer:
     async def advance(self, session_id: str) -> None:
         """Runs the pending steps for a report: render, sign, queue and log the receipt."""
         database = self.services.database
-        version = await database.read(reports_queries.version, session_id)
+        version = await database.read(reports.version, session_id)
         blob = package_blob(session_id, version)
         if (session_id, version) not in self._sealed:
-            files = await database.read(reports_queries.file_row, session_id, "minutes", "json")
+            files = await database.read(reports.file_row, session_id, "minutes", "json")
             if files is None or files.blob != _file_blob(session_id, version, "minutes.json"):
                 if await database.read(restores.session_numbers_wait, session_id):
                     return
@@ -157,7 +157,7 @@ class ReportPreparer:
         rows = await store_report_files(services, session_id, version, package)
         packed = pack_report(package, key.public.spki, services.keys.rotations)
         await services.blobs.put(package_blob(session_id, version), packed)
-        await services.database.write(reports_queries.put_files, session_id, rows)
+        await services.database.write(reports.put_files, session_id, rows)
         log.info("report_rendered", session=session_id)
 
     async def _package(self, blob: str) -> ReportPackage:

@@ -12,7 +12,7 @@ import structlog
 
 from server.base.texts import say
 from server.base.times import to_text
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.federation.cell.app_client import AppUnavailable
 from server.federation.cell.lost_reports import (
     HOLDINGS_PATH,
@@ -160,7 +160,7 @@ def _store_and_notify(
     status: ReportStatus,
 ) -> None:
     """Stores the answer; a return is shown to secretary and deputy on their next screen."""
-    reports_queries.put_review(conn, row.id, status.model_dump_json())
+    reports.put_review(conn, row.id, status.model_dump_json())
     if status.state != "returned":
         return
     session = session_by_id(conn, row.session_id)

@@ -2,14 +2,14 @@
 
 from datetime import datetime
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.access.audit_log import build_access_log
 from server.accounts.access.audit_models import ReadingRecord
 from server.base.keys import Keyring
 from server.base.times import from_text, to_text
 from server.federation.committee.decisions import record_fault
 from server.federation.protocol.recovery_models import AccessHead, HeldAccessHeads, NewAccessHeads
-from server.federation.queries import own_records as store
+from server.federation.queries import own_records
 from server.http.call import Call
 from server.store.database import Connection
 from server.store.federation import restores
@@ -17,9 +17,9 @@ from server.store.federation import restores
 
 def load_access_log(conn: Connection, session_id: str) -> ReadingRecord:
     """Loads a session's access log, marked intact if its chain holds and is not truncated."""
-    record = build_access_log(access_queries.list_entries(conn, session_id))
-    complete = access_queries.reaches_access_head(conn, session_id)
-    intact = record.intact and complete and "access" not in store.faults(conn, session_id)
+    record = build_access_log(access_log.list_entries(conn, session_id))
+    complete = access_log.reaches_access_head(conn, session_id)
+    intact = record.intact and complete and "access" not in own_records.faults(conn, session_id)
     return record.model_copy(update={"intact": intact})
 
 
@@ -30,11 +30,11 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
     """
     keys, held = call.services.keys, call.body.heads
 
-    def compare(conn: Connection) -> tuple[dict[str, AccessHead], dict[str, store.Part]]:
-        heads, lost = dict[str, AccessHead](), dict[str, store.Part]()
-        for row in store.reports_of(conn, call.principal.peer_id or "", held.keys()):
+    def compare(conn: Connection) -> tuple[dict[str, AccessHead], dict[str, own_records.Part]]:
+        heads, lost = dict[str, AccessHead](), dict[str, own_records.Part]()
+        for row in own_records.reports_of(conn, call.principal.peer_id or "", held.keys()):
             session_id, remote = row.session_id, held[row.session_id]
-            last = access_queries.last_entry(conn, session_id)
+            last = access_log.last_entry(conn, session_id)
             if last and remote and remote.head == last.hash:
                 continue
             if remote and (part := _loss(conn, keys, session_id, remote)):
@@ -44,7 +44,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
         return heads, lost
 
     def record(conn: Connection) -> None:
-        for row in store.reports_of(conn, call.principal.peer_id or "", lost.keys()):
+        for row in own_records.reports_of(conn, call.principal.peer_id or "", lost.keys()):
             record_fault(conn, row, lost[row.session_id], call.now)
 
     heads, lost = await call.services.database.read(compare)
@@ -53,9 +53,11 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
     return NewAccessHeads(heads=heads)
 
 
-def _loss(conn: Connection, keys: Keyring, session_id: str, head: AccessHead) -> store.Part | None:
+def _loss(
+    conn: Connection, keys: Keyring, session_id: str, head: AccessHead
+) -> own_records.Part | None:
     """Returns the fault if an access log entry that we once signed is missing, else None."""
-    if access_queries.has_access_entry(conn, session_id, head.seq, head.head):
+    if access_log.has_access_entry(conn, session_id, head.seq, head.head):
         return None
     if not any(key.verify(head.statement(session_id), head.signature) for key in keys.public_keys):
         return None

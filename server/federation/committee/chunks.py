@@ -12,7 +12,7 @@ from starlette.requests import Request
 from server.base.errors import Conflict, NotFound
 from server.base.model import Done
 from server.federation.protocol.models import PiecesHeld
-from server.federation.queries import chunks as store
+from server.federation.queries import chunks
 from server.http.call import Call
 from server.store.core import CoreServices
 
@@ -29,7 +29,7 @@ def _upload_key(call: Call, digest: str) -> tuple[str, str]:
 
 async def list_chunks(call: Call) -> PiecesHeld:
     upload_id = _upload_key(call, call.path["sha256"])
-    return PiecesHeld(places=await call.services.database.read(store.chunk_indexes, *upload_id))
+    return PiecesHeld(places=await call.services.database.read(chunks.chunk_indexes, *upload_id))
 
 
 async def receive_chunk(call: Call) -> Done:
@@ -38,7 +38,7 @@ async def receive_chunk(call: Call) -> Done:
     if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MAX_CHUNKS:
         raise NotFound
     write, data = call.services.database.write, await call.request.body()
-    await write(store.put, peer_id, digest, int(place), data, call.now, 2 * MAX_CHUNKS)
+    await write(chunks.put, peer_id, digest, int(place), data, call.now, 2 * MAX_CHUNKS)
     return Done()
 
 
@@ -52,13 +52,13 @@ async def read_upload(call: Call) -> bytes:
     digest, database = call.request.query_params.get("parcel"), call.services.database
     if digest is None:
         return await call.request.body()
-    data = await database.read(store.assemble, *_upload_key(call, digest))
+    data = await database.read(chunks.assemble, *_upload_key(call, digest))
     if hashlib.sha256(data).hexdigest() != digest or len(data) > call.route.max_body:
-        await database.write(store.drop, *_upload_key(call, digest))
+        await database.write(chunks.drop, *_upload_key(call, digest))
         raise Conflict("parcel_broken")
     return data
 
 
 async def drop_stale_chunks(services: CoreServices) -> None:
     """Background job: deletes the chunks of uploads that were never finished."""
-    await services.database.write(store.drop_older, services.clock() - CHUNK_RETENTION)
+    await services.database.write(chunks.drop_older, services.clock() - CHUNK_RETENTION)

@@ -5,11 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import TypeVar
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.base.keys import Keyring
 from server.base.times import from_text, to_millisecond, to_text
-from server.federation.queries import holdings
-from server.federation.queries import own_records as store
+from server.federation.queries import holdings, own_records
 from server.federation.tables import SignedDecision
 from server.store.accounts import accounts
 from server.store.core import CoreServices
@@ -52,10 +51,10 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         "note": row.review_note,
         "reviewed_at": to_text(row.reviewed_at),
         "account": row.reviewed_by,
-        "name": access_queries.name_of(conn, row.reviewed_by or ""),
+        "name": access_log.name_of(conn, row.reviewed_by or ""),
     }
     signed = json.dumps(statement), keys.seal.key_id, keys.seal.sign(statement)
-    store.put_decision(conn, SignedDecision(row.session_id, row.sha256, *signed))
+    own_records.put_decision(conn, SignedDecision(row.session_id, row.sha256, *signed))
 
 
 def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision | None:
@@ -63,7 +62,7 @@ def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision 
 
     A missing or invalid signature counts as "not decided".
     """
-    stored = store.decision(conn, row.session_id, row.sha256)
+    stored = own_records.decision(conn, row.session_id, row.sha256)
     if stored is None:
         return Decision()
     key = next((key for key in keys.public_keys if key.key_id == stored.key_id), None)
@@ -102,9 +101,9 @@ def repair_decision(
     return signed
 
 
-def record_fault(conn: Connection, row: InboxRow, part: store.Part, now: datetime) -> None:
+def record_fault(conn: Connection, row: InboxRow, part: own_records.Part, now: datetime) -> None:
     """Permanently notes a database inconsistency in the dossier, and notifies administrators."""
-    if not store.add_fault(conn, row.session_id, part, now):
+    if not own_records.add_fault(conn, row.session_id, part, now):
         return
     verdicts.mark_stale(conn, row.peer_id, row.session_id)
     if part != "access_restored":

@@ -10,7 +10,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.documents.issuing import offline_check
 from server.documents.issuing.log_check import compare_with_log, parse_log_entries
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, sha256_of
 from server.documents.issuing.signature_status import SERVER_KEY, update_signature_summary
 from server.documents.reports.bundle import LOG, ReportPackage
@@ -54,7 +54,7 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
             text = await signing_queue(check_content, record, data, await _report(services, row))
             of_text = [asdict(text) | {"about": "text"}]
     values = {"findings": [*map(asdict, findings), *of_text], "look_at": now + RECHECK_INTERVAL}
-    await services.database.write(store.put, row, values)
+    await services.database.write(issuing.put, row, values)
     await services.database.write(update_signature_summary, row.peer_id, row.session_id)
 
 

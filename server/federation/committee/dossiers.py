@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.access.audit_log import log_access_once
 from server.base.errors import NotFound
 from server.base.texts import say
@@ -44,7 +44,7 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
         shown.append(await in_thread_pool(_former_report, row, former, old, new))
         new = old
     read = services.database.read
-    by = await read(access_queries.name_of, row.reviewed_by) if row.reviewed_by else ""
+    by = await read(access_log.name_of, row.reviewed_by) if row.reviewed_by else ""
     signed = await read(signed_decision, services.keys, row)
     by = signed.name if signed else by
     record = await read(load_access_log, row.session_id)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from server.accounts.people import queries as people_queries
+from server.accounts.people import queries as roster_queries
 from server.accounts.people.tables import RegisteredOfficesRow
 from server.base.errors import Conflict
 from server.base.model import Done
@@ -20,7 +20,7 @@ from server.federation.protocol.register import (
     RostersHeld,
 )
 from server.federation.protocol.revocations import Departures
-from server.federation.queries import register as store
+from server.federation.queries import register
 from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.store.bodies.tree import body_of_cell
@@ -33,13 +33,13 @@ MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and the
 
 async def list_rosters(call: Call) -> RostersHeld:
     peer_id = call.principal.peer_id or ""
-    cells = await call.services.database.read(store.cells, peer_id=peer_id)
+    cells = await call.services.database.read(register.cells, peer_id=peer_id)
     return RostersHeld(cells={cell.cell_id: RosterHeld.from_row(cell) for cell in cells})
 
 
 async def list_departures(call: Call) -> Departures:
     cell = call.principal.peer_id or "", call.path["cell_id"]
-    rows = await call.services.database.read(store.members_of, *cell, former=True)
+    rows = await call.services.database.read(register.members_of, *cell, former=True)
     return Departures(members={r.person_id: vietnam_day(r.left_at) for r in rows if r.left_at})
 
 
@@ -54,12 +54,12 @@ def enter_roster(
     conn: Connection, services: CoreServices, peer_id: str, sent: RosterBody, now: datetime
 ) -> RegisteredCell:
     roster = sent.roster
-    cell = store.cell(conn, peer_id, roster.cell_id)
+    cell = register.cell(conn, peer_id, roster.cell_id)
     if cell and cell.digest == roster.digest:
         return cell
-    if cell is None and store.count_cells(conn, peer_id) >= MAX_CELLS:
+    if cell is None and register.count_cells(conn, peer_id) >= MAX_CELLS:
         raise Conflict("register_full", most=MAX_CELLS)
-    rows = store.entries(conn, peer_id, roster.cell_id)
+    rows = register.entries(conn, peer_id, roster.cell_id)
     steps = history.read_steps(rows)
     if sum(now - step.entry.at < timedelta(days=1) for step in steps) >= MAX_DAILY_ENTRIES:
         raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
@@ -78,12 +78,12 @@ def enter_roster(
         left=sorted(before.keys() - {member.id for member in roster.members}),
     )
     row = history.sign_entry(services.keys.seal, entry)
-    store.append_entry(conn, row)
+    register.append_entry(conn, row)
     since = cell.registered_at if cell else now
     cell = RegisteredCell(
         peer_id, roster.cell_id, entry.body_id, roster.name, roster.digest, entry.n, since, now
     )
-    store.put_cell(conn, cell)
+    register.put_cell(conn, cell)
     _update_members(conn, services, cell, history.read_steps([*rows, row]))
     verdicts.mark_undecided_stale(conn, peer_id=peer_id, cell_id=roster.cell_id)
     return cell
@@ -94,7 +94,7 @@ def _update_members(
 ) -> None:
     """Updates the registered members' rows to match the register's history."""
     where = cell.peer_id, cell.cell_id
-    rows = {row.person_id: row for row in store.members_of(conn, *where, former=True)}
+    rows = {row.person_id: row for row in register.members_of(conn, *where, former=True)}
     members, since = steps[-1].members, history.identities_since(steps)
     for member in members.values():
         old = rows.get(member.id)
@@ -108,15 +108,15 @@ def _update_members(
             left_at=None,
         )
         if row != old:
-            store.put_member(conn, row)
+            register.put_member(conn, row)
     for row in rows.values():
         if row.left_at is None and row.person_id not in members:
-            store.put_member(conn, replace(row, left_at=cell.changed_at))
+            register.put_member(conn, replace(row, left_at=cell.changed_at))
 
 
 async def list_offices(call: Call) -> OfficesHeld:
     peer_id = call.principal.peer_id or ""
-    rows = await call.services.database.read(people_queries.reported_offices, peer_id=peer_id)
+    rows = await call.services.database.read(roster_queries.reported_offices, peer_id=peer_id)
     latest = {row.cell_id: row.body for row in rows}
     return OfficesHeld(
         cells={cell: CellOffices.model_validate_json(body).digest for cell, body in latest.items()}
@@ -129,15 +129,15 @@ async def receive_offices(call: Call[CellOffices]) -> Done:
     body = call.body.model_dump_json()
 
     def write(conn: Connection) -> None:
-        if store.cell(conn, **where) is None:
+        if register.cell(conn, **where) is None:
             raise Conflict("offices_before_roster")
-        rows = people_queries.reported_offices(conn, **where)
+        rows = roster_queries.reported_offices(conn, **where)
         if rows and rows[-1].body == body:
             return
         if sum(call.now - row.received_at < timedelta(days=1) for row in rows) >= MAX_DAILY_ENTRIES:
             raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
         row = RegisteredOfficesRow(**where, n=len(rows) + 1, body=body, received_at=call.now)
-        people_queries.add_reported_offices(conn, row)
+        roster_queries.add_reported_offices(conn, row)
 
     await call.services.database.write(write)
     return Done()

@@ -8,8 +8,7 @@ import hashlib
 import hmac
 from datetime import timedelta
 
-from server.accounts.identity import access_grants
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import access_grants, throttling
 from server.base.errors import NotFound
 from server.base.keys import Keyring
 from server.base.model import Done
@@ -98,13 +97,15 @@ async def unpair_hall_device(call: Call) -> Done:
 async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
     """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
     services = call.services
-    tries = [slow.key(services.keys, slow.LINK, "pairing", client_address(call.request))]
-    await services.database.write(slow.count_attempt, tries, call.now)
+    tries = [
+        throttling.key(services.keys, throttling.LINK, "pairing", client_address(call.request))
+    ]
+    await services.database.write(throttling.count_attempt, tries, call.now)
     code = "".join(c for c in call.body.code if c.isdecimal())
     row = await services.database.write(store.use_pairing, code_hash(code), call.now)
     if row is None:
         raise Unlawful("pairing_code_wrong")
-    await services.database.write(slow.record_success, tries, call.now)
+    await services.database.write(throttling.record_success, tries, call.now)
     return await _screen(call, row)
 
 

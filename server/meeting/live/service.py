@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any, Literal
 
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import throttling
 from server.base.errors import Forbidden, NotFound
 from server.base.keys import Keyring
 from server.base.times import to_text
@@ -225,11 +225,13 @@ class SessionService:
         self, session_id: str, code: str, caller: Principal, now: datetime
     ) -> bool:
         """Whether `code` is the meeting room's current check-in code. Rate limited."""
-        tries = [slow.key(self.keys, slow.SIGN_IN, caller.sign_in_id or "", "room-code")]
-        await self._database.write(slow.count_attempt, tries, now)
+        tries = [
+            throttling.key(self.keys, throttling.SIGN_IN, caller.sign_in_id or "", "room-code")
+        ]
+        await self._database.write(throttling.count_attempt, tries, now)
         good = is_room_code_valid(self.keys, session_id, code, now)
         if good:
-            await self._database.write(slow.record_success, tries, now)
+            await self._database.write(throttling.record_success, tries, now)
         return good
 
     def _ack(self, session_id: str, seq: int, body: Command) -> models.Ack:

@@ -1,6 +1,6 @@
 """HTTP handlers for the replies to a summons: absence requests and reminders."""
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.messages.queue import enqueue_reminder
 from server.base.errors import Conflict, NotFound
 from server.base.model import Done
@@ -69,7 +69,7 @@ async def enter_reply(call: Call[models.PhonedReplyBody]) -> models.Absences:
 
     def enter(conn: Connection) -> None:
         session = _lock_session(conn, call)
-        leader = access_queries.name_of(conn, call.principal.account_id or "")
+        leader = access_log.name_of(conn, call.principal.account_id or "")
         record_reply(conn, session.id, body.member_id, body, call.now, leader)
         code = "entered_coming" if body.coming else "entered_absent"
         _notify(conn, call, session, [body.member_id], code)
@@ -124,7 +124,7 @@ def _notify(
     params = {
         "session": session.id,
         "when": hour_vi(session.starts_at),
-        "by": access_queries.name_of(conn, call.principal.account_id or ""),
+        "by": access_log.name_of(conn, call.principal.account_id or ""),
         "link": f"/phien/{session.id}",
     }
     notice = {"code": code, "params": params, "created_at": call.now}

@@ -9,7 +9,7 @@ from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.reminders import pending_titles
 from server.documents.issuing.session_documents import due_at, load_session_documents
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.http.call import Call
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import (
@@ -87,7 +87,7 @@ def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]
     """Returns the committee's note on each returned, uncorrected report, by session id."""
     answers = ((id_, answer) for id_, (_, answer) in store.receipts(conn, session_ids).items())
     reviews = {session_id: json.loads(answer) for session_id, answer in answers if answer}
-    corrected = set(reports_queries.unreported(conn)) if reviews else set()
+    corrected = set(reports.unreported(conn)) if reviews else set()
     return {
         session_id: review["note"]
         for session_id, review in reviews.items()

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from datetime import timedelta
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.messages import member_notices
 from server.accounts.messages.queries import notices
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
@@ -64,7 +64,7 @@ async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
-        author = access_queries.name_of(conn, call.principal.account_id or "")
+        author = access_log.name_of(conn, call.principal.account_id or "")
         fields = cell.name, author, body.title, body.text, call.now
         row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
         member_notices.publish(conn, row, chosen, call.now)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.messages import direct
 from server.accounts.messages.timing import LINK_LIFETIME
 from server.base.errors import BadInput, Conflict, NotFound
@@ -44,7 +44,7 @@ def record_answer(conn: Connection, call: Call[OpinionAnswerBody], row: CellOpin
         raise BadInput("opinion_empty")
     if row.answer == call.body.text:
         return False
-    by = access_queries.name_of(conn, call.principal.account_id or "")
+    by = access_log.name_of(conn, call.principal.account_id or "")
     if not queries.put_answer(conn, row, call.body.text, by, call.now):
         raise Conflict("opinion_answered")
     return True

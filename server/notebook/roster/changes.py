@@ -6,7 +6,7 @@ from typing import Any
 from server.accounts.identity.queries import approvals
 from server.accounts.identity.second_person import deciders
 from server.accounts.people import members, offices
-from server.accounts.people import queries as people_queries
+from server.accounts.people import queries as roster_queries
 from server.accounts.people.approvals import has_lapsed
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.models import MemberBody
@@ -46,7 +46,7 @@ async def list_changes(call: Call) -> models.RosterChanges:
                     document=offices.cited(row) if row.date else "",
                     entered_by=accounts.name_of(conn, row.entered_by),
                 )
-                for row in reversed(people_queries.changes(conn, cell_id))
+                for row in reversed(roster_queries.changes(conn, cell_id))
             ],
         )
 
@@ -162,7 +162,7 @@ def _record(
         entered_at=call.now,
         **answer,
     )
-    people_queries.add_change(conn, row)
+    roster_queries.add_change(conn, row)
 
 
 async def show_handover(call: Call) -> models.SecretaryHandover:

@@ -1,6 +1,6 @@
 """Handlers for a cell's party groups. A member belongs to at most one."""
 
-from server.accounts.people import queries as people_queries
+from server.accounts.people import queries as roster_queries
 from server.accounts.people.members import locked_cell
 from server.accounts.people.tables import PartyGroupRow
 from server.base.errors import BadInput, Conflict, NotFound
@@ -32,7 +32,7 @@ async def save_group(call: Call[PartyGroupBody]) -> PartyGroups:
             group_id or call.services.new_id(), cell_id, body.name, body.head_id, member_ids
         )
         _validate_group(conn, row, list(others.values()))
-        people_queries.put_group(conn, row)
+        roster_queries.put_group(conn, row)
         return _groups(conn, cell_id)
 
     return await call.services.database.write(write)
@@ -40,7 +40,7 @@ async def save_group(call: Call[PartyGroupBody]) -> PartyGroups:
 
 async def delete_group(call: Call) -> PartyGroups:
     cell_id = call.path["cell_id"]
-    await call.services.database.write(people_queries.delete_group, cell_id, call.path["group_id"])
+    await call.services.database.write(roster_queries.delete_group, cell_id, call.path["group_id"])
     return await list_groups(call)
 
 
@@ -63,7 +63,7 @@ def _groups(conn: Connection, cell_id: str) -> PartyGroups:
     free = {member.id: member for member in people.current_members(conn, cell_id)}
     groups = []
     for row in sorted(
-        people_queries.groups(conn, cell_id), key=lambda group: title_order(group.name)
+        roster_queries.groups(conn, cell_id), key=lambda group: title_order(group.name)
     ):
         here = {id_: free.pop(id_) for id_ in (row.head_id, *row.member_ids) if id_ in free}
         head = here.get(row.head_id)

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 
-from server.accounts.people import queries as people_queries
+from server.accounts.people import queries as roster_queries
 from server.accounts.people.members import LEADERS
 from server.accounts.people.tables import ChangeKind
 from server.base.names import canonical_spelling
@@ -40,7 +40,7 @@ _BY_PURPOSE: dict[Purpose, ChangeKind] = {
 
 def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
     """Lists unanswered roster proposals, oldest first, except those the roster already shows."""
-    answered = people_queries.changes(conn, cell_id)
+    answered = roster_queries.changes(conn, cell_id)
     votes = [
         vote
         for vote in _passed_votes(conn, cell_id)

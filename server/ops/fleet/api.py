@@ -4,12 +4,12 @@ from server.base.model import Done
 from server.federation.protocol.health import HealthReport
 from server.http.call import Call
 from server.ops.fleet.overview import FleetHealth, fleet_health
-from server.ops.queries import health as store
+from server.ops.queries import health
 
 
 async def receive_health(call: Call[HealthReport]) -> Done:
     peer_id, report = call.principal.peer_id or "", call.body.model_dump(mode="json")
-    await call.services.database.write(store.record_report, peer_id, report, call.now)
+    await call.services.database.write(health.record_report, peer_id, report, call.now)
     return Done()
 
 

@@ -10,7 +10,7 @@ from server.base.texts import UnknownText, say
 from server.federation.peers.formats import announced_formats
 from server.federation.protocol.health import HealthReport
 from server.ops.condition import PEER_SILENT
-from server.ops.queries import health as store
+from server.ops.queries import health
 from server.ops.queries.health import PeerContact
 from server.store.database import Connection
 
@@ -47,7 +47,7 @@ class FleetHealth(Model):
 def fleet_health(conn: Connection, now: datetime, unsaved: Mapping[str, datetime]) -> FleetHealth:
     """Lists the health of reporting peers, worst first. `unsaved` has unstored contact times."""
     fleet = []
-    for row in store.contacts(conn):
+    for row in health.contacts(conn):
         seen_at = max(filter(None, (row.seen_at, unsaved.get(row.id))), default=None)
         formats = None if row.report else announced_formats(conn, row.id)
         fleet.append(peer_health(row, seen_at, formats.release if formats else "", now))

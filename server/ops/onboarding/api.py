@@ -14,7 +14,7 @@ from server.base.user_text import one_line, shorten
 from server.http.call import Call
 from server.http.files import file_stem
 from server.ops.onboarding import cards, inviting, models, sheets, stored_lists
-from server.ops.onboarding.queries import list_imports as store
+from server.ops.onboarding.queries import list_imports
 from server.oversight.desk.sheets import SHEET_FORMATS
 from server.store.blobs import translate_os_errors
 from server.store.bodies.tree import tree_on
@@ -22,7 +22,7 @@ from server.store.database import Connection
 
 
 async def show_list(call: Call) -> models.LatestList:
-    row = await call.services.database.read(store.find, account_id=_account(call))
+    row = await call.services.database.read(list_imports.find, account_id=_account(call))
     return models.LatestList(latest=models.ListImport.from_row(row) if row else None)
 
 
@@ -46,9 +46,9 @@ async def upload_list(call: Call) -> models.LatestList:
     values = {"id": list_id, "file_name": name, "kind": kind, "file": sealed, "state": "checking"}
 
     def create(conn: Connection) -> None:
-        if not store.remove(conn, _account(call)):
+        if not list_imports.remove(conn, _account(call)):
             raise Conflict("list_importing")
-        store.create(conn, {**values, "account_id": _account(call), "changed_at": call.now})
+        list_imports.create(conn, {**values, "account_id": _account(call), "changed_at": call.now})
 
     await call.services.database.write(create)
     return await show_list(call)
@@ -58,10 +58,12 @@ async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList
     """Queues a checked member list for import. A repeated request changes nothing."""
 
     def confirm(conn: Connection) -> None:
-        row = store.find(conn, account_id=_account(call), id=call.body.id)
+        row = list_imports.find(conn, account_id=_account(call), id=call.body.id)
         if row is None or row.summary is None or row.summary["errors"]:
             raise Conflict("list_unchecked")
-        store.advance(conn, row.id, "checked", {"state": "importing", "changed_at": call.now})
+        list_imports.advance(
+            conn, row.id, "checked", {"state": "importing", "changed_at": call.now}
+        )
 
     await call.services.database.write(confirm)
     return await show_list(call)
@@ -69,8 +71,8 @@ async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList
 
 async def download_findings(call: Call) -> Response:
     read = call.services.database.read
-    row = await read(store.find, account_id=_account(call))
-    if row is None or (sealed := await read(store.content, row.id, "findings")) is None:
+    row = await read(list_imports.find, account_id=_account(call))
+    if row is None or (sealed := await read(list_imports.content, row.id, "findings")) is None:
         raise NotFound
     data = await in_thread_pool(stored_lists.findings_of, call.services.keys, row.id, sealed)
     return _download(say("list.findings_name"), "csv", data)

@@ -7,7 +7,7 @@ from pathlib import Path
 import segno
 
 from server.accounts.messages.invitations import link_of
-from server.accounts.messages.queries import invitations as store
+from server.accounts.messages.queries import invitations
 from server.accounts.messages.queries.invitations import Invitee
 from server.base.errors import NotFound
 from server.base.texts import say
@@ -30,7 +30,7 @@ async def latest_cards(services: CoreServices, actor: Actor) -> bytes:
     read, today, now = services.database.read, actor.today, actor.now
     managed = await read(managed_by, actor.account_id, today)
     giver, since = actor.account_id or "", now - FETCHED_WITHIN
-    people = await read(store.latest_cards, managed.bodies, today, now, giver, since)
+    people = await read(invitations.latest_cards, managed.bodies, today, now, giver, since)
     if not people:
         raise NotFound("invitation_cards_gone")
     return await in_long_task_pool(_render, services, people, managed.tree, now)

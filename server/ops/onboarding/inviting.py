@@ -8,7 +8,7 @@ from server.accounts.identity import access_grants, second_person
 from server.accounts.identity.queries import approvals, control
 from server.accounts.messages import direct
 from server.accounts.messages.invitations import token_of
-from server.accounts.messages.queries import invitations as store
+from server.accounts.messages.queries import invitations
 from server.accounts.messages.queries.invitations import Invitee, Stage, Tally, Way
 from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.errors import Conflict
@@ -45,7 +45,7 @@ def invite(
         raise Conflict(f"invitations_no_{request.way}")
     access_grants.require_recent_factor(conn, actor)
     managed, now = managed_by(conn, actor.account_id, actor.today), actor.now
-    candidates = store.to_invite(
+    candidates = invitations.to_invite(
         conn,
         managed.tree.subtree([body_id]) & managed.bodies,
         actor.today,
@@ -57,9 +57,12 @@ def invite(
         most=AT_ONCE + 1,
     )
     people = {invitee.account_id: invitee for invitee in candidates[:AT_ONCE]}
-    unenrolled, cells = store.lock_without_password(conn, people), store.cells_of(conn, people)
+    unenrolled, cells = (
+        invitations.lock_without_password(conn, people),
+        invitations.cells_of(conn, people),
+    )
     # The query has shown that the managing cell of all others lies in the actor's part.
-    unclear = store.shared_among(conn, people) | {key for key in people if people[key].leads}
+    unclear = invitations.shared_among(conn, people) | {key for key in people if people[key].leads}
     invited = {
         actor.new_id(): invitee
         for invitee in people.values()
@@ -82,7 +85,7 @@ def invite(
 
 
 def _stages(*, again: bool) -> tuple[Stage, ...]:
-    return (*store.WITHOUT_LINK, *(store.WITH_LINK if again else ()))
+    return (*invitations.WITHOUT_LINK, *(invitations.WITH_LINK if again else ()))
 
 
 def _write_links(
@@ -101,7 +104,7 @@ def _write_links(
         for link_id, invitee in invited.items()
     ]
     state = "sent" if way == "card" else "held"
-    common = {"kind": store.KIND, "way": way, "state": state, "starts_at": now, "due_at": now}
+    common = {"kind": invitations.KIND, "way": way, "state": state, "starts_at": now, "due_at": now}
     messages = [
         {
             **common,
@@ -111,14 +114,14 @@ def _write_links(
         }
         for turn, (link_id, invitee) in enumerate(invited.items())
     ]
-    store.replace_links(conn, links, messages, now)
+    invitations.replace_links(conn, links, messages, now)
 
 
 def _involve_second_persons(
     conn: Connection, actor: Actor, invited: dict[str, Invitee], cells: dict[str, set[str]]
 ) -> None:
     """Requests approval, or notifies leaders, for invitations to staff or cells with content."""
-    with_content, staff = approvals.cells_with_content(conn), store.staff_among(conn, cells)
+    with_content, staff = approvals.cells_with_content(conn), invitations.staff_among(conn, cells)
     names_by_cell = defaultdict[str, list[str]](list)
     for link_id, invitee in invited.items():
         cell_ids = cells[invitee.account_id] & with_content
@@ -140,7 +143,7 @@ def progress(
     conn: Connection, config: Config, actor: Actor, body_id: str
 ) -> models.InvitationProgress:
     tree, now = tree_on(conn, actor.today), actor.now
-    tallies = store.tallies(conn, tree.subtree([body_id]), actor.today, now)
+    tallies = invitations.tallies(conn, tree.subtree([body_id]), actor.today, now)
     stages, failures = Counter[Stage](), Counter[str]()
     people, come_in = Counter[tuple[bool, str, str]](), Counter[tuple[bool, str, str]]()
     for tally in tallies:
@@ -158,7 +161,7 @@ def progress(
         people=stages.total(),
         stages=[models.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],
         failures=[models.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
-        awaiting_approval=store.count_awaiting_approval(conn, actor.account_id or "", since),
+        awaiting_approval=invitations.count_awaiting_approval(conn, actor.account_id or "", since),
         ways=ways,
         reach=[
             _reach(tallies, *options) for options in product(ways, (False, True), (False, True))

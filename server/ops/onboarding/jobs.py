@@ -18,7 +18,7 @@ from server.accounts.people.lists.organisation import Source
 from server.base.child_processes import background_child
 from server.jobs.scheduler import Job
 from server.ops.onboarding.outcome import Outcome
-from server.ops.onboarding.queries import list_imports as store
+from server.ops.onboarding.queries import list_imports
 from server.store.core import CoreServices
 
 KEPT_FOR = timedelta(days=7)
@@ -29,9 +29,9 @@ log = structlog.get_logger()
 async def handle_next_list(services: CoreServices) -> datetime | None:
     """Checks or imports the next uploaded list in a child process. Starts over after a crash."""
     database, config, now = services.database, services.config, services.clock()
-    if await database.read(store.any_older, now - KEPT_FOR):
-        await database.write(store.remove_older, now - KEPT_FOR)
-    if (due := await database.read(store.next_due)) is None:
+    if await database.read(list_imports.any_older, now - KEPT_FOR):
+        await database.write(list_imports.remove_older, now - KEPT_FOR)
+    if (due := await database.read(list_imports.next_due)) is None:
         return None
     task = [config.database_url, str(config.keys_dir), due.id, now.isoformat()]
     child = await asyncio.create_subprocess_exec(
@@ -52,7 +52,7 @@ async def handle_next_list(services: CoreServices) -> datetime | None:
         outcome = Outcome()
         outcome.add("error", Source(), "failed")
         failed = {"state": "checked", "summary": outcome.summary().model_dump(mode="json")}
-        await database.write(store.advance, due.id, due.state, {**failed, "file": None})
+        await database.write(list_imports.advance, due.id, due.state, {**failed, "file": None})
     return services.clock()
 
 

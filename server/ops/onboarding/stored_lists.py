@@ -18,7 +18,7 @@ from server.ops.onboarding import sheets
 from server.ops.onboarding.importing import ListFile, check_list, import_list
 from server.ops.onboarding.models import ListSummary
 from server.ops.onboarding.outcome import Outcome
-from server.ops.onboarding.queries import list_imports as store
+from server.ops.onboarding.queries import list_imports
 from server.ops.onboarding.queries.list_imports import StoredList
 from server.store.caller import Actor
 from server.store.database import Connection, Database
@@ -29,9 +29,9 @@ log = structlog.get_logger()
 
 def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) -> None:
     """Checks or imports a stored list, blocking. The second factor was given at confirmation."""
-    due = database.write_blocking(store.find, id=list_id)
-    sealed = database.write_blocking(store.content, list_id, "file")
-    if due is None or sealed is None or due.state not in store.BUSY:
+    due = database.write_blocking(list_imports.find, id=list_id)
+    sealed = database.write_blocking(list_imports.content, list_id, "file")
+    if due is None or sealed is None or due.state not in list_imports.BUSY:
         return
     file = ListFile(due.file_name, keys.decrypt(sealed, f"list/{due.id}"), KINDS.get(due.kind))
     actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
@@ -61,7 +61,7 @@ def _record(
     conn: Connection,
     keys: Keyring,
     due: StoredList,
-    state: store.State,
+    state: list_imports.State,
     outcome: Outcome,
     now: datetime,
 ) -> bool:
@@ -75,7 +75,7 @@ def _record(
     }
     if state == "imported" or outcome.has_errors:
         values["file"] = None
-    return store.advance(conn, due.id, due.state, values)
+    return list_imports.advance(conn, due.id, due.state, values)
 
 
 def main() -> None:

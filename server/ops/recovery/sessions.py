@@ -27,7 +27,7 @@ from server.documents.issuing.queries import issuing, register
 from server.documents.issuing.record import Record, Sealed
 from server.documents.issuing.search_passages import index_issued
 from server.documents.render.html import render_html
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.documents.reports.bundle import (
     LOG,
     PackageUnusable,
@@ -108,7 +108,7 @@ async def recover_report(
         convening.change_session(conn, session_id, {"committee_id": committee_id})
         if common < len(entries):
             queries.replace_log(conn, state, entries, common)
-        reports_queries.put_files(conn, session_id, files)
+        reports.put_files(conn, session_id, files)
         _put_earlier_deliveries(conn, services, committee_id, entries)
         for event in _events(entries):
             if isinstance(event, log_events.DocumentsNumbered):
@@ -169,7 +169,7 @@ def _put_earlier_deliveries(
         outbox.finish(conn, message_id)
         if review:
             status = ReportStatus.model_validate(log_events.to_data(review) | ids)
-            reports_queries.put_review(conn, message_id, status.model_dump_json())
+            reports.put_review(conn, message_id, status.model_dump_json())
 
 
 async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fetch) -> int:

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Literal
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.messages import direct
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.texts import say
@@ -171,7 +171,7 @@ async def remind(call: Call) -> models.Witnesses:
 
 
 def _officer(conn: Connection, call: Call) -> str:
-    return access_queries.name_of(conn, call.principal.account_id or "")
+    return access_log.name_of(conn, call.principal.account_id or "")
 
 
 async def enter_answer(call: Call[models.CallAnswerBody]) -> models.Witnesses:

@@ -8,7 +8,7 @@ import json
 from contextlib import suppress
 from datetime import timedelta
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.access.anomalies import (
     AccessEntry,
     AccessThresholds,
@@ -56,9 +56,7 @@ async def _ask(client: PeerClient, committee: PeerRow) -> UnusualReadings | None
 async def peer_unusual_access(call: Call) -> UnusualReadings:
     """Tells a peer about unusual access to the sessions that it reported."""
     alerts, limits = await call.services.database.read(_load_unusual_access, call)
-    ids = await call.services.database.read(
-        access_queries.reported_by, call.principal.peer_id or ""
-    )
+    ids = await call.services.database.read(access_log.reported_by, call.principal.peer_id or "")
     return _unusual_access_view([alert for alert in alerts if alert.sessions & ids], limits)
 
 
@@ -67,9 +65,9 @@ async def list_searches(call: Call) -> ReadingRecord:
 
     def read(conn: Connection) -> ReadingRecord:
         since = call.now - REVIEW_PERIOD
-        chains = {row.session_id for row in access_queries.entries_since(conn, since)}
+        chains = {row.session_id for row in access_log.entries_since(conn, since)}
         records = [
-            build_access_log(access_queries.list_entries(conn, chain))
+            build_access_log(access_log.list_entries(conn, chain))
             for chain in chains
             if chain.startswith(READER_CHAIN_PREFIX)
         ]
@@ -93,7 +91,7 @@ def _load_unusual_access(
         rules.number("reading.night_to"),
     )
     accesses = []
-    for row in access_queries.entries_since(conn, call.now - REVIEW_PERIOD):
+    for row in access_log.entries_since(conn, call.now - REVIEW_PERIOD):
         record = json.loads(row.body)
         if row.at and not row.session_id.startswith(READER_CHAIN_PREFIX):
             who, glance = (record["account"], record["name"]), record["act"] == "searched"

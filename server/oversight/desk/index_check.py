@@ -16,9 +16,9 @@ from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.search_passages import document_passages
 from server.documents.reports.bundle import PackageUnusable, unpack_report, verify_report_package
-from server.documents.search import queries as search_queries
+from server.documents.search import queries as search_index
 from server.federation.committee.decisions import record_fault
-from server.federation.queries import own_records as store
+from server.federation.queries import own_records
 from server.oversight.desk.indexing import (
     INDEX_VERSION,
     IndexEntry,
@@ -47,7 +47,7 @@ class _Expected:
 _cache: OrderedDict[bytes, _Expected] = OrderedDict()
 
 
-async def check_index(services: CoreServices, session_id: str) -> list[store.Part]:
+async def check_index(services: CoreServices, session_id: str) -> list[own_records.Part]:
     """Checks and repairs a session's figures and search index; returns the repaired parts.
 
     Checks nothing if the report is missing or invalid, which the verdict shows.
@@ -70,11 +70,11 @@ async def check_index(services: CoreServices, session_id: str) -> list[store.Par
         return []
     entry = await _index_signed_report(services, row)
 
-    def repair(conn: Connection) -> list[store.Part]:
+    def repair(conn: Connection) -> list[own_records.Part]:
         peers.inbox_row(conn, row.peer_id, session_id, lock=True)
         parts, stored = (
             _differences(conn, row, sources, expected),
-            store.summary_of(conn, session_id),
+            own_records.summary_of(conn, session_id),
         )
         if entry is None or stored is None or not parts:
             return []
@@ -112,8 +112,8 @@ def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
     # A document that came while the report was unreadable was indexed without the log.
     issued = (*document_passages(records, entry.course), *document_passages(records, None))
     logged, issued_rows = (
-        map(search_queries.row_of, entry.passages),
-        map(search_queries.row_of, issued),
+        map(search_index.row_of, entry.passages),
+        map(search_index.row_of, issued),
     )
     return _Expected(entry.figures, _digests(logged), _digests(issued_rows))
 
@@ -128,17 +128,17 @@ def _digests(rows: Iterable[Mapping[str, Any]]) -> frozenset[int]:
 
 def _differences(
     conn: Connection, row: InboxRow, sources: _Sources, expected: _Expected
-) -> list[store.Part]:
+) -> list[own_records.Part]:
     """Lists the index parts that differ. Empty if not yet indexed, or if the sources changed."""
     stored, passages = (
-        store.summary_of(conn, row.session_id),
-        store.passages_of(conn, row.session_id),
+        own_records.summary_of(conn, row.session_id),
+        own_records.passages_of(conn, row.session_id),
     )
     if stored is None or sources != _sources(conn, row) or sources[0] != row.sha256:
         return []
     logged = _digests(asdict(passage) for passage in passages if passage.kind != "document")
     issued = _digests(asdict(passage) for passage in passages if passage.kind == "document")
-    same: dict[store.Part, bool] = {
+    same: dict[own_records.Part, bool] = {
         "figures": stored.figures == expected.figures,
         "passages": logged == expected.logged and issued <= expected.issued,
     }

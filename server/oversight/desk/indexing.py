@@ -24,9 +24,9 @@ from server.documents.issuing.signature_status import (
     required_documents,
     update_signature_summary,
 )
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.documents.reports.bundle import LOG, PackageUnusable, ReportPackage, unpack_report
-from server.documents.search import queries as search_queries
+from server.documents.search import queries as search_index
 from server.documents.search.log_passages import passages_of
 from server.oversight.desk import queries
 from server.oversight.desk.figures import compute_figures
@@ -67,9 +67,7 @@ class Indexer:
         Pauses while a chair waits for a report's receipt, so as not to compete for the CPU.
         """
         now = self.services.clock()
-        awaited = await self.services.database.read(
-            reports_queries.unreported, now - RECEIPT_PRIORITY
-        )
+        awaited = await self.services.database.read(reports.unreported, now - RECEIPT_PRIORITY)
         return now if awaited or await self.index() else None
 
     async def index(self) -> bool:
@@ -116,7 +114,7 @@ def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEn
     session_id = row.session_id
     queries.put(conn, row, INDEX_VERSION, entry.figures)
     queries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
-    search_queries.put(conn, session_id, entry.passages)
+    search_index.put(conn, session_id, entry.passages)
     index_issued(conn, row.peer_id, session_id, entry.course)
     if row.peer_id and entry.owed:
         issuing.put_owed(conn, session_id, entry.owed.versions, entry.owed.due)

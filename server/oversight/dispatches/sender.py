@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.base.errors import BadInput, Forbidden
 from server.base.names import title_order
 from server.base.tree import Cell
@@ -90,7 +90,7 @@ class Sender:
         `extra` has the fields that differ from cell to cell.
         """
         call = self.call
-        common["by"] = access_queries.name_of(self._conn, call.principal.account_id or "")
+        common["by"] = access_log.name_of(self._conn, call.principal.account_id or "")
         signed = {}
         for cell, body_id in to.items():
             fields = {"receiver": cell[0], "cell_id": cell[1], "issuer": self.name_of(body_id)}

@@ -7,7 +7,7 @@ from typing import Any
 
 from starlette.requests import Request
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.accounts.identity.passkeys import page_origin
 from server.accounts.identity.queries import factors
 from server.accounts.identity.queries.factors import AccountPasskey
@@ -216,7 +216,7 @@ def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
 
 
 def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
-    by = access_queries.name_of(conn, call.principal.account_id or "")
+    by = access_log.name_of(conn, call.principal.account_id or "")
     return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
 
 

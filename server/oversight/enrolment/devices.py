@@ -14,7 +14,7 @@ from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment.doubts import doubts
 from server.oversight.enrolment.models import DeviceProof
-from server.oversight.enrolment.queries import devices as store
+from server.oversight.enrolment.queries import devices as queries
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.oversight.enrolment.tables import VerifiedContactRow
 from server.store.database import Connection
@@ -27,7 +27,7 @@ def devices_of(conn: Connection, member_id: str) -> list[IssuedDevice]:
     member = register.member(conn, member_id)
     return [
         device
-        for device in store.of_members(conn, [member_id])
+        for device in queries.of_members(conn, [member_id])
         if member and device.revoked_at is None and not is_of_earlier_name(device, member)
     ]
 
@@ -44,7 +44,7 @@ def passkeys_of(conn: Connection, member_id: str) -> list[str]:
 
 def verified_contact(conn: Connection, member_id: str) -> VerifiedContactRow | None:
     member = register.member(conn, member_id)
-    rows = store.contacts(conn, [member_id])
+    rows = queries.contacts(conn, [member_id])
     return rows[0] if member and rows and rows[0].verified_at >= member.identity_since else None
 
 
@@ -54,8 +54,8 @@ def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str
     A phone that was lost later stays among them: it could answer only until it was revoked.
     """
     members = register.members_of(conn, peer_id, cell_id, former=True)
-    devices = store.of_members(conn, [member.id for member in members])
-    doubted = doubts(devices, store.with_keys(conn, {device.spki for device in devices}))
+    devices = queries.of_members(conn, [member.id for member in members])
+    doubted = doubts(devices, queries.with_keys(conn, {device.spki for device in devices}))
     return {device.id for device in devices if not device.disowned and device.id not in doubted}
 
 
@@ -68,7 +68,7 @@ def rechecking_verdicts(
     before = independent_devices(conn, *cell)
     yield
     if independent_devices(conn, *cell) - {new_device} != before:
-        for session_id in store.sessions_of_cell(conn, *cell):
+        for session_id in queries.sessions_of_cell(conn, *cell):
             verdicts.mark_stale(conn, member.peer_id, session_id)
 
 
@@ -93,7 +93,7 @@ async def verify_proof(
                 proof.credential, challenge, page_origin(call), device.host, device.passkey
             )
             if counter is not None and await database.write(
-                store.advance_counter, device.id, counter
+                queries.advance_counter, device.id, counter
             ):
                 return device
     raise Forbidden("device_unknown")

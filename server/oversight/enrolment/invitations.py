@@ -12,7 +12,7 @@ from server.base.texts import say
 from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.enrolment.models import EnrolmentCard
-from server.oversight.enrolment.queries import invitations as store
+from server.oversight.enrolment.queries import invitations
 from server.oversight.enrolment.tables import EnrolmentInvitationRow, EnrolmentWay
 from server.store.database import Connection
 
@@ -68,8 +68,8 @@ def issue(
         expires_at=call.now + LASTS[way],
     )
     if way != "contact":
-        store.revoke_open(conn, [member.id], call.now)
-    store.create(conn, row)
+        invitations.revoke_open(conn, [member.id], call.now)
+    invitations.create(conn, row)
     subject = f"{subject_of(conn, member)}: {say(f'enrolment.way.{way}')}"
     call.actor.audit(conn, "enrolment.invite", subject)
     # A browser sends what follows the # to no server, so it is in no request log.

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from server.accounts.identity import throttling as slow
+from server.accounts.identity import throttling
 from server.accounts.identity.me import describe_device
 from server.accounts.identity.passkeys import page_origin
 from server.base import passkey_checks
@@ -61,13 +61,13 @@ async def _invitation(
     call: Call[MemberCode],
 ) -> tuple[EnrolmentInvitationRow, register.RegisteredMember]:
     database, keys = call.services.database, call.services.keys
-    tries = [slow.key(keys, slow.SOURCE, client_address(call.request))]
-    await database.write(slow.count_attempt, tries, call.now)
+    tries = [throttling.key(keys, throttling.SOURCE, client_address(call.request))]
+    await database.write(throttling.count_attempt, tries, call.now)
     invitation = await database.read(invitations.by_code, code_hash(keys, call.body.code))
     member = await database.read(register.member, invitation.member_id) if invitation else None
     if invitation is None or member is None:
         raise NotFound("enrolment_unknown")
-    await database.write(slow.record_success, tries, call.now)
+    await database.write(throttling.record_success, tries, call.now)
     return invitation, member
 
 

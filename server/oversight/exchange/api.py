@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from starlette.responses import Response
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.texts import say
@@ -158,7 +158,7 @@ def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: s
 
 
 def _author(conn: Connection, call: Call) -> str:
-    return access_queries.name_of(conn, call.principal.account_id or "")
+    return access_log.name_of(conn, call.principal.account_id or "")
 
 
 def _step(

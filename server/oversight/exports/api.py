@@ -4,7 +4,7 @@ from starlette.responses import Response
 
 from server.accounts.access import audit_log
 from server.base.errors import NotFound
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.documents.reports.bundle import FORMS, KINDS
 from server.http.call import Call
 from server.http.files import ZipResponse, file_response, report_file_name, session_file_stem
@@ -19,7 +19,7 @@ async def read_report(call: Call) -> Response:
     if kind not in KINDS or form not in FORMS:
         raise NotFound
     services, session_id = call.services, call.path["session_id"]
-    row = await services.database.read(reports_queries.file_row, session_id, kind, form)
+    row = await services.database.read(reports.file_row, session_id, kind, form)
     if row is None:
         raise NotFound("report_not_ready")
     try:

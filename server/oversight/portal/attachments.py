@@ -15,8 +15,7 @@ from server.federation.committee import dossiers
 from server.federation.committee.chunks import read_upload
 from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.models import PapersHeld
-from server.federation.queries import attachments as store
-from server.federation.queries import chunks
+from server.federation.queries import attachments, chunks
 from server.http.call import Call
 from server.meeting.convening.attachments import MAX_DOCUMENTS, download_headers
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS, lines_of
@@ -46,7 +45,7 @@ class ReportedPapers(Model):
 async def list_stored_attachments(call: Call) -> PapersHeld:
     return PapersHeld(
         papers=await call.services.database.read(
-            store.intact_attachments, call.principal.peer_id or ""
+            attachments.intact_attachments, call.principal.peer_id or ""
         )
     )
 
@@ -65,14 +64,14 @@ async def receive_attachment(call: Call) -> Done:
     if not await _are_destroyed(call):  # else it is only noted, so that it is not sent again
         await committee_copies.require_disk_space(services, data)
         await services.blobs.put(blob, data)
-    await services.database.write(store.add, *key, sha256, blob)
+    await services.database.write(attachments.add, *key, sha256, blob)
     await services.database.write(chunks.drop, report.peer_id, sha256)
     return Done()
 
 
 async def list_reported_attachments(call: Call) -> ReportedPapers:
     report, read = await dossiers.access_dossier(call), call.services.database.read
-    here = await read(store.received, report.peer_id, report.session_id)
+    here = await read(attachments.received, report.peer_id, report.session_id)
     state_update = {"state": "destroyed" if await _are_destroyed(call) else "here"}
     logged = await _logged_attachments(call.services, report)
     return ReportedPapers(
@@ -105,7 +104,7 @@ async def show_reported_page(call: Call) -> Response:
 async def _open_attachment(call: Call) -> tuple[ReportedPaper, bytes]:
     """Returns an attachment after checking its hash against the log, and logs the access."""
     report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
-    here = await services.database.read(store.received, report.peer_id, report.session_id)
+    here = await services.database.read(attachments.received, report.peer_id, report.session_id)
     attachment = next(
         (row for row in await _logged_attachments(services, report) if row.sha256 == sha256), None
     )

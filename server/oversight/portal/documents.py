@@ -22,7 +22,7 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.models import IssuedDocuments
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, Sealed
 from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import DocumentVersion
@@ -67,7 +67,7 @@ async def take_issued(call: Call) -> Done:
         disposal = await read(disposals.get_disposal, record.session, "documents")
         if disposal.destroyed:
             return Done()  # its term is over here
-    rows = await read(store.versions, peer_id, record.session)
+    rows = await read(issuing.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:
         had = await files.read_issued_blob(
@@ -87,7 +87,7 @@ async def take_issued(call: Call) -> Done:
         course = await received_history(call, report)
 
     def keep(conn: Connection) -> None:
-        if not store.put(conn, old, values):
+        if not issuing.put(conn, old, values):
             raise Unavailable("peer_busy")
         index_issued(conn, peer_id, record.session, course, record.name)
 
@@ -145,7 +145,7 @@ def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> Issued
 async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
     report = await dossiers.access_dossier(call)
     key = report.peer_id, report.session_id
-    return report, await call.services.database.read(store.versions, *key)
+    return report, await call.services.database.read(issuing.versions, *key)
 
 
 async def list_received(call: Call) -> IssuedDocuments:

@@ -7,7 +7,7 @@ import asyncio
 from contextlib import suppress
 from datetime import date
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Model
 from server.federation.outbox import address
@@ -100,7 +100,7 @@ async def explain(call: Call[DispatchAnswerBody]) -> Threads:
             session_id=session_id,
             about=session_id,
             issuer=cell.name,
-            by=access_queries.name_of(conn, call.principal.account_id or ""),
+            by=access_log.name_of(conn, call.principal.account_id or ""),
             title=session.title,
             text=call.body.text,
         )

@@ -13,7 +13,7 @@ from server.federation.committee.register_history import Step
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
 from server.federation.protocol.register import CellOffices, RosterMember
-from server.federation.queries import register as store
+from server.federation.queries import register
 from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
 from server.oversight.dispatches.permits import require_reason, revoke
@@ -34,7 +34,7 @@ async def list_cells(call: Call) -> models.RegisterCells:
         names = assignments.cells_where(
             conn, scope, lambda cell: scope.in_own_body(cell) or scope.covers_cell(cell)
         )
-        rows = {(row.peer_id, row.cell_id): row for row in store.cells_among(conn, names)}
+        rows = {(row.peer_id, row.cell_id): row for row in register.cells_among(conn, names)}
         alike = namesakes(names, scope.placements.body_of)
         cells = [
             _cell(conn, cell, name, rows.get(cell), cell in alike)
@@ -74,8 +74,8 @@ def _cell_register(conn: Connection, call: Call) -> models.CellRegister:
     cell = call.path["peer_id"], call.path["cell_id"]
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
-    registered, entries = store.cell(conn, *cell), store.entries(conn, *cell)
-    steps, rows = history.read_steps(entries), store.members_of(conn, *cell)
+    registered, entries = register.cell(conn, *cell), register.entries(conn, *cell)
+    steps, rows = history.read_steps(entries), register.members_of(conn, *cell)
     members = {row.person_id: RosterMember.from_row(row, id=row.person_id) for row in rows}
     issued, sender = permits.permits_of(conn, *cell), Sender(conn, call, cell)
     own, today = sender.body_for(cell), call.actor.today

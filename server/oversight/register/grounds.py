@@ -13,7 +13,7 @@ from server.base.times import stamp_vi, vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import REVOCATION
-from server.federation.queries import register as store
+from server.federation.queries import register
 from server.oversight.register.roster_grounds import (
     contact_grounds,
     ground,
@@ -73,7 +73,7 @@ def _compare(
     cell = row.peer_id, followed.cell_id
     rules = rules_of_cell(conn, cell, session.day)
     recent = timedelta(days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS))
-    entries, until = store.entries(conn, *cell), row.received_at + REPORT_MARGIN
+    entries, until = register.entries(conn, *cell), row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
         steps = [step for step in history.read_steps(entries) if step.entry.at <= until]
         lawful = list(roster_grounds(session, steps, recent))

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from functools import partial
 
-from server.documents.issuing.queries import issuing as store
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import sha256_of
 from server.documents.issuing.signing import renew_timestamp
 from server.federation.committee.document_check import verify_received_document
@@ -23,12 +23,12 @@ async def recheck_next_document(services: CoreServices) -> datetime | None:
     Each takes a second of CPU time, so the job handles one and is due again at once.
     """
     now = services.clock()
-    row = await services.database.read(store.next_due_for_check, now)
+    row = await services.database.read(issuing.next_due_for_check, now)
     if row is None:
         return None
     # Postponed first, so that one that fails holds up no others.
-    await services.database.write(store.put, row, {"look_at": now + RETRY_DELAY})
-    if row.peer_id != store.OURS:
+    await services.database.write(issuing.put, row, {"look_at": now + RETRY_DELAY})
+    if row.peer_id != issuing.OURS:
         await verify_received_document(services, row)
     elif not await renew_timestamp(services, row):
         await services.database.write(_notify_administrators, services.clock())
@@ -41,7 +41,7 @@ def _notify_administrators(conn: Connection, now: datetime) -> None:
         sha256_of(f"stamps/{id_}".encode())[:40]: id_ for id_ in accounts.administrator_ids(conn)
     }
     notices = [{"id": key, "account_id": admin, **notice} for key, admin in ids.items()]
-    store.replace_notices(conn, list(ids), notices)
+    issuing.replace_notices(conn, list(ids), notices)
 
 
 def jobs(services: CoreServices) -> list[Job]:

@@ -8,7 +8,7 @@ from server.federation.committee.decisions import (
     signed_decision,
     with_signed_decision,
 )
-from server.federation.queries import own_records as store
+from server.federation.queries import own_records
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices
 from server.store.tables.oversight import InboxRow
@@ -28,7 +28,7 @@ async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
 async def own_record_grounds(services: CoreServices, row: InboxRow) -> Outside:
     await check_own_records(services, row)
     read, grounds = services.database.read, []
-    for part, at in (await read(store.faults, row.session_id)).items():
+    for part, at in (await read(own_records.faults, row.session_id)).items():
         sentence = say(f"own_records.{part}", at=stamp_vi(at))
         if part == "access_restored":
             grounds.append(Ground("info", "own_restore", sentence))

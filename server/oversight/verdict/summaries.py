@@ -4,7 +4,7 @@ import time
 from datetime import datetime, timedelta
 
 from server.base.threads import in_thread_pool
-from server.documents.reports import queries as reports_queries
+from server.documents.reports import queries as reports
 from server.http.web_bundle import Bundle
 from server.oversight.desk.indexing import RECEIPT_PRIORITY
 from server.oversight.verdict.verdict import verify_received_report
@@ -54,7 +54,7 @@ class VerdictChecker:
         due = await read(store.next_to_check, now)
         if due is None:
             return await read(store.next_due)
-        if await read(reports_queries.unreported, now - RECEIPT_PRIORITY):
+        if await read(reports.unreported, now - RECEIPT_PRIORITY):
             return now  # a chair on this installation waits for a receipt
         row = await read(peers.received, due.session_id)
         if row is None or row.peer_id != due.peer_id:

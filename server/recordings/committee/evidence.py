@@ -26,7 +26,7 @@ from server.recordings.committee.assessment import (
     trusted_manifest,
     was_received,
 )
-from server.recordings.queries import received as store
+from server.recordings.queries import received as queries
 from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
 from server.store.archive import retention
@@ -95,7 +95,7 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
     data = data[: data.rfind(b"\n") + 1]  # the line being written has not been reported yet
     if not await in_thread_pool(_usable, data):
         return False
-    known = await services.database.read(store.files, row.peer_id, session_id, MANIFEST)
+    known = await services.database.read(queries.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
     if digest not in {copy.sha256 for copy in known} and len(known) < MAX_MANIFEST_COPIES:
         await services.blobs.put(_blob(session_id, digest), data)
@@ -111,7 +111,7 @@ async def store_supplement(services: CoreServices, row: ReceivedReport, data: by
 
 async def supplement_digests(services: CoreServices, row: ReceivedReport) -> list[str]:
     """Returns the hashes of all accepted versions of a recording's late speech list."""
-    rows = await services.database.read(store.files, row.peer_id, row.session_id, supplement.NAME)
+    rows = await services.database.read(queries.files, row.peer_id, row.session_id, supplement.NAME)
     return [file.sha256 for file in rows]
 
 
@@ -173,7 +173,7 @@ async def load_recording_evidence(
 ) -> RecordingEvidence:
     """Loads the committee's manifests, file hashes and certificates for a recording."""
     peer_id, session_id = row.peer_id, row.session_id
-    rows = await services.database.read(store.files, peer_id, session_id)
+    rows = await services.database.read(queries.files, peer_id, session_id)
     head, head_received_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
     for file in rows:
@@ -204,7 +204,9 @@ async def _handover_waits(
     now = services.clock()
     if (handed and all(file.kept_at for file in handed)) or now > row.received_at + LONGEST_WAIT:
         return False
-    others = await services.database.read(store.sessions_heard, row.peer_id, now - LONGEST_SILENCE)
+    others = await services.database.read(
+        queries.sessions_heard, row.peer_id, now - LONGEST_SILENCE
+    )
     return any(other.session_id != row.session_id and other.stage in GOING_ON for other in others)
 
 
@@ -311,7 +313,7 @@ async def store_file_hashes(
 
     def write(conn: Connection) -> None:
         for name, digest in hashes:
-            store.put_file(conn, row.peer_id, row.session_id, name, digest, now)
+            queries.put_file(conn, row.peer_id, row.session_id, name, digest, now)
 
     if hashes:
         await services.database.write(write)

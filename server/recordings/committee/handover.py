@@ -29,8 +29,7 @@ from server.recordings.committee.evidence import (
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
-from server.recordings.queries import received
-from server.recordings.queries import received_files as store
+from server.recordings.queries import received, received_files
 from server.recordings.queries.received_files import File
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.storage import committee_copies
@@ -46,7 +45,7 @@ RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again:
 
 
 async def requested_recordings(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
-    session_ids = await services.database.read(store.sessions, peer_id, now - RETRY_DELAY)
+    session_ids = await services.database.read(received_files.sessions, peer_id, now - RETRY_DELAY)
     return RecordingsWanted(sessions=list(session_ids))
 
 
@@ -58,19 +57,19 @@ async def next_files_to_transfer(
     if await services.database.read(retention.certificates, session_id):
         return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
-    manifest = await services.database.read(store.get_file, *key, MANIFEST)
+    manifest = await services.database.read(received_files.get_file, *key, MANIFEST)
     if manifest is None or manifest.sha256 != end:
         index = await load_recording_index(services, row)
         if index and index.whole:
             await _want(services, row, index, now)
         else:
-            await services.database.write(store.mark_wanted, *key, [_manifest(end)])
+            await services.database.write(received_files.mark_wanted, *key, [_manifest(end)])
     return await services.database.read(_next, *key, now - RETRY_DELAY)
 
 
 def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> WantedFiles:
-    names = store.next_names(conn, peer_id, session_id, before, BATCH_SIZE)
-    left = store.count_remaining(conn, peer_id, session_id, before)
+    names = received_files.next_names(conn, peer_id, session_id, before, BATCH_SIZE)
+    left = received_files.count_remaining(conn, peer_id, session_id, before)
     return WantedFiles(files=list(names), files_left=left.files, bytes_left=left.bytes)
 
 
@@ -82,7 +81,7 @@ async def accept_recording_file(
     Raises Conflict if the file differs from the recorded one; the verdict then reports it.
     """
     row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id, name)
-    known = await services.database.read(store.get_file, *key)
+    known = await services.database.read(received_files.get_file, *key)
     if known is None:
         raise Conflict("recording_file_unasked")
     if known.kept_at is not None:
@@ -95,7 +94,7 @@ async def accept_recording_file(
         file = File(name, digest, len(data), known.turn)
         await committee_copies.store_replica(services, row, file, data)
         return
-    await services.database.write(store.mark_rejected, *key, now)
+    await services.database.write(received_files.mark_rejected, *key, now)
     index = await load_recording_index(services, row)
     records = index.records.values() if index else ()
     full = next((str(entry["file"]) for entry in records if segment_basename(entry) == name), name)
@@ -114,7 +113,9 @@ async def _receive_manifest(
     if index is not None:
         await _want(services, row, index, now)
         return
-    await services.database.write(store.mark_rejected, row.peer_id, row.session_id, MANIFEST, now)
+    await services.database.write(
+        received_files.mark_rejected, row.peer_id, row.session_id, MANIFEST, now
+    )
     if data:
         raise BadInput("recording_manifest_unusable")
 
@@ -138,11 +139,13 @@ async def _want(
     def write(conn: Connection) -> None:
         today = now.astimezone(VIETNAM).date()
         everything = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
-        store.mark_wanted(conn, *key, [_manifest(end), *files_to_transfer(index, everything)])
+        received_files.mark_wanted(
+            conn, *key, [_manifest(end), *files_to_transfer(index, everything)]
+        )
         if index.whole:
-            store.mark_stored(conn, *key, _manifest(end), now)
+            received_files.mark_stored(conn, *key, _manifest(end), now)
         else:
-            store.mark_rejected(conn, *key, MANIFEST, now)
+            received_files.mark_rejected(conn, *key, MANIFEST, now)
 
     await services.database.write(write)
 
@@ -178,17 +181,17 @@ async def request_all_files(services: Services, row: ReceivedReport) -> None:
             await refresh_manifest(services, client, row)
         index = await load_recording_index(services, row)
     files = files_to_transfer(index, everything=True) if index else [_manifest("")]
-    await services.database.write(store.mark_wanted, *key, files)
+    await services.database.write(received_files.mark_wanted, *key, files)
 
 
 async def replica_status(services: Services, row: ReceivedReport, now: datetime) -> RecordingCopy:
     """Returns how many of a recording's files and bytes the committee has received."""
     key, index = (row.peer_id, row.session_id), await load_recording_index(services, row)
     files = files_to_transfer(index, everything=True) if index else []
-    rows = await services.database.read(store.list_files, *key)
+    rows = await services.database.read(received_files.list_files, *key)
     here = {file.name: file.kept_at for file in rows if file.kept_at}
     stored = [file for file in files if file.name in here]
-    left = await services.database.read(store.count_remaining, *key, now - RETRY_DELAY)
+    left = await services.database.read(received_files.count_remaining, *key, now - RETRY_DELAY)
     return RecordingCopy(
         files=len(files),
         files_here=len(stored),
@@ -214,7 +217,7 @@ async def list_recording(call: Call) -> HeldRecording:
     copies = await load_manifest_copies(services, report.session_id, list(rows))
     longest = max((copy.lines for copy in copies), key=len, default=[])
     statements, _ = await load_recorder_statements(services, report.session_id)
-    files = await services.database.read(store.list_files, *session)
+    files = await services.database.read(received_files.list_files, *session)
     return HeldRecording(
         manifest=b"".join(line + b"\n" for line in longest).decode(errors="replace"),
         supplement=(await load_supplement_copy(services, report)).decode(errors="replace"),
@@ -227,7 +230,7 @@ async def return_recording_file(call: Call) -> Response:
     """Sends one recording segment, still encrypted, back to a restored cell."""
     services, report, name = call.services, await _returnable(call), call.path["file"]
     session = report.peer_id, report.session_id
-    file = await services.database.read(store.get_file, *session, name)
+    file = await services.database.read(received_files.get_file, *session, name)
     if file is None or name == MANIFEST:
         raise NotFound
     if not (data := await committee_copies.read_replica(services, report, name, file.sha256)):

@@ -37,7 +37,7 @@ from server.recordings.committee.selection import (
     select_segments,
     speaker_intervals,
 )
-from server.recordings.queries import received as store
+from server.recordings.queries import received as queries
 from server.recordings.queries.received_files import File
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
@@ -90,7 +90,7 @@ async def load_recording_index(
     services: CoreServices, row: ReceivedReport
 ) -> RecordingIndex | None:
     """Returns a received recording's cached index, or None without a readable manifest."""
-    rows = await services.database.read(store.files, row.peer_id, row.session_id, MANIFEST)
+    rows = await services.database.read(queries.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
     late = await supplement_digests(services, row)
     key = (row.session_id, row.sha256, end, *late, *(copy.sha256 for copy in rows))

@@ -17,7 +17,7 @@ from server.http.call import Call
 from server.http.files import range_response, session_file_stem
 from server.recordings.films.sources import film_file_name, load_footage
 from server.recordings.keys import session_keys
-from server.recordings.queries import films as store
+from server.recordings.queries import films as queries
 from server.recordings.storage import derived
 from server.recordings.tables import FilmRow
 from server.store.blobs import BlobMissing
@@ -55,14 +55,14 @@ async def request_film(call: Call) -> Films:
     await load_footage(call.services, session_id)
     await audit_log.log_access_once(call, "filmed", **await _purpose(call))
     by = await database.read(name_of, call.principal.account_id or "")
-    await database.write(store.request_film, session_id, kind, by, call.now)
+    await database.write(queries.request_film, session_id, kind, by, call.now)
     return await list_films(call)
 
 
 async def stop_film(call: Call) -> Films:
     """Stops rendering a session's film, keeping the parts rendered so far."""
     if row := await _row(call, "making"):
-        await call.services.database.write(store.change, row, {"state": "stopped"})
+        await call.services.database.write(queries.change, row, {"state": "stopped"})
     return await list_films(call)
 
 
@@ -78,8 +78,8 @@ async def read_film(call: Call) -> Response:
         return await range_response(call.request, pieces, f"{kind}/mp4", headers)
     except BlobMissing:
         gone = NotFound("film_damaged")
-        lost = {**store.ANEW, "state": "stopped", "why": gone.message}
-        await call.services.database.write(store.change, row, lost)
+        lost = {**queries.ANEW, "state": "stopped", "why": gone.message}
+        await call.services.database.write(queries.change, row, lost)
         raise gone from None
 
 
@@ -102,7 +102,7 @@ async def _rows(call: Call) -> dict[str, FilmRow]:
     """Returns the session's film rows by kind, and logs an officer's access."""
     if not session_keys.is_cell(call.services):
         await access_dossier(call)
-    return await call.services.database.read(store.films_by_kind, call.path["session_id"])
+    return await call.services.database.read(queries.films_by_kind, call.path["session_id"])
 
 
 async def _row(call: Call, state: str) -> FilmRow | None:

@@ -18,7 +18,7 @@ from server.base.threads import in_long_task_pool, in_thread_pool, to_thread_uni
 from server.base.times import to_text
 from server.recordings.films import render
 from server.recordings.films.sources import Footage, film_file_name, load_footage
-from server.recordings.queries import films as store
+from server.recordings.queries import films
 from server.recordings.storage import derived
 from server.recordings.storage.committee_copies import DISK_RESERVE
 from server.recordings.tables import FilmRow
@@ -47,7 +47,7 @@ class FilmRenderJob:
         except Refused as refusal:
             await self._update_row(failed | {"why": refusal.message})
         except BlobMissing:  # a part that was stored
-            await self._update_row({**failed, **store.ANEW})
+            await self._update_row({**failed, **films.ANEW})
         except Exception:
             log.exception("film_failed", session=self.session)
             await self._update_row(failed)
@@ -117,4 +117,4 @@ class FilmRenderJob:
             raise Unavailable("film_no_room")
 
     async def _update_row(self, values: Mapping[str, object]) -> bool:
-        return await self.services.database.write(store.change, self.row, values)
+        return await self.services.database.write(films.change, self.row, values)

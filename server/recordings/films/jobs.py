@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import partial
 
 from server.jobs.scheduler import Job
-from server.recordings.queries import films as store
+from server.recordings.queries import films
 from server.recordings.tables import FilmRow
 from server.store.core import CoreServices
 from signaling.shared.tasks import spawn
@@ -18,7 +18,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
 
     After a film it is due again at once.
     """
-    row = await services.database.read(store.next_queued)
+    row = await services.database.read(films.next_queued)
     if row is None:
         return None
     from server.recordings.films.assembly import (
@@ -36,7 +36,7 @@ async def render_next_film(services: CoreServices) -> datetime | None:
 
 
 async def _is_still_wanted(services: CoreServices, row: FilmRow) -> bool:
-    now = (await services.database.read(store.films_by_kind, row.session_id)).get(row.kind)
+    now = (await services.database.read(films.films_by_kind, row.session_id)).get(row.kind)
     return now is not None and now.state != "stopped" and now.asked_at == row.asked_at
 
 

@@ -26,7 +26,7 @@ from server.recordings.keys import session_keys
 from server.recordings.models import HandedRecording, Recording
 from server.recordings.playback.cell import media_response, thumbnail_of
 from server.recordings.playback.reader import is_encrypted, open_recording, playable_file
-from server.recordings.queries import received_files as store
+from server.recordings.queries import received_files
 from server.recordings.timeline import THUMBNAIL, recording_of
 from server.store.archive import retention
 from server.store.federation.peers import ReceivedReport
@@ -77,7 +77,7 @@ def _recording_view(recording: Recording) -> HandedRecording:
 
 async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str]:
     """Names of the files in our own store."""
-    files = await services.database.read(store.list_files, row.peer_id, row.session_id)
+    files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
     return {file.name for file in files if file.kept_at}
 
 

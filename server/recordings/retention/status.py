@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from datetime import date
 
-from server.accounts.access import queries as access_queries
+from server.accounts.access import queries as access_log
 from server.base.errors import NotFound
 from server.base.texts import say
 from server.base.times import date_vi, from_text, to_text
@@ -64,7 +64,7 @@ def apply_retention_action(
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
     account = actor.account_id or ""
-    name, reason = access_queries.name_of(conn, account), one_line(body.reason)
+    name, reason = access_log.name_of(conn, account), one_line(body.reason)
     return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
 
 

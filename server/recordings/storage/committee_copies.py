@@ -6,7 +6,7 @@ import hashlib
 import structlog
 
 from server.base.errors import Unavailable
-from server.recordings.queries import received_files as store
+from server.recordings.queries import received_files
 from server.recordings.queries.received_files import File
 from server.store.archive import retention
 from server.store.blobs import BlobMissing
@@ -29,10 +29,10 @@ async def store_replica(services: CoreServices, row: InboxRow, file: File, data:
     await require_disk_space(services, data)
     await services.blobs.put(_blob(row.session_id, file.sha256), data)
     key, now = (row.peer_id, row.session_id), services.clock()
-    await services.database.write(store.mark_stored, *key, file, now)
+    await services.database.write(received_files.mark_stored, *key, file, now)
     if await services.database.read(retention.destroyed, row.session_id):  # while it was on its way
         await services.blobs.delete(_blob(row.session_id, file.sha256))
-        await services.database.write(store.forget, row.session_id, True)
+        await services.database.write(received_files.forget, row.session_id, True)
 
 
 async def read_replica(
@@ -44,7 +44,7 @@ async def read_replica(
     while the store is down.
     """
     key = row.peer_id, row.session_id, name
-    known = await services.database.read(store.get_file, *key)
+    known = await services.database.read(received_files.get_file, *key)
     if known is None or not (known.kept_at or known.damaged_at) or known.sha256 != sha256:
         return None
     try:
@@ -54,11 +54,11 @@ async def read_replica(
     if await asyncio.to_thread(digest_of, data) == sha256:
         if known.damaged_at:  # it was put back from a backup
             file, now = File(name, sha256, len(data)), services.clock()
-            await services.database.write(store.mark_stored, *key[:2], file, now)
+            await services.database.write(received_files.mark_stored, *key[:2], file, now)
         return data
     if known.kept_at:
         log.error("copy_damaged", session=row.session_id, file=name)
-        await services.database.write(store.mark_lost, *key, services.clock())
+        await services.database.write(received_files.mark_lost, *key, services.clock())
     return None
 
 

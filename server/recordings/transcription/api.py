@@ -27,7 +27,7 @@ from server.http.call import Call
 from server.recordings.decoding import excerpt
 from server.recordings.playback.cell import RangeResponse
 from server.recordings.playback.reader import open_recording
-from server.recordings.queries import transcripts as store
+from server.recordings.queries import transcripts
 from server.recordings.tables import TranscriptProgress, TranscriptRow
 from server.recordings.transcription import consent, language_model, models
 from server.recordings.transcription import health as transcription_health
@@ -83,7 +83,7 @@ async def show_transcription_status(call: Call) -> models.WordsOffered:
 
 async def show_transcript(call: Call) -> models.SessionWords | Response:
     """Returns a session's automatic transcript, or 204 if version `?known=` is still current."""
-    row = await call.services.database.read(store.get_transcript, call.path["session_id"])
+    row = await call.services.database.read(transcripts.get_transcript, call.path["session_id"])
     if row is None:
         return models.SessionWords(
             stage="none", version=0, items={}, lines=[], unread=0, advice=None
@@ -206,7 +206,7 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
             return sight.covers_session(cell, row.session_id, held[1] if held else None)
         return row.cell_id in reach.leads and row.session_id not in reach.shut_out
 
-    return list(filter(may_play, store.with_text(conn)))
+    return list(filter(may_play, transcripts.with_text(conn)))
 
 
 def _hits(

@@ -17,7 +17,7 @@ from server.http.services import Services
 from server.http.sockets import wait_for_revocation
 from server.meeting.live.service import session_service
 from server.recordings.keys.session_keys import SessionKey, session_key
-from server.recordings.queries import transcripts as store
+from server.recordings.queries import transcripts
 from server.recordings.transcription import consent
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription import storage as transcription_storage
@@ -81,11 +81,13 @@ class CaptionFeed:
             self._services.clock(),
             self._key.session_id,
         )
-        row = await database.read(store.captions_of, session)
+        row = await database.read(transcripts.captions_of, session)
         if row is None:
             return
         if (row.wanted_until or now) < now + DEMAND_TTL / 2:
-            await database.write(store.set_captions, session, {"wanted_until": now + DEMAND_TTL})
+            await database.write(
+                transcripts.set_captions, session, {"wanted_until": now + DEMAND_TTL}
+            )
         if row.sealed is None or row.heard_at is None or now - row.heard_at > STALE:
             self._lines = []
         elif row.sealed != self._sealed:
@@ -110,7 +112,7 @@ async def receive_captions(call: Call[HeardLines]) -> Done:
     key = await session_key(services, state.session)
     encrypted = key.encrypt(CaptionLines(lines=lines).model_dump_json().encode())
     values = {"sealed": encrypted, "heard_at": call.now}
-    await services.database.write(store.set_captions, state.session, values)
+    await services.database.write(transcripts.set_captions, state.session, values)
     return Done()
 
 

@@ -17,7 +17,7 @@ from server.base.errors import Conflict, Refused, TooMany
 from server.base.settings.transcription import ModelServer, ModelUnavailable
 from server.base.texts import say
 from server.base.times import VIETNAM
-from server.recordings.queries import transcripts as store
+from server.recordings.queries import transcripts
 from server.recordings.tables import TranscriptRow
 from server.recordings.transcription import model_output, private_http
 from server.recordings.transcription import storage as transcription_storage
@@ -161,7 +161,7 @@ async def _questions(services: CoreServices, session_id: str, body: AdviceBody) 
 
 
 async def _months(services: CoreServices, last: TranscriptRow) -> list[model_output.SessionCounts]:
-    rows, counts = await services.database.read(store.with_text, last.cell_id), []
+    rows, counts = await services.database.read(transcripts.with_text, last.cell_id), []
     for row in reversed([old for old in rows if old.held_at <= last.held_at][:MONTHS]):
         if text := await transcription_storage.try_load_transcript(services, row.session_id):
             day = f"{row.held_at.astimezone(VIETNAM):%d/%m/%Y}"

@@ -15,7 +15,7 @@ from server.meeting.live.long_poll import hold_while_idle
 from server.meeting.live.service import session_service
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import playable_file
-from server.recordings.queries import transcripts as store
+from server.recordings.queries import transcripts
 from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.recordings.supplement.intake import load_coverage
@@ -47,11 +47,13 @@ async def start_transcription(services: Services, session_id: str, now: datetime
     """
     if not services.config.words.recognises:
         return
-    if await services.database.read(store.begun, session_id):
+    if await services.database.read(transcripts.begun, session_id):
         return
     state = await services.session.state(session_id)
     if state.stage not in ENDED and await consent.transcription_allowed(services, state, now):
-        await services.database.write(store.begin, session_id, "", state.convened.cell_id, now)
+        await services.database.write(
+            transcripts.begin, session_id, "", state.convened.cell_id, now
+        )
 
 
 async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
@@ -61,11 +63,11 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
     """
     services, jobs = call.services, []
     await transcription_health.record_heartbeat(services.database, call.body, call.now)
-    rows = await services.database.read(store.unfinished)
+    rows = await services.database.read(transcripts.unfinished)
     if not rows:
         await hold_while_idle(call)
         return ScribeJobs(jobs=[])
-    captioned = await services.database.read(store.captioned, call.now)
+    captioned = await services.database.read(transcripts.captioned, call.now)
     for row in rows:
         state = await services.session.state(row.session_id)
         if row.stage == "made":
@@ -143,7 +145,7 @@ async def finish_transcription(call: Call) -> Done:
 
 
 async def _require_open_job(call: Call) -> TranscriptProgress:
-    for row in await call.services.database.read(store.unfinished):
+    for row in await call.services.database.read(transcripts.unfinished):
         if (row.session_id, row.stage) == (call.path["session_id"], "open"):
             return row
     raise Conflict("no_words")
@@ -154,15 +156,15 @@ async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
 
     They pass from one transcript to the next, and so are always stored encrypted.
     """
-    for row in (await services.database.read(store.with_text, cell_id))[:3]:
+    for row in (await services.database.read(transcripts.with_text, cell_id))[:3]:
         if text := await transcription_storage.try_load_transcript(services, row.session_id):
             return text.names
     return {}
 
 
 async def _end(services: Services, row: TranscriptProgress) -> None:
-    await services.database.write(store.end_captions, row.session_id)
-    await services.database.write(store.replace, row, {"stage": "made"})
+    await services.database.write(transcripts.end_captions, row.session_id)
+    await services.database.write(transcripts.replace, row, {"stage": "made"})
 
 
 async def _log_transcript(
@@ -184,4 +186,4 @@ async def _log_transcript(
             state.session, event.TYPE, events.to_data(event), now
         )
         values["revised_at"] = now
-    await services.database.write(store.replace, row, values)
+    await services.database.write(transcripts.replace, row, values)

@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.recordings.keys.session_keys import SessionKey, session_key
-from server.recordings.queries import transcripts as store
+from server.recordings.queries import transcripts
 from server.recordings.tables import TranscriptRow
 from server.recordings.transcription.models import Transcript
 from server.store.core import CoreServices
@@ -24,7 +24,7 @@ async def load_transcript(
     services: CoreServices, session_id: str
 ) -> tuple[TranscriptRow, Transcript]:
     """Returns a transcript's row and decrypted text. Raises NotFound, or Conflict with no key."""
-    row = await services.database.read(store.get_transcript, session_id)
+    row = await services.database.read(transcripts.get_transcript, session_id)
     if row is None:
         raise NotFound("no_words")
     return row, await decrypt_transcript(services, row)
@@ -58,7 +58,9 @@ async def update_transcript(services: CoreServices, session_id: str, how: Change
             return
         key = await session_key(services, session_id)
         encrypted = await asyncio.to_thread(_encrypt, key, changed[0])
-        if await services.database.write(store.replace, row, {**changed[1], "sealed": encrypted}):
+        if await services.database.write(
+            transcripts.replace, row, {**changed[1], "sealed": encrypted}
+        ):
             return
     raise Unavailable("words_busy")
 

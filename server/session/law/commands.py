@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from server.base.texts import in_wording
 from server.session.law import (
     agenda,
+    applicable,
     chair,
     closing,
     devices,
@@ -29,7 +30,6 @@ from server.session.law import (
     tasks,
     votes,
 )
-from server.session.law import applicable as use
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -87,7 +87,7 @@ LAWS: Laws = {
         requests.CheckIn,
         opening.check_in,
         kinds.require_remote_participation,
-        useful=use.not_remote,
+        useful=applicable.not_remote,
         vital=True,
     ),
     "check-in-by-code": Law(
@@ -96,7 +96,7 @@ LAWS: Laws = {
         requests.CheckInByCode,
         opening.check_in_by_code,
         opening.ready_with_room,
-        useful=use.not_in_room,
+        useful=applicable.not_in_room,
         vital=True,
     ),
     "mark-in-room": Law(
@@ -140,14 +140,14 @@ LAWS: Laws = {
         requests.ItemCommand,
         agenda.start_item,
         agenda.ready_to_start_item,
-        useful=use.items_to_start,
+        useful=applicable.items_to_start,
     ),
     "finish-item": Law(
         _CHAIR,
         _ITEMS,
         requests.FinishItem,
         agenda.finish_item,
-        useful=use.at_item,
+        useful=applicable.at_item,
         makes=events.ItemFinished,
     ),
     "postpone-item": Law(
@@ -174,7 +174,7 @@ LAWS: Laws = {
         _SPEAKING,
         requests.Command,
         agenda.ask_floor,
-        useful=use.may_ask_floor,
+        useful=applicable.may_ask_floor,
         makes=events.FloorAsked,
     ),
     "withdraw-floor": Law(
@@ -182,7 +182,7 @@ LAWS: Laws = {
         RUNNING,
         requests.Command,
         agenda.withdraw_floor,
-        useful=use.in_queue,
+        useful=applicable.in_queue,
         makes=events.FloorWithdrawn,
     ),
     "lower-hand": Law(
@@ -190,7 +190,7 @@ LAWS: Laws = {
         RUNNING,
         requests.PersonCommand,
         agenda.lower_hand,
-        useful=use.dropped_in_queue,
+        useful=applicable.dropped_in_queue,
         makes=events.HandLowered,
     ),
     "give-floor": Law(
@@ -204,7 +204,9 @@ LAWS: Laws = {
     "end-floor": Law(
         _CHAIR, RUNNING, requests.Command, agenda.end_floor, agenda.ready_to_end_floor
     ),
-    "leave-floor": Law(_ANY, RUNNING, requests.Command, agenda.leave_floor, useful=use.has_floor),
+    "leave-floor": Law(
+        _ANY, RUNNING, requests.Command, agenda.leave_floor, useful=applicable.has_floor
+    ),
     "mute": Law(_CHAIR, RUNNING | GATHERING, requests.MutePerson, agenda.mute, makes=events.Muted),
     "mute-all": Law(
         _CHAIR,
@@ -230,16 +232,16 @@ LAWS: Laws = {
         COUNTED | RUNNING | GATHERING,
         requests.RevokeDevice,
         devices.revoke_device,
-        useful=use.has_device,
+        useful=applicable.has_device,
         makes=events.DeviceKeyRevoked,
     ),
-    "leave": Law(_ANY, RUNNING, requests.Command, opening.leave, useful=use.may_leave),
+    "leave": Law(_ANY, RUNNING, requests.Command, opening.leave, useful=applicable.may_leave),
     "begin-step": Law(
         _CHAIR,
         _ITEMS,
         tasks.BeginStep,
         tasks.begin_step,
-        useful=use.at_item,
+        useful=applicable.at_item,
         makes=events.StepBegun,
     ),
     "give-task": Law(_BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=events.TaskGiven),
@@ -277,27 +279,36 @@ LAWS: Laws = {
     ),
     "note": Law(_BOTH, COUNTED, requests.AddNote, agenda.add_note),
     "reserve-opinion": Law(
-        _ANY, _LATE, requests.ReserveOpinion, agenda.reserve_opinion, useful=use.is_checked_in
+        _ANY,
+        _LATE,
+        requests.ReserveOpinion,
+        agenda.reserve_opinion,
+        useful=applicable.is_checked_in,
     ),
     "propose-motion": Law(
-        _CHAIR, _ITEMS, requests.ProposeMotion, votes.propose_motion, useful=use.at_item
+        _CHAIR, _ITEMS, requests.ProposeMotion, votes.propose_motion, useful=applicable.at_item
     ),
     "propose-matter": Law(
-        _CHAIR, _ITEMS, matters.ProposeMatter, matters.propose_matter, useful=use.at_item
+        _CHAIR, _ITEMS, matters.ProposeMatter, matters.propose_matter, useful=applicable.at_item
     ),
     **DRAFT_LAWS,
     "open-vote": Law(
-        _CHAIR, _ITEMS, requests.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_VOTING
+        _CHAIR,
+        _ITEMS,
+        requests.OpenVote,
+        votes.open_vote,
+        useful=applicable.motion_proposed,
+        asks=_VOTING,
     ),
     "extend-vote": Law(
-        _CHAIR, _ITEMS, requests.ExtendVote, votes.extend_vote, useful=use.vote_open
+        _CHAIR, _ITEMS, requests.ExtendVote, votes.extend_vote, useful=applicable.vote_open
     ),
     "cast-ballot": Law(
         _ANY,
         COUNTED,
         requests.CastBallot,
         votes.cast_ballot,
-        useful=use.may_cast,
+        useful=applicable.may_cast,
         vital=True,
         makes=events.BallotCast,
     ),
@@ -329,7 +340,7 @@ LAWS: Laws = {
         COUNTED,
         requests.EnterHand,
         votes.enter_hand,
-        useful=use.hands_to_enter,
+        useful=applicable.hands_to_enter,
         makes=events.HandEntered,
     ),
     "enter-hands": Law(
@@ -338,9 +349,11 @@ LAWS: Laws = {
         sheets.EnterHands,
         sheets.enter_hands,
         sheets.ready_for_sheet,
-        useful=use.hands_to_enter,
+        useful=applicable.hands_to_enter,
     ),
-    "close-vote": Law(_CHAIR, _ITEMS, requests.CloseVote, votes.close_vote, useful=use.vote_open),
+    "close-vote": Law(
+        _CHAIR, _ITEMS, requests.CloseVote, votes.close_vote, useful=applicable.vote_open
+    ),
     "enter-count": Law(
         _ANY,
         _ITEMS,
@@ -370,7 +383,7 @@ LAWS: Laws = {
         COUNTED,
         requests.Objection,
         votes.object_to_vote,
-        useful=use.may_object,
+        useful=applicable.may_object,
         makes=events.ObjectionRaised,
     ),
     "announce": Law(
@@ -378,7 +391,7 @@ LAWS: Laws = {
         _ITEMS,
         requests.MotionCommand,
         votes.announce,
-        useful=use.to_announce,
+        useful=applicable.to_announce,
         asks=_RECORDING,
     ),
     "void-vote": Law(
@@ -386,7 +399,7 @@ LAWS: Laws = {
         _ITEMS,
         requests.VoidVote,
         votes.void_vote,
-        useful=use.vote_pending,
+        useful=applicable.vote_pending,
         makes=events.VoteVoided,
     ),
     "repeat-vote": Law(
@@ -394,7 +407,7 @@ LAWS: Laws = {
         _ITEMS,
         requests.OpenVote,
         votes.repeat_vote,
-        useful=use.vote_to_repeat,
+        useful=applicable.vote_to_repeat,
         asks=_RECORDING,
     ),
     "answer-guest": Law(
@@ -413,7 +426,7 @@ LAWS: Laws = {
         WORKING,
         requests.Say,
         agenda.say_message,
-        useful=use.may_chat,
+        useful=applicable.may_chat,
         makes=events.MessageSaid,
     ),
     "recess": Law(
@@ -455,7 +468,7 @@ LAWS: Laws = {
         requests.AgreeMinutes,
         closing.agree_minutes,
         closing.ready_to_agree_minutes,
-        useful=use.minutes_to_agree,
+        useful=applicable.minutes_to_agree,
     ),
     "close": Law(
         _CHAIR,
@@ -482,7 +495,7 @@ LAWS: Laws = {
         requests.Command,
         chair.ask_chair,
         chair.ready_to_ask_chair,
-        useful=use.may_ask_chair,
+        useful=applicable.may_ask_chair,
         makes=events.ChairAsked,
     ),
     "answer": Law(
@@ -490,7 +503,7 @@ LAWS: Laws = {
         RUNNING | GATHERING,
         requests.Command,
         chair.answer_chair_question,
-        useful=use.chair_asked,
+        useful=applicable.chair_asked,
         makes=events.ChairAnswered,
     ),
     "take-chair": Law(

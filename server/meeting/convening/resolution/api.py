@@ -7,7 +7,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.revisions import require_revision
 from server.http.call import Call
 from server.meeting.convening.preparation import load_preparation, stray_tasks
-from server.meeting.convening.queries import drafts as store
+from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution import agenda_tie
 from server.meeting.convening.resolution.circulation import circulated, logged_texts, member_ids
 from server.meeting.convening.resolution.models import CommentBody, PreparedDrafts, SaveDraftBody
@@ -52,7 +52,7 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
         if stray := stray_tasks(text, {row.id for row in prepared.summoned}):
             raise BadInput("draft_task_person", number=stray[0])
         item_id = chosen or agenda_tie.add_item(conn, prepared, call.services.new_id)
-        store.put_texts(conn, session_id, {**prepared.drafts, item_id: text})
+        drafts.put_texts(conn, session_id, {**prepared.drafts, item_id: text})
 
     def in_log(state: State, actor: str) -> Events:
         nonlocal item_id
@@ -77,11 +77,11 @@ async def withdraw_draft(call: Call) -> PreparedDrafts:
     session_id, item_id = call.path["session_id"], call.path["item_id"]
 
     def in_row(conn: Connection) -> None:
-        texts = store.texts(conn, session_id)
+        texts = drafts.texts(conn, session_id)
         if texts.pop(item_id, None) is None:
             raise NotFound()
-        store.put_texts(conn, session_id, texts)
-        store.delete_comments(conn, session_id, item_id=item_id)  # copies, from another session
+        drafts.put_texts(conn, session_id, texts)
+        drafts.delete_comments(conn, session_id, item_id=item_id)  # copies, from another session
 
     def in_log(state: State, actor: str) -> Events:
         if item_id not in logged_texts(state):
@@ -123,10 +123,10 @@ def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str
     old, session = convening.session_by_id(conn, old_id), find_session(conn, session_id)
     if old is None or old.cell_id != session.cell_id or old.stage not in ("adjourned", "abandoned"):
         raise BadInput("draft_source_unknown")
-    existing = {(c.item_id, c.part_id, c.member_id) for c in store.comments(conn, session_id)}
-    for row in store.comments(conn, old_id):
+    existing = {(c.item_id, c.part_id, c.member_id) for c in drafts.comments(conn, session_id)}
+    for row in drafts.comments(conn, old_id):
         if row.item_id == old_item and (item_id, row.part_id, row.member_id) not in existing:
-            store.put_comment(conn, replace(row, session_id=session_id, item_id=item_id))
+            drafts.put_comment(conn, replace(row, session_id=session_id, item_id=item_id))
 
 
 async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
@@ -143,7 +143,7 @@ async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
         _require_comments_open(conn, key["session_id"])
         if quote is None:
             raise NotFound("comment_part_unknown")
-        store.put_comment(
+        drafts.put_comment(
             conn, DraftCommentRow(**key, quote=quote, text=call.body.text, at=call.now)
         )
 
@@ -156,7 +156,7 @@ async def withdraw_comment(call: Call) -> PreparedDrafts:
 
     def delete(conn: Connection) -> None:
         _require_comments_open(conn, key["session_id"])
-        store.delete_comments(conn, **key)
+        drafts.delete_comments(conn, **key)
 
     await call.services.database.write(delete)
     return await list_drafts(call)
