@@ -4,7 +4,7 @@ loses no packets.
 Pure: the lag and the time go in, a layer comes out.
 """
 
-LARGEST = 2  # of the layers, as LiveKit numbers qualities
+LARGEST = 2  # the largest simulcast layer, in LiveKit's numbering
 MAX_LAG, RECOVER_LAG = 1.0, 0.25  # seconds that packets wait unread
 STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
 # Seconds without lag before a larger layer is tried, with no backoff: if the recorder kept to small

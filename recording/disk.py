@@ -28,7 +28,7 @@ from recording.webm import RATES, decodes, last_unit_ticks, mux
 
 log = logging.getLogger(__name__)
 
-DECODE_EVERY = 6  # segments: about a minute
+DECODE_EVERY = 6  # segments between keyframe checks: about a minute
 USUAL_SEGMENT_MS = 10_000
 _SAFE = re.compile(r"[A-Za-z0-9_-]{1,80}")
 
@@ -100,7 +100,7 @@ class SessionDisk:
         self._chain = Chain()
         self._totals = _Totals()
         self._journals: dict[tuple[str, int], BinaryIO] = {}
-        self._decoded: dict[str, SegmentHead] = {}  # by track, unless its last check failed
+        self._decoded: dict[str, SegmentHead] = {}  # each track's last check, if it passed
         self._lock: BinaryIO | None = None
 
     @property
@@ -160,7 +160,7 @@ class SessionDisk:
         return Resumed(last, records[0]["time_ms"], dict(totals.indexes), totals.gaps)
 
     def apply(self, effects: Iterable[Effect]) -> dict[str, int]:
-        """Writes effects in order; returns the time (ns) up to which each track is safely on disk.
+        """Applies track recorders' writes; returns the time (ns) up to which each is on disk.
 
         Undecodable video is not counted. After an OSError, `open` must be called again.
         """

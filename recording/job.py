@@ -66,7 +66,7 @@ class JobSpec:
     checkpoint_nonce: str = ""
     recipient: str = ""
     captions: bool = False  # live captions are on: speech is flushed at every poll
-    large_cameras: frozenset[str] | None = None  # of these people and of speakers; None: all
+    large_cameras: frozenset[str] | None = None  # people recorded large besides speakers; None: all
 
 
 @dataclass(slots=True)
@@ -144,8 +144,7 @@ class RecordingJob:
         return self._client.unread
 
     def take_layer(self, layer: int) -> None:
-        """Records video in `layer`, and listeners in the smallest if the application asks for
-        that. Call several times a second."""
+        """Selects the simulcast layer to record. Call several times a second."""
         now = self._clock()
         for identity in self._speech.speaking:
             self._cameras.speaks(identity, now)
@@ -363,7 +362,7 @@ class RecordingJob:
             self._indexes[sid] = recorder.next_index
             del self._recorders[sid]
 
-    # The client's handler.
+    # Callbacks of the media client.
 
     def on_connected(self, room_sid: str) -> None:
         self._problem = ""
@@ -398,7 +397,7 @@ class RecordingJob:
         recorder = self._recorders.get(track_sid)
         if recorder is not None:
             if recorder.muted and not muted and recorder.track.source == "microphone":
-                # So that the camera is large by the first word.
+                # Switch early, so that the first word is recorded in the large layer.
                 self._cameras.speaks(recorder.track.participant_identity, self._clock())
             self._take(track_sid, recorder.set_muted(muted, self._clock()))
 

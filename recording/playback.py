@@ -21,7 +21,7 @@ class PlaybackSegment:
     width: int
     height: int
     file: str  # as the manifest names it
-    silenced: tuple[tuple[int, int], ...] = ()  # of late speech: ms from its start, recorded live
+    silenced: tuple[tuple[int, int], ...] = ()  # ms spans of late audio already recorded live
     closed: str = ""  # why it ended, as the manifest says
 
     @property
@@ -111,7 +111,7 @@ def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timel
         track_segments.sort(key=lambda record: record["index"])
     for record in sorted(
         late, key=lambda record: record["start_utc_ms"]
-    ):  # numbered as they arrived
+    ):  # late segments are numbered by arrival, not by time
         segments.setdefault(record["track"], []).append(record)
     tracks = tuple(_track(track, track_segments) for track, track_segments in segments.items())
     spans = [span for track in tracks for span in track.segments]

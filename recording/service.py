@@ -64,7 +64,7 @@ class _Reported:
     when: float = 0.0
     nonce: str = ""
     state: State = "stopped"
-    gap: int = 0  # the last during which nothing at all was recorded
+    gap: int = 0  # id of the last gap that affected all tracks
 
 
 class Recorder:
@@ -96,7 +96,7 @@ class Recorder:
             answer = poll.result()
             if answer is not None:
                 ended = jobs.elsewhere - answer.elsewhere
-                self._recovered &= not ended  # perhaps with its recorder
+                self._recovered &= not ended  # its recorder may have crashed
                 jobs = answer
                 await self._follow(jobs)
             for spec in jobs.mine:
@@ -210,7 +210,7 @@ class Recorder:
                 try:
                     self._unreported[path.name] = _end(path)
                 except Busy:
-                    self._recovered = False  # its own recorder ends it, or dies
+                    self._recovered = False  # another recorder holds the lock; check again later
                 except (OSError, RecordingError) as error:
                     log.error("%s cannot be ended: %s", path.name, error)
 

@@ -18,7 +18,7 @@ SEGMENT_NS = 10_000_000_000
 STALL_NS = 5_000_000_000
 ASK_FOR_CUT_NS = 3_000_000_000  # LiveKit repairs no loss between a request and its keyframe
 MUTED_QUIET_NS = 1_500_000_000  # LiveKit sends a second of silence after a mute
-JUMP_NS = 2_000_000_000  # time within a segment should run on; a longer pause begins another
+JUMP_NS = 2_000_000_000  # a longer pause in media time starts a new segment
 GAP_NS = 100_000_000  # shorter holes are only counted as lost packets
 STILL_NS = 1_000_000_000  # smaller differences between sender reports are network delay
 MISDATED_NS = 60_000_000_000  # no packet travels so long: the sender's clock has jumped
@@ -133,7 +133,7 @@ class TrackRecorder:
         self._heard_ns = now_ns
         self._hole: str | None = None  # why media is missing since `_covered_ns`
         self._covered_ns = 0
-        self._newest: Unit | None = None  # at `_covered_ns`
+        self._newest: Unit | None = None  # the unit that ends at `_covered_ns`
         self._stall: _Stall | None = None
         self._returned = False  # unmuted, and not heard since
         self._reported_ns = now_ns  # when the last sender report was noticed

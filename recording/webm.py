@@ -50,7 +50,7 @@ def _without_pauses(units: Sequence[Unit], last_ticks: int) -> tuple[list[Unit],
     """Fills pauses with empty packets. Silence suppression (DTX) and loss leave packets out, and
     players join what they decode end to end, so the audio would run ahead of the video."""
     filled: list[Unit] = []
-    heard = units[0].ticks  # until when the audio so far lasts
+    heard = units[0].ticks  # end of the audio so far
     ends = [unit.ticks for unit in units[1:]] + [units[-1].ticks + last_ticks]
     for unit, end in zip(units, ends, strict=True):
         filled.append(unit)

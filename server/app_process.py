@@ -31,7 +31,7 @@ PING_SECONDS = 10.0  # a connection that is silent this long twice is dead
 
 
 class AppServer(ReloadingServer):
-    """Answers the recorders' long polls when it stops, so that it need not wait for them."""
+    """A server that ends the recorders' long polls on shutdown instead of waiting for them."""
 
     def __init__(self, config: uvicorn.Config, services: Services) -> None:
         super().__init__(config)

@@ -59,7 +59,7 @@ class Archived(Model):
     filings: list[Filing]
     checked_at: datetime | None
     faults: list[str]
-    transfer_list: str  # its address
+    transfer_list: str  # URL of the transfer list
 
 
 class Damaged(Model):
@@ -76,9 +76,9 @@ class StoreChecked(Model):
     files: int
     last_at: datetime | None
     damaged: list[Damaged]
-    disposals: list[disposal.Disposal]  # that were asked for
+    disposals: list[disposal.Disposal]  # requested disposals
     stored: int  # files that the ledger lists
-    faults: list[str]  # of those, where no session names them
+    faults: list[str]  # faults of stored files that belong to no session
 
 
 async def show_verifier(call: Call) -> Response:

@@ -40,7 +40,7 @@ from server.verify.recording.manifest import FOLDER
 from server.verify.source import DAMAGE, LOG
 from voting.signing import canonical_bytes
 
-Content = bytes | dict[str, str]  # or why it is absent, as the seal says it
+Content = bytes | dict[str, str]  # a part's bytes, or the sealed reason for its absence
 Part = tuple[str, Content]
 LOST = {"reason": "lost"}
 

@@ -72,7 +72,7 @@ class SessionFixityCheck:
         return self._received.peer_id if self._received else issuing.OURS
 
     async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
-        """Run one part of the check. An error counts as damage and does not stop the rest."""
+        """Runs one part of the check. An error counts as damage and does not stop the rest."""
         try:
             await step()
         except Exception as error:
@@ -162,7 +162,7 @@ class SessionFixityCheck:
             self._tally(same, say("archive.part.followed_header"))
 
     async def records(self) -> None:
-        """Verify issued documents' signatures, skipping those whose key is no longer known."""
+        """Verifies issued documents' signatures, skipping those whose key is no longer known."""
         others = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
         keys = {key.key_id: key for key in (*others, *self.services.keys.public_keys)}
         for row in await self.read(issuing.versions, self._sender, self.session):
@@ -178,7 +178,7 @@ class SessionFixityCheck:
             self._tally(not certificate_fault(certificate), say("archive.part.kept_recording"))
 
     async def transcript(self) -> None:
-        """Decrypt the transcript, which fails if it was altered."""
+        """Decrypts the transcript, which fails if it was altered."""
         if row := await self.read(transcripts.get_transcript, self.session):
             await storage.decrypt_transcript(self.services, row)
             self.files += 1
@@ -243,7 +243,7 @@ TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
 
 
 async def _opens(record: Segment, data: bytes, reader: RecordingReader) -> bool:
-    """Return whether a segment matches its hashes and decrypts.
+    """Returns whether a segment matches its hashes and decrypts.
 
     Segments from before per-session keys are only hashed, as their key may legitimately be
     kept elsewhere.

@@ -22,14 +22,14 @@ from server.store.federation.dispatch_envelopes import has_valid_signature
 CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
 DAY, MAX_LISTED = timedelta(days=1), 20
 BATCH_SIZE = 100  # files
-# What versions without a ledger wrote. Only these: the bucket may hold others' files too.
+# Files of releases without a ledger. Only these are adopted, as the bucket may be shared.
 LEGACY_PREFIXES = (
     "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
 )  # fmt: skip
 
 
 async def run_due_fixity_checks(services: CoreServices) -> None:
-    """Run the due fixity checks: session by session, then the whole store.
+    """Runs the due fixity checks: session by session, then the whole store.
 
     A store that does not answer is not counted as a loss: this raises Unavailable, and the
     check is retried.
@@ -69,7 +69,7 @@ def _truncate_faults(faults: list[str]) -> list[str]:
 
 
 def _due_sessions(conn: Connection, now: datetime) -> list[str]:
-    """Return the sessions to check: at once on request, else only while none is running."""
+    """Returns the sessions to check: at once on request, else only while none is running."""
     request = key_values.get(conn, CHECK_REQUESTED_KEY)
     if (
         request
@@ -99,7 +99,7 @@ def _period(conn: Connection, now: datetime) -> timedelta:
 async def check_store_fixity(
     services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
 ) -> list[str] | None:
-    """Check the store and return its faults; None if it paused, to resume later.
+    """Checks the file store and return its faults; None if it paused, to resume later.
 
     Files found intact since `before` are skipped. Raises Unavailable.
     """
@@ -120,7 +120,7 @@ async def check_store_fixity(
 
 
 async def _adopt(services: CoreServices, names: list[str]) -> None:
-    """Register files that have no recorded hash yet, with their current hash."""
+    """Registers files that have no recorded hash yet, with their current hash."""
     database, blobs = services.database, services.blobs
     for begin in range(0, len(names), BATCH_SIZE):
         some = set(names[begin : begin + BATCH_SIZE])

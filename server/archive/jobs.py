@@ -53,7 +53,7 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
         except (Conflict, PeerUnavailable):
             continue
         await database.write(_destroy, session_id, now)
-    await database.clear_journal()  # a long reader may have kept an earlier erasure from it
+    await database.clear_journal()  # a long read may have blocked this after an erasure
 
 
 def _past_their_term(conn: Connection, now: datetime) -> list[str]:
@@ -105,7 +105,7 @@ async def require_no_committee_hold(
         )
     except PeerRefused as refusal:
         if refusal.status == 404:
-            return  # a version that knows no holds
+            return  # the committee's release does not support holds
         raise PeerUnavailable(refusal.code) from None
     if session_id in holdings.on_hold:
         raise Conflict("disposal_held_above")
@@ -168,7 +168,7 @@ def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str
 
 
 async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
-    """Delete the files, including each document's copies from before each signature.
+    """Deletes disposed files, including each document's copies from before each signature.
 
     Those copies are recognised by starting with the unsigned document's bytes.
     """

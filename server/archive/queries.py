@@ -15,7 +15,7 @@ from server.store.tables.meeting import session
 from server.store.tables.oversight import FollowedHeaderRow, followed, followed_header, inbox
 from server.store.tables.people import cell
 
-WHOLE = ""  # in the place of a session: the check of every file in the store
+WHOLE = ""  # stands for the session id in a check of the whole store
 _s, _f, _c = session.c, followed.c, archive_check.c
 _received = select(
     _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at,

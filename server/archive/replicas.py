@@ -1,4 +1,4 @@
-"""The replica of destructions, so that a restore brings nothing back that was destroyed.
+"""Replicates destruction records between paired installations, so that no restore undoes them.
 
 Each side keeps a record of what the other has destroyed. The record is encrypted by its author,
 so the other side learns only the session and the kind, and cannot forge one. A restored side gets

@@ -26,7 +26,7 @@ class ArchiveCheckRow:
     checked_at: dt.datetime
     files: int
     damaged: Annotated[bool, Sql(index=True)]
-    faults: list[str]  # sentences
+    faults: list[str]  # readable descriptions
 
 
 archive_check = table("archive_check", ArchiveCheckRow)

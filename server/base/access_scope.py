@@ -39,7 +39,7 @@ class AccessScope:
     """
 
     account_id: str
-    assigned: Mapping[Cell, Mapping[str, str]]  # account and name
+    assigned: Mapping[Cell, Mapping[str, str]]  # officers' names by account id
     cells: frozenset[Cell] = frozenset()
     sessions: frozenset[str] = frozenset()
     own: frozenset[str] = frozenset({_ONE_BODY.root})

@@ -37,7 +37,7 @@ class Account:
     entries: tuple[Entry, ...]
     offices: Roles = frozenset()
     staff_roles: Roles = frozenset()
-    home_has_leader: bool = True  # another person, who can sign in
+    home_has_leader: bool = True  # the managing cell has another leader who can sign in
 
     @property
     def home(self) -> Entry | None:

@@ -17,7 +17,7 @@ _NAME = re.compile(rf"{_WORD}(?:[ .{_QUOTES}-]{{1,2}}{_WORD})*\.?")
 # only after three words. In `Lò Văn B` and `Lò Thị B`, the letter is the given name.
 _LETTERED = re.compile(r"(\S+ (?!(?:văn|thị) .$)\S+(?= [bcdđgh]$)|\S+(?: \S+){2,}) [a-eđgh]", re.I)
 _QUOTE = re.compile(rf"\s*[{_QUOTES}]\s*")
-# Copied from telephones, and Word's soft hyphen.
+# Invisible characters pasted from phones, and Word's soft hyphen.
 _HIDDEN = re.compile(r"[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 _VIETNAMESE_PHONE = re.compile(r"0[1-9]\d{8}|02\d{9}")  # only fixed lines have 11 digits
 _FOREIGN_PHONE = re.compile(r"\+[1-9]\d{7,14}")  # E.164

@@ -22,7 +22,7 @@ from webauthn.helpers.structs import (
 )
 
 LASTS = timedelta(minutes=5)  # to answer a challenge
-VERIFIED = UserVerificationRequirement.REQUIRED  # the phone itself has checked who holds it
+VERIFIED = UserVerificationRequirement.REQUIRED  # the phone must verify its user
 log = structlog.get_logger()
 
 

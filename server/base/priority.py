@@ -5,8 +5,8 @@ import os
 import time
 from pathlib import Path
 
-NICE = 10  # a tenth of what a busy process gets
-HIGH_PRIORITY_NICE = -3  # twice as much
+NICE = 10  # a tenth of a normal process's CPU share
+HIGH_PRIORITY_NICE = -3  # twice a normal process's CPU share
 
 
 def lower_priority() -> None:
@@ -39,7 +39,7 @@ def _set_autogroup_nice(nice: int) -> None:
         except BlockingIOError:  # the kernel takes ten a second, from all users together
             time.sleep(0.1)
             continue
-        except OSError:  # a kernel without it, where `nice` is enough
+        except OSError:  # a kernel without autogroups, where `nice` is enough
             pass
         return
 

@@ -8,7 +8,7 @@ import structlog
 
 log = structlog.get_logger()
 
-RECORDER_SILENCE = timedelta(seconds=5)  # it asks, or is seen waiting, at least every three
+RECORDER_SILENCE = timedelta(seconds=5)  # a running recorder is seen at least every 3 seconds
 
 
 CLOCK_STEP = 5.0  # seconds; a smaller step is a normal clock correction
@@ -16,7 +16,7 @@ CLOCK_STEP = 5.0  # seconds; a smaller step is a normal clock correction
 
 @dataclass(slots=True)
 class ProbeState:
-    storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
+    storage: tuple[datetime, str] | None = None  # time and result of the last blob store check
     recorder_seen: datetime | None = None  # when a recorder last asked this process
     peers_seen: dict[str, datetime] = field(default_factory=dict)  # until the monitor stores them
     disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder

@@ -17,7 +17,7 @@ class AccessEntry:
     account_id: str
     name: str
     session_id: str
-    glance: bool = False  # a search showed a line of it: one page of hits is not many dossiers
+    glance: bool = False  # seen only as a search hit, which does not count as bulk access
 
 
 @dataclass(frozen=True, slots=True)

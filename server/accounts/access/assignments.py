@@ -237,7 +237,7 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
 
 
 async def revoke_grant(call: Call) -> Grants:
-    """Revoke a grant early. The holder's next request is refused, even from a player."""
+    """Revokes an access grant early. The holder's next request fails, even during playback."""
     grant_id, actor = call.path["grant_id"], call.actor
 
     def write(conn: Connection) -> Grants:
@@ -251,7 +251,7 @@ async def revoke_grant(call: Call) -> Grants:
 
 
 async def state_purpose(call: Call[PurposeBody]) -> Done:
-    """Store the purpose that is logged with each opening while viewing stays allowed."""
+    """Stores the caller's purpose for viewing a recording, which each opening then logs."""
     values = {
         "session_id": call.path["session_id"],
         "account_id": call.principal.account_id,
@@ -263,7 +263,7 @@ async def state_purpose(call: Call[PurposeBody]) -> Done:
 
 
 async def stated_purpose(call: Call) -> str:
-    """Return the stated purpose, or "": clients that state none may still open recordings."""
+    """Returns the caller's purpose for viewing the recording, or "": stating one is optional."""
 
     def read(conn: Connection) -> str:
         since = call.now - playback_lifetime(conn, call.now)

@@ -31,7 +31,7 @@ FIRST_PREV = "0" * 64
 DEDUPLICATION_SECONDS = (
     30 * 60
 )  # seconds without an access, after which the same access is logged again
-READER_CHAIN_PREFIX = "by-"  # and an account: its own chain. No reported session has such an id.
+READER_CHAIN_PREFIX = "by-"  # plus an account id: a reader's own chain, never a session's id
 MAX_ATTEMPTS = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
 _locks: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
@@ -47,7 +47,7 @@ async def log_access(
     together: Callable[[Connection], bool] = _nothing,
     **more: str,
 ) -> bool:
-    """Log the caller's access to the session in the path.
+    """Logs the caller's access to the session in the path.
 
     `together` runs in the same transaction; if it returns False, nothing is logged. `more`
     may give `about` and `purpose`. Raises Unavailable if the entry cannot be written.
@@ -65,7 +65,7 @@ async def log_access(
 async def log_cross_session_access(
     call: Call, act: Literal["searched", "tabled", "opinion"], about: str, shown: Iterable[str] = ()
 ) -> None:
-    """Log a search, a spreadsheet export that spans sessions, or the reading of an opinion.
+    """Logs a search, a spreadsheet export that spans sessions, or the reading of an opinion.
 
     It goes into the reader's own chain and into that of each session in `shown`. Raises
     Unavailable if it cannot be written.
@@ -103,7 +103,7 @@ async def _write_with_retry(call: Call, write: Callable[[Connection], bool]) -> 
 
 
 async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
-    """Log an access once per stretch of activity, since players request hundreds of files."""
+    """Logs an access once per stretch of activity, since players request hundreds of files."""
     here = call.services.config.instance
     key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
@@ -122,7 +122,7 @@ def _hash(line: AccessLineRow) -> str:
 
 
 def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
-    """Return the entries for display, and whether their hash chain is intact."""
+    """Returns the access log for display, with whether its hash chain is intact."""
     prev, intact, lines = FIRST_PREV, True, []
     for seq, row in enumerate(rows, 1):
         intact = intact and (row.seq, row.prev, row.hash) == (seq, prev, _hash(row))

@@ -13,7 +13,7 @@ from server.base.user_text import OneLine
 class OfficerListed(Model):
     account_id: str
     name: str
-    officer: bool = True  # still
+    officer: bool = True  # whether the account still holds the officer role
     body_ids: list[str] = Field(default=[])  # in the list of those who can be assigned
 
 
@@ -46,7 +46,7 @@ class FollowersBody(Edit):
 class Grant(Model):
     id: str
     cell_name: str
-    session_id: str  # empty: all of the cell
+    session_id: str  # empty: all of the cell's sessions
     title: str
     starts_at: datetime | None
     name: str
@@ -55,10 +55,10 @@ class Grant(Model):
     state: State
     until: date | None
     decided_by: str
-    to_decide: bool  # by who reads this
+    to_decide: bool  # whether the caller may decide it
     to_end: bool = False
     ended_at: datetime | None = None  # if somebody ended it early
-    from_body: str = ""  # the body of who asked, by name, if it is not the cell's
+    from_body: str = ""  # name of the requester's body, if it is not the cell's
 
 
 class Grants(Model):

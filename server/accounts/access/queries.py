@@ -25,7 +25,7 @@ def last_entry(conn: Connection, session_id: str) -> AccessLineRow | None:
 
 
 def put(conn: Connection, row: AccessLineRow) -> None:
-    """Raises AccessEntryConflict."""
+    """Appends an access log entry. Raises AccessEntryConflict if its position is taken."""
     try:
         conn.execute(insert(access_line).values(**asdict(row)))
     except IntegrityError:

@@ -1,1 +1,1 @@
-"""The administration of the tree of bodies: bodies, the places of cells, and staff."""
+"""Administration of Party bodies: their hierarchy, their cells and their staff."""

@@ -80,7 +80,7 @@ def transfer_cells(
     target: Body,
     decision: Decision,
 ) -> None:
-    """Writes the move of these cells, and notifies their leaders and the staff of both sides.
+    """Moves cells to the target body and notifies their leaders and both bodies' staff.
 
     The caller has settled whether it needs a second person: see `reorganising.request_change`.
     """
@@ -91,7 +91,7 @@ def transfer_cells(
         source = tree.bodies[cell.body_id]
         last_move = queries.last_move_of_cell(conn, key)
         rules.require_not_before(decision, max(last_move, source.since), cell.name)
-        if last_move == ALWAYS:  # its past must not follow a later change of the pairing
+        if last_move == ALWAYS:  # pin the former body, which a new pairing could change
             place_cell(conn, key, source.id, ALWAYS)
         if not key[0] and queries.own_cell_named(conn, target.id, cell.name, actor.today):
             raise Conflict("tree_cell_name_taken", name=cell.name, body=target.name)

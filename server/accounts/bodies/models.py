@@ -16,7 +16,7 @@ class ManagedBody(Model):
     name: str
     code: str
     former_names: list[str]
-    since: date | None  # null: from before it was entered
+    since: date | None  # null: the body existed before it was entered
     until: date | None
     successor_id: str
     cells: int  # directly in it
@@ -82,7 +82,7 @@ class StaffPerson(Model):
     name: str
     phone: str
     roles: list[StaffRoleShown]
-    # `new`: needs an invitation. `reset`: two people have taken the password away.
+    # `new`: needs an invitation. `reset`: a two-person reset removed the password.
     state: Literal["new", "active", "reset"]
     cell_id: str | None  # the roster that holds their name and number, if the caller manages it
     managed: bool  # the caller may rename the account and give access to it

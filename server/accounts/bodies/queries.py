@@ -33,7 +33,7 @@ def placed_cells(conn: Connection, day: date) -> dict[Cell, PlacedCell]:
 
 
 def own_cell_named(conn: Connection, body_id: str, name: str, day: date) -> set[str]:
-    """This installation's cells of that name in that body."""
+    """Returns the local cells with this name in the given body."""
     placed = and_(
         cell_body.c.peer_id == "",
         cell_body.c.cell_id == cell.c.id,

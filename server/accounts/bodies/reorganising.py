@@ -1,6 +1,6 @@
 """Changes of the tree that alter who sees what: moves, mergers, splits and endings.
 
-Each needs a step-up. One that opens dossiers to an officer whom the administrator may be behind
+Each needs a step-up. One that opens dossiers to an officer whom the administrator may control
 waits for a second person, and is checked again when it is approved.
 """
 

@@ -1,4 +1,4 @@
-"""What every change of the tree must satisfy, and how it is recorded."""
+"""Validation and recording of changes to the tree of Party bodies."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -46,7 +46,7 @@ def locked_tree(conn: Connection, actor: Actor) -> Managed:
 
 
 def require_existing(managed: Managed, body_id: str) -> None:
-    """Raises NotFound outside the administrator's part, and Conflict for a body that has ended."""
+    """Raises NotFound unless the actor manages the body, and Conflict if it has ended."""
     if body_id not in managed:
         raise NotFound("body_not_found")
     if body_id not in managed.bodies:

@@ -38,7 +38,7 @@ class Grantor(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class PrivilegeGrant:
-    """One kind of grant.
+    """One kind of action that grants a credential or privilege.
 
     The recipient gets the text `notice.given_<name>`, and others responsible for them get
     `notice.others_<name>`.

@@ -28,7 +28,7 @@ STEPS: tuple[Step, ...] = ("consent", "confirm")
 
 
 def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
-    """Returns who may decide this step. Administrators confirm if nobody in the cell can."""
+    """Returns who may decide a step of linking an account; administrators are the fallback."""
     if step == "consent":
         own = [account_id] if _has_password(conn, account_id) else []
         return [*own, *control.holders(conn, "consent", account_id, day)]
@@ -47,7 +47,7 @@ def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bo
     # A guest's cell manages the account only if no other cell does.
     manage = member.temporary != "here" or not account.cells
     asker = actor.account_id
-    # A cell that asked in vain gains nothing by waiting for the member's next transfer.
+    # A cell that never got consent must ask again, even after the member's next transfer.
     earlier = approvals.find(conn, kind="consent", account_id=account_id, cell_id=member.cell_id)
     in_vain = bool(earlier) and not any(row.state == "approved" for row in earlier)
     if (
@@ -124,7 +124,7 @@ def after_link(conn: Connection, giver: Actor, account_id: str, agreed: Collecti
 
 
 def before_staff_role(conn: Connection, account_id: str, now: datetime) -> None:
-    """Ends the cards and mailed links that a cell has arranged for an account not yet in use."""
+    """Revokes the code cards and mailed links of an account that has no password yet."""
     if not _has_password(conn, account_id):
         factors.revoke(conn, account_id, now, "card")
         for member in control.entries_of(conn, account_id):

@@ -42,7 +42,7 @@ class SigningKey(Model):
 
     key_id: str
     spki: str  # base64url SPKI DER, ECDSA P-256
-    rotations: list[KeyRotation]  # that led to it
+    rotations: list[KeyRotation]  # the rotations that led to this key
     acceptances: list[KeyAcceptance] = Field(default_factory=list)  # the oldest first
 
 
@@ -58,7 +58,7 @@ class Installation(Model):
     helper_phone: str
     demo: bool
     sso_label: str | None = None  # what people call the OpenID provider, if there is one
-    compact_audio: bool = False  # the media engine is ours, on which saving data costs less
+    compact_audio: bool = False  # true with our media engine, whose data saver uses less
     web_bundle: str  # SHA-256 of the web bundle served
     seal: SigningKey  # signs heads and acknowledgements
     witness: SigningKey | None  # the upper committee's, which countersigns heads
@@ -139,11 +139,11 @@ class Me(Model):
     cell_id: str | None
     cell_name: str | None
     roles: list[RoleHeld]
-    has_bodies: bool = False  # told to staff: the tree is more than its root
+    has_bodies: bool = False  # for staff only: whether there are bodies below the root
     factor_at: datetime | None
     factor_fresh_until: datetime | None
     stepped_up_until: datetime | None
-    factors: list[FactorChoice]  # to prove it again with
+    factors: list[FactorChoice]  # second factors available for a step-up
     csrf: str
     installation: Installation
 

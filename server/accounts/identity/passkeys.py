@@ -135,7 +135,7 @@ def _advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: d
 
 
 async def _challenge(call: Call) -> bytes:
-    """Issue a new challenge for this sign-in, replacing an older one."""
+    """Issues a WebAuthn challenge for this sign-in, replacing an older one."""
     challenge = call.services.keys.token()
     until = call.now + passkey_checks.LASTS
     sign_in_id = call.principal.sign_in_id or ""
@@ -144,7 +144,7 @@ async def _challenge(call: Call) -> bytes:
 
 
 async def _consume_challenge(call: Call) -> bytes:
-    """Return the pending challenge and delete it. Raises Conflict if there is none."""
+    """Returns the pending challenge and deletes it. Raises Conflict if there is none."""
     sign_in_id = call.principal.sign_in_id or ""
     challenge = await call.services.database.write(sign_ins.consume_challenge, sign_in_id, call.now)
     if challenge is None:

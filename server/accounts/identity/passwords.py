@@ -16,7 +16,7 @@ from server.base.names import normalized
 
 SHORTEST = 10  # characters; the second factor guards against guessing
 LONGEST = 200
-AT_ONCE = 2  # each takes 64 MiB (RFC 9106, second recommended option)
+AT_ONCE = 2  # concurrent hashes, 64 MiB each (RFC 9106, second recommended option)
 
 _hasher = PasswordHasher()
 _hashing_pool = ThreadPoolExecutor(AT_ONCE, "password")

@@ -115,7 +115,7 @@ async def invite_account(call: Call, account: AccountRow) -> models.Invitation:
 def _invite(
     conn: Connection, giver: Actor, account: AccountRow, token: str, expires: datetime
 ) -> bool:
-    """Returns whether the link waits for a second person."""
+    """Stores an invitation link. Returns whether it needs a second person's approval."""
     control.require(conn, giver.account_id, "link", account.id, giver.today)
     known = accounts.by_id(conn, account.id)
     if known is None or known.password_hash or accounts.was_reset(conn, account.id):

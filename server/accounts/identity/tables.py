@@ -14,8 +14,8 @@ class PasskeyRow:
     factor_id: Annotated[str, ref("factor", index=False, primary_key=True)]
     credential_id: Annotated[str, Sql(unique=True)]  # base64url, by the phone
     public_key: bytes  # COSE
-    host: str  # it works under this name alone
-    counter: Annotated[int, Sql(type=BigInteger())]  # of the phone's signatures; many always send 0
+    host: str  # the host name to which the passkey is bound
+    counter: Annotated[int, Sql(type=BigInteger())]  # signature count; many phones send 0
 
 
 passkey = table("passkey", PasskeyRow)

@@ -29,7 +29,7 @@ class Limit:
 # Thirty members behind one commune office's address must be able to mistype now and then.
 SOURCE = Limit("source", 60, timedelta(seconds=30), "too_many_from_network")
 SOURCE_ACCOUNT = Limit("source-account", 5, timedelta(seconds=10))
-# One account, from anywhere, while signing in.
+# Second-factor attempts for one account, from any address, during sign-in.
 FACTOR = Limit("factor", 20, timedelta(seconds=30), "too_many_codes")
 SIGN_IN = Limit("sign-in", 5, timedelta(seconds=10))  # one browser that is signed in
 LINK = Limit("link", 10, timedelta(seconds=30), "too_many_from_network")

@@ -19,14 +19,14 @@ from server.store.database import Connection
 from server.store.tables.messages import MessageRow
 
 AT_A_TIME = 20
-MAX_PENDING = 200  # that wait for a retry; more are not released until some of these are settled
+MAX_PENDING = 200  # invitations awaiting a retry, at which no more are released
 TRIED_FOR = timedelta(days=2)
 
 
 @dataclass(frozen=True, slots=True)
 class InvitationMessage(MessageRow):
     name: str
-    phone: str  # that they sign in with
+    phone: str  # the invitee's sign-in number
 
 
 def token_of(keys: Keyring, link_id: str) -> str:

@@ -20,10 +20,10 @@ from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.settings.messages import MailServer
 from server.config import Config
 
-ANSWER = 20.0  # seconds that one answer may take
+ANSWER = 20.0  # timeout for one SMTP reply, in seconds
 EACH = 20  # messages on one connection; servers end longer ones
 POLICY = SMTP.clone(cte_type="7bit")  # not every server on the way takes 8BITMIME
-# Providers answer an allowance that is used up with 5xx, each under a status of its own.
+# Providers report an exhausted quota with differing 5xx statuses.
 _USED_UP = re.compile(r"quota|limit|exceed|too many|try again| 5\.4\.5", re.IGNORECASE)
 # Many servers refuse a missing login with a bare 550, so the words decide whose fault it is.
 _NO_SUCH_ADDRESS = re.compile(
@@ -102,7 +102,7 @@ class _SmtpOverTls(_Smtp, smtplib.SMTP_SSL):
 
 
 class SmtpConnection:
-    """A connection that takes several messages, one after the other."""
+    """An SMTP connection that is reused for several messages."""
 
     def __init__(self, server: MailServer) -> None:
         self.server = server
@@ -143,7 +143,7 @@ class SmtpConnection:
         """Connects and logs in, which `send` does by itself. Raises NotSent."""
         try:
             self._connect()
-        except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
+        except (OSError, UnicodeError) as error:  # includes SMTP errors and invalid host names
             raise _classify_error(error, self.server) from error
 
     def _connect(self) -> _Smtp:
@@ -177,7 +177,7 @@ def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
         raise smtplib.SMTPNotSupportedError("AUTH PLAIN, AUTH LOGIN")
     status, words = smtp.docmd("AUTH", mechanism)
     for answer in mechanisms[mechanism]:
-        if status == 334:  # it asks for more
+        if status == 334:  # the server sent a further challenge
             status, words = smtp.docmd(b64encode(answer.encode()).decode())
     if status != 235:
         raise smtplib.SMTPAuthenticationError(status, words)

@@ -20,7 +20,7 @@ from voting.signing import to_base64url
 if TYPE_CHECKING:
     import httpx
 
-SECONDS = 10.0  # for one message
+SECONDS = 10.0  # timeout for one message
 PADDED = 256  # bytes, so that the length does not tell the kind
 # Seconds for which the service keeps a message for a phone that is off.
 TTL = {"soon": 30 * 60, "day": 12 * 3600}

@@ -31,9 +31,9 @@ from server.store.tables.messages import MessageRow
 
 BATCH_SIZE = 200  # messages looked up together
 CLAIM_TIMEOUT = timedelta(minutes=5)  # longer than any server takes for one message
-REST = timedelta(minutes=1)  # for a server that could not be used
+REST = timedelta(minutes=1)  # backoff after a mail server or gateway has failed
 AFTER_FAULT = timedelta(minutes=5)  # at most, so that a corrected setting soon takes effect
-USUAL = 120  # minutes, of a session whose agenda gives none
+USUAL = 120  # default session length in minutes, if the agenda gives none
 log = structlog.get_logger()
 
 
@@ -139,7 +139,7 @@ def _page_of(message: MessageRow) -> str:
 
 
 def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None:
-    """Claims the message for sending. None if it is not to be sent, or not yet."""
+    """Claims a queued message for sending. Returns None if it is skipped or deferred."""
     message = (
         messages.get_message(conn, message_id)
         or messages.get_direct(conn, message_id)

@@ -18,9 +18,9 @@ from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.connection_failures import certificate_error
 from server.base.settings.messages import PLACEHOLDER, Gateway, is_json, is_xml
 
-SECONDS = 30.0  # for one message
+SECONDS = 30.0  # timeout for one message
 CONNECT_SHARE = 0.3  # of that time, for TCP and again for TLS
-MAX_RESPONSE_BYTES = 64 * 1024  # of the gateway's answer
+MAX_RESPONSE_BYTES = 64 * 1024
 MIN_SECRET = 6  # characters; hiding shorter values would hide the gateway's status codes
 SOAP_11 = "http://schemas.xmlsoap.org/soap/envelope/"
 SOAP_12 = "http://www.w3.org/2003/05/soap-envelope"
@@ -104,7 +104,7 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
     trusted = ssl.create_default_context()
     # The errors of httpx hold the URL with its secrets, so none is chained.
     try:
-        # Neither a proxy of the machine nor a redirect takes numbers anywhere else.
+        # Proxies and redirects are off, so that phone numbers reach only the gateway.
         async with (
             asyncio.timeout(SECONDS),
             httpx.AsyncClient(trust_env=False, verify=trusted, timeout=timeout) as client,
@@ -124,7 +124,7 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
         httpx.ConnectTimeout,
         httpx.LocalProtocolError,
         httpx.InvalidURL,
-    ) as error:  # the request has not left
+    ) as error:  # the request was not sent
         if distrusted := certificate_error(error):
             raise NotSent("sms_certificate", at=at, said=distrusted.verify_message) from None
         raise NotSent("sms_away", at=at) from None

@@ -34,7 +34,7 @@ def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
     match kind:
         case "day":  # superseded by the next reminder
             return now >= starts_at - SOON
-        case "cancelled":  # some are on their way, or try to get in
+        case "cancelled":  # members may still be travelling or trying to join
             return now >= starts_at + timedelta(hours=1)
         case _:
             return now >= starts_at

@@ -44,7 +44,7 @@ class Appointment:
     link: str
     organizer: str  # e-mail addresses
     guest: str
-    changed_at: datetime  # the newer one counts, in whatever order they arrive
+    changed_at: datetime  # calendars keep the newest version, whatever the arrival order
     cancelled: bool
     relocated: bool = False  # the place itself is only on the page
 

@@ -28,7 +28,7 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.accounts import ApprovalRow, ApprovalState
 
-MOST_OWN = 100  # shown of the caller's own requests; an imported list may make thousands
+MOST_OWN = 100  # own requests listed at most; an imported list may create thousands
 T = TypeVar("T")
 
 
@@ -37,7 +37,7 @@ class Approval(Model):
     subject: str
     asked_by: str
     asked_at: datetime
-    for_self: bool  # whoever asks would gain it
+    for_self: bool  # the requester is also the beneficiary
     from_list: bool = False  # an imported list proposes it
     account_step: consent.Step | None = None  # it joins a roster entry to an account
     may_decide: bool
@@ -133,7 +133,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     if approve and row.kind == "reset":
         apply_reset_request(conn, actor, row.account_id, **row.change)
     if approve and row.kind == "listed":
-        return  # its asker would get hundreds of notices
+        return  # the requester would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
     recipients = {row.asked_by} - {actor.account_id}
     access_grants.notify_accounts(conn, f"approval_{state}", recipients, words, actor.now)
@@ -142,7 +142,7 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
 async def write_or_ask(
     call: Call[MemberBody], write: Callable[[Connection, Actor, str, MemberBody], T], target: str
 ) -> T:
-    """Writes the member. If their cell must agree first, asks it and raises Conflict."""
+    """Saves a roster entry, or requests the cell's approval if needed and raises Conflict."""
     database = call.services.database
     try:
         return await database.write(write, call.actor, target, call.body)

@@ -21,7 +21,7 @@ class ListedChange(Model):
 
     what: Literal["entry", "move", "leave", "contact", "office"]
     member_id: str = ""
-    cell_id: str = ""  # that the person enters
+    cell_id: str = ""  # the cell that the person joins
     person: MemberBody | None = None
     phone: str = ""
     email: str = ""

@@ -14,7 +14,7 @@ from server.store.accounts.people import MemberWithFactor
 from server.store.caller import Actor
 from server.store.database import Connection, Database
 
-KEPT = (*SELDOM, "detained", "honour")  # of a member, where the list says nothing of it
+KEPT = (*SELDOM, "detained", "honour")  # member fields kept if the list omits them
 
 
 async def import_members(
@@ -127,7 +127,7 @@ class _Import:
         elif known is None or known.left_at or not same_name(known.name, body.name):
             self._matched.add(create_member(conn, self._actor, self._cell_id, body))
             return True, notes
-        # What the file has no column for stays as it is.
+        # Fields without a column in the file stay unchanged.
         unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
         }
@@ -147,5 +147,5 @@ class _Import:
             and member.id not in self._matched
         ]
         if body.phone and (len(alike) > 1 or name in self._without):
-            return None  # a telephone must not go to the wrong one of two
+            return None  # two namesakes: the phone could go to the wrong member
         return alike[0] if alike else None

@@ -60,7 +60,7 @@ class Member(Model):
     probation_ends: Day | None = None
     transferred_to: str = ""
     roles: list[Role]
-    control: Control = "manages"  # what this cell has of the account
+    control: Control = "manages"  # this cell's control over the account
     account_waits: bool = False  # the account does not open this cell yet; `account_id` is null
     roles_waiting: list[Role] = Field(default=[])  # only in the answer to a change of roles
     has_factor: bool
@@ -84,7 +84,7 @@ class Members(Model):
 class MemberBody(Edit):
     name: str
     phone: str  # empty: none of their own, so they sign in with a number made for them
-    email: str | None = None  # null: as it is
+    email: str | None = None  # null: unchanged
     kind: MemberKind
     exempt: bool = False
     suspended: bool = False
@@ -93,8 +93,8 @@ class MemberBody(Edit):
     circumstance: Circumstance = Circumstance.NONE  # 03-HD/TW II.1.1
     honour: str = ""
     left_at: Day | None = None
-    left_reason: LeftReason | None = None  # null: as it is, at first `transferred`
-    # One that is left out stays as it is. Only the cell's leaders can empty them.
+    left_reason: LeftReason | None = None  # null: unchanged, initially `transferred`
+    # Omitted fields below stay unchanged. Only the cell's leaders can empty them.
     admitted_on: Day | None = None
     official_on: Day | None = None  # kept only for an official member
     transferred_to: str = ""  # kept only with `left_at` and the reason `transferred`
@@ -109,10 +109,10 @@ class CsvBody(Model):
 
     text: str = ""
     file: str = ""
-    kind: MemberKind | None = None  # of those whom the list calls neither
-    # The caller shows `notes` before it imports: without that, what they are about is an error.
+    kind: MemberKind | None = None  # default for people whose kind the list does not give
+    # Whether the client shows `notes` before importing. If not, warnings become errors.
     notes_shown: bool = False
-    without_wrong: bool = False  # write the lines that are right, leave out the others
+    without_wrong: bool = False  # import the valid lines and skip the others
     only_cell: str = ""  # one of the preview's `cells`: take only its rows
 
 
@@ -122,17 +122,17 @@ class CsvLine(Model):
     phone: str
     kind: str
     errors: list[str]
-    notes: list[str]  # what will be done with this line beside the usual
+    notes: list[str]  # warnings about how this line will be imported
 
 
 class CsvPreview(Model):
     lines: list[CsvLine]
     errors: int
     written: int
-    notes: list[str]  # what was understood, and what was passed over
+    notes: list[str]  # how the file was interpreted, and what was ignored
     guesses: list[str]  # what must be reviewed first, such as names in another font
     asks_kind: bool  # the list does not say who is official: `kind` does
-    cells: list[str]  # that the list names, if several or another than this one
+    cells: list[str]  # the cells named in the list, unless it names only this one
 
 
 class Authorisation(Model):
@@ -208,7 +208,7 @@ class RulingListed(Model):
     body_name: str = ""  # empty where there is only one body
     binding: bool = False
     inherited: bool = False  # a body above made it, so it cannot be withdrawn here
-    yields: bool = False  # to a binding ruling above
+    yields: bool = False  # overridden by a higher body's binding ruling
     coming: bool = False  # its first day is still to come
 
 
@@ -223,18 +223,18 @@ class RuleLimit(Model):
 class RuleListed(Model):
     key: str
     value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
-    words: str  # the same for a reader
+    words: str  # the value as display text
     source: str
     confidence: str
     effective_from: Day
     note: str
-    # What a body may decide: a value of that kind, merely that it stands as it is, or nothing.
+    # Whether a body may set a value of this kind, only confirm the rule, or do neither.
     open_to: Literal["number", "share", "points", "days", "one", "several", "confirmation"] | None
     unit: str  # of a number: "phút"
-    choices: list[RuleChoice]  # for one or several
+    choices: list[RuleChoice]  # options of a single- or multiple-choice rule
     rulings: list[RulingListed]  # the highest body's first
     body_name: str = ""  # whose ruling gives the value
-    binding: bool = False  # whether that ruling is
+    binding: bool = False  # whether that ruling binds lower bodies
     limit: RuleLimit | None = None
 
 

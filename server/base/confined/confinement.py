@@ -33,7 +33,7 @@ _ALLOWED = """
     sched_getaffinity getcpu getpid getppid gettid getuid geteuid getgid getegid getrlimit
     getrusage getrandom uname sysinfo recvfrom execve exit exit_group
 """
-# Reported as done without being done. LibreOffice does not start unless it can listen for a second
+# System calls that only fake success. LibreOffice does not start unless it can listen for a second
 # instance of itself, and does not save a file unless it can set its permissions.
 _IGNORED = "bind listen chmod fchmod fchmodat utime utimes utimensat"
 _CLONE_THREAD = 0x10000
@@ -49,8 +49,8 @@ class Request(TypedDict):
     command: list[str]
     packages: dict[str, str]
     libraries: list[str]
-    readable: dict[str, bool]  # False: only the names in it
-    writes: bool  # in the working directory
+    readable: dict[str, bool]  # by path; False: may only be listed
+    writes: bool  # whether the working directory is writable
     isolation: str
     background: bool
     memory: int

@@ -31,7 +31,7 @@ from server.base.errors import Unavailable
 MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
 _TICK = 0.1  # seconds between two checks of the limits
-_AWAY = (os.EX_UNAVAILABLE, -signal.SIGTERM, -signal.SIGINT)  # statuses that no file causes
+_AWAY = (os.EX_UNAVAILABLE, -signal.SIGTERM, -signal.SIGINT)  # exits not caused by the input
 _CHUNK = 64 * 1024
 _ENVIRONMENT = {
     "LANG": "C.UTF-8",
@@ -74,7 +74,7 @@ class Job:
 class Finished:
     status: int
     output: bytes
-    errors: bytes  # both ends of standard error, which may quote the input
+    errors: bytes  # start and end of standard error, which may quote the input
 
 
 class NoIsolation(Exception):

@@ -32,7 +32,7 @@ from server.base.oidc.flow import (
 from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
 from signaling.shared.tasks import spawn
 
-SECONDS = 4.0  # for one request; a sign-in makes at most four, and a page waits for twenty
+SECONDS = 4.0  # timeout per request; a sign-in makes at most four, and a page waits 20 s
 MAX_BYTES = 256 * 1024
 MAX_REQUESTS = 100  # at once, so that a silent provider cannot use up this process's sockets
 KEYS_LAST = timedelta(minutes=10)  # a key that the provider withdrew is accepted no longer

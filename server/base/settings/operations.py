@@ -31,7 +31,7 @@ class OperationsSettings:
     backup_dir: Path | None = None
     backup_at: time = time(2, 30)  # in Vietnam
     backup_keep: int = 7
-    backup_passphrase_file: Path | None = None  # the keys go in, encrypted under it
+    backup_passphrase_file: Path | None = None  # if set, backups include the encrypted keys
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:

@@ -39,8 +39,8 @@ class SingleSignOnSettings:
     subject_claim: str
     label: str
     endpoints: Endpoints | None  # None: found by discovery
-    second_factor: bool  # whether the provider's counts as ours
-    acr: tuple[str, ...]  # if any, it counts only with one of them
+    second_factor: bool  # whether the provider's second factor replaces ours
+    acr: tuple[str, ...]  # if set, the second factor counts only with one of these values
     amr: tuple[str, ...]  # likewise
 
     @property

@@ -90,7 +90,7 @@ def administers(conn: Connection, managed: Managed, account_id: str, day: date) 
 def require(
     conn: Connection, giver_id: str | None, power: Power, account_id: str, day: date
 ) -> None:
-    """Locks the account, and raises Refused unless the giver has that power over it."""
+    """Locks the account, and raises Refused unless the actor has this power over it."""
     lock(conn, account_id)
     if not allows(conn, giver_id, power, account_id, day):
         raise refusal(conn, power, account_id, day)

@@ -68,7 +68,7 @@ def use_counter(conn: Connection, factor_id: str, counter: int) -> bool:
 
 
 def revoke(conn: Connection, account_id: str, now: datetime, kind: str | None = None) -> None:
-    """Ends all factors of an account, or all of one kind."""
+    """Revokes all of an account's second factors, or those of one kind."""
     query = select(factor.c.id).filter_by(account_id=account_id, revoked_at=None)
     if kind:
         query = query.where(factor.c.kind == kind)

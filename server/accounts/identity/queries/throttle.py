@@ -15,7 +15,7 @@ def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:
     """Locks and returns a throttle key's row, creating it if needed."""
     query = select(throttle).where(throttle.c.key == key).with_for_update()
     while (row := fetch_first(conn, ThrottleRow, query)) is None:
-        # If another attempt was first, it is waited for, and may forget the row again.
+        # The insert waits for a concurrent attempt, which may delete the row again.
         insert_if_absent(conn, throttle, {"key": key, "failures": 0, "last_at": now})
     return row
 

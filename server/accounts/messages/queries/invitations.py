@@ -32,7 +32,7 @@ from server.store.tables.people import cell, member, role
 
 KIND = "invite"
 Way = Literal["email", "sms", "card"]
-# `unfinished` has a password and no second factor. `reset` needs the link of two people.
+# `unfinished` has a password and no second factor. `reset` needs a two-person reset link.
 Stage = Literal[
     "in",
     "unfinished",
@@ -165,7 +165,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
 
 
 def _reachable(people: Subquery, way: Way) -> Any:
-    """Returns an SQL condition for people reachable on a channel. Six digits are no phone."""
+    """Returns an SQL condition for people with an address or a real phone for the channel."""
     ways = {"email": people.c.email != "", "sms": func.length(people.c.phone) > 6}
     return ways.get(way, literal(True))
 

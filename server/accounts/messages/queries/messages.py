@@ -15,7 +15,7 @@ from server.store.tables.meeting import agenda_item, session, summons
 from server.store.tables.messages import MessageRow, cell_notice, message, notice_recipient
 from server.store.tables.people import member
 
-AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
+AHEAD = tuple(map(str, GATHERING))  # session stages in which members can still be summoned
 NEWS = ("summons", "moved", "relocated", "moved_both", "cancelled")  # the others are reminders
 _MAY_HAVE_ARRIVED = message.c.state.in_(("sent", "unknown"))
 

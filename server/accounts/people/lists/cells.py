@@ -52,12 +52,12 @@ CIRCUMSTANCES = {
     **{fold_for_matching(c.value): c for c in Circumstance},
     **_SHORT,
 }
-# What cells write under “Chức vụ” or “Ghi chú”, and what decides who is counted.
+# Keywords under “Chức vụ” or “Ghi chú” that decide whether a member is counted.
 STANDINGS = {
     "exempt": re.compile(r"(duoc )?mien (cong tac( va)? )?sinh hoat( dang)?"),
     "suspended": re.compile(r"(bi |dang )*dinh chi sinh hoat( dang)?"),
 }
-# Remarks about the same in words of their own: somebody has to read them.
+# Free-form remarks on a member's standing, which a person must review.
 REMARK = re.compile(
     r"\b(mien\b.*\b(sinh hoat|shd|cong tac)|dinh chi|(da |moi )chuyen|chuyen (sinh hoat|di)|tu tran"
     r"|da mat|xoa ten|khai tru|tam giam)\b"

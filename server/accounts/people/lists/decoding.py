@@ -14,7 +14,7 @@ _MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
-# The first byte of each letter of ours in UTF-8, as Western or Vietnamese Windows shows it, and a
+# The first byte of a Vietnamese letter in UTF-8, as Western or Vietnamese Windows shows it, and a
 # second one that stands in no Vietnamese word.
 _MISREAD = re.compile("(?:á[º»]|[ÃÄÆĂ][\u0080-\u00bf\u0152-\u0192\u02c6-\u2122\ufffd])")
 _WORD = re.compile(r"[^\W\d_]+")
@@ -31,7 +31,7 @@ def decode(data: bytes) -> tuple[str, bool]:
         return data.decode("utf-8"), False
     except UnicodeDecodeError:
         vietnamese, western = (_decode_code_page(data, page) for page in ("cp1258", "cp1252"))
-        # Old fonts write what Western Windows takes for letters: they are converted cell by cell.
+        # Legacy font text decodes as Western letters and is converted later, cell by cell.
         old = detect_font(western.splitlines()) is not None and _count_garbled(vietnamese) > 0
         return (western, False) if old else (vietnamese, True)
 

@@ -70,7 +70,7 @@ class Person:
 
 @dataclass(slots=True)
 class Organisation:
-    places: dict[Place, Source] = field(default_factory=dict)  # each after those above it
+    places: dict[Place, Source] = field(default_factory=dict)  # parents before children
     codes: dict[Place, str] = field(default_factory=dict)
     people: list[Person] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)

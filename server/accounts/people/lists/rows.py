@@ -29,8 +29,8 @@ from server.base.user_text import shorten
 T = TypeVar("T")
 
 MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
-SHOWN = 3  # examples in a sentence
-NAMED_CELLS = 12  # in a sentence
+SHOWN = 3  # examples quoted in one message
+NAMED_CELLS = 12  # cells named in one message
 SELDOM = ("exempt", "suspended", "temporary", "circumstance")  # what few lists have a column for
 _SUM = re.compile(r"\s*(tổng (cộng|số)|cộng)\b", re.I)
 _SIGNED = re.compile(
@@ -52,7 +52,7 @@ class ParsedLine:
     errors: tuple[str, ...] = ()
     member: MemberBody | None = None
     notes: tuple[str, ...] = ()
-    told: tuple[str, ...] = ()  # what the list itself says of who counts
+    told: tuple[str, ...] = ()  # the fields of standing that the list gives
     shares_with: int | None = None  # the line above that has the same telephone
 
     def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:

@@ -31,7 +31,7 @@ class Limits:
     file: int  # bytes
     text: int  # characters
     sheets: int
-    rows: int  # of one sheet that hold anything, also above and below the list
+    rows: int  # non-empty rows per sheet, including those around the list
     memory: int  # bytes of address space for a workbook
     seconds: int  # of processor time for a workbook; twice as many of wall clock
 
@@ -42,7 +42,7 @@ OF_A_CELL = Limits(file=5 * MB, text=MB, sheets=20, rows=2000, memory=768 * MB, 
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    rows: list[tuple[int, list[str]]]  # those that hold anything, with the line each begins on
+    rows: list[tuple[int, list[str]]]  # non-empty rows, each with its first line number
     name: str = ""
     guessed: bool = False  # its letters were repaired, so a person must review them
     merged: Sequence[tuple[int, int, int]] = ()  # column, first and last line of a merged cell
@@ -77,7 +77,7 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
         return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
     declared = re.match(r"sep=(.)\r?\n", text, re.I)
     separators = declared[1] if declared else [char for char in SEPARATORS if char in text] or ";"
-    if len(text) > OF_A_CELL.text:  # too large to be read in every way
+    if len(text) > OF_A_CELL.text:  # too large to try every separator
         separators = max(separators, key=text[:SAMPLE].count)
     sheets = []
     for separator in separators:
@@ -113,7 +113,7 @@ def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool)
     filled: list[tuple[int, list[str]]] = []
     for line, row in rows:
         if len(filled) == limits.rows:
-            break  # far more than the people that are taken
+            break  # far more rows than can be imported
         if any(value.strip() for value in row):
             repaired = [fix_mojibake(value) for value in row]
             guessed = guessed or repaired != row
@@ -137,8 +137,8 @@ class _TableParser(HTMLParser):
         super().__init__()
         self._max_rows = max_rows
         self.tables: list[list[list[str]]] = []
-        self._cell: list[str] | None = None  # the pieces of the one that is open
-        self._wider = 0  # columns that it takes beside its own
+        self._cell: list[str] | None = None  # text fragments of the open table cell
+        self._wider = 0  # extra columns that the open cell spans
         self._rows = 0
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:

@@ -27,7 +27,7 @@ class MemberKindResolver:
         self.asked = False  # somebody's kind is not in the list
 
         def holds(field: str, least: int = 1) -> bool:
-            # A column in which nobody has anything says nothing about those in it.
+            # An entirely empty column says nothing about anybody's membership.
             values = [row.cells.get(field, "") for row in table.rows]
             return any(
                 len(lists_cells.days(v)) >= least or (least == 1 and lists_cells.is_mark(v))

@@ -31,8 +31,8 @@ _DIGITS = re.compile(r"\d")
 class Row:
     line: int
     cells: Mapping[str, str]  # by field
-    others: tuple[str, ...]  # what stands in columns that are passed over
-    beyond: bool  # something stands to the right of the last title
+    others: tuple[str, ...]  # values of ignored columns
+    beyond: bool  # the row has values to the right of the last title
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +45,7 @@ class Table:
     twice: str = ""  # a title that two columns have
     font: Font | None = None
     samples: list[tuple[str, str]] = field(default_factory=list)  # names before and after
-    party_cell: str = ""  # that the titles above the header name
+    party_cell: str = ""  # the Party cell named in the titles above the header
     titles_above: tuple[str, ...] = ()
     merged: frozenset[Field] = frozenset()  # columns whose merged cells were written into each row
 

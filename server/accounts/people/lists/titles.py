@@ -39,7 +39,7 @@ _RELATIVE = re.compile(r"\b(cha|me|(?<!can )bo|vo|chong|con|than nhan|nguoi)\b")
 _ADMITTED = r"\b(vao dang|ket nap|du bi)\b"
 _ATTENDS = r"(noi |dang )?sinh hoat( dang)?( tai| o)?"
 _PARTY_CELL = rf"(ten |thuoc |{_ATTENDS} )?(chi bo|cb)( {_ATTENDS}| truc thuoc)?( hien (nay|tai))?"
-# The first that fits decides. Titles are compared without marks, in lower case.
+# The first match wins. Titles are compared in lower case, without diacritics.
 _PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
     ("number", re.compile(r"s?tt|so tt|so thu tu|no")),
     ("family", re.compile(r"ho|ho( va)?( ten)?( chu)? (dem|lot)")),

@@ -1,6 +1,6 @@
 """The confined process that reads an untrusted workbook's visible sheets.
 
-Its arguments are the most sheets and rows. It reads the file from standard input and writes one
+Its arguments are the sheet and row limits. It reads the file from standard input and writes one
 JSON value: the sheets, or the code of a refusal.
 """
 
