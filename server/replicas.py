@@ -50,5 +50,5 @@ REPLICAS = (
 
 
 async def compare(call: Call[ComparisonRequest]) -> ComparisonAnswer:
-    """Lists what this committee holds of the caller's subjects."""
+    """Lists the replicated data that this committee holds for the calling installation."""
     return await answer_comparison(call, REPLICAS)

@@ -59,10 +59,7 @@ from server.secret_ballots import routes as secret_ballots
 
 
 async def openapi(_call: Call) -> Response:
-    """Serves the OpenAPI document.
-
-    The route is public and building takes 0.1 s, so it is built once, off the event loop.
-    """
+    """Serves the OpenAPI document. Built once, in a thread, as it is public and takes 0.1 s."""
     return Response(await in_thread_pool(_document), media_type="application/json")
 
 

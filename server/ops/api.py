@@ -93,7 +93,7 @@ async def list_jobs(call: Call) -> BackgroundJobs:
 
 
 async def _sign_in(call: Call) -> str:
-    """Returns the sign-in status: `slowed` if an address is throttled after failed attempts."""
+    """Returns `slowed` if an IP address is throttled after failed sign-ins."""
     try:
         slowed = await call.services.database.read(is_any_address_throttled, call.now)
     except Exception:
@@ -102,10 +102,7 @@ async def _sign_in(call: Call) -> str:
 
 
 def gauges(health: HealthStatus, now: datetime) -> GaugeValues:
-    """The health status as gauges: help text and value by metric name. Pure.
-
-    An unknown value is omitted.
-    """
+    """Converts the health status to Prometheus gauges, omitting unknown values. Pure."""
     alarms = {alarm.code: alarm for alarm in evaluate_alarms(health, now)}
     values: GaugeValues = {
         "ready": ("1 while a session could be held.", not any(a.urgent for a in alarms.values())),

@@ -8,14 +8,14 @@ from typing import Any
 from server.session.law.recording import MIN_DISK_FREE  # below it no session opens
 
 DISK_LOW = 10 * 1024**3  # bytes: a long session with twenty-five cameras
-CERTIFICATE_SOON = timedelta(days=14)  # authorities that renew by themselves do it a month before
+CERTIFICATE_SOON = timedelta(days=14)  # automatic renewal happens a month before expiry
 RESTARTING = timedelta(seconds=30)  # a process that was killed is back before that
 UNWITNESSED = timedelta(minutes=3)  # a committee that merely restarts is back before that
 WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not received
 UPLOAD_WAITS = timedelta(minutes=5)
-SCRIBE_SILENT = timedelta(minutes=1)  # it starts behind all others
+SCRIBE_SILENT = timedelta(minutes=1)  # the transcription service starts last
 CLOCK_REMEMBERED = timedelta(hours=6)
-OVERLOAD_REMEMBERED = timedelta(hours=20)  # an evening's until the next afternoon
+OVERLOAD_REMEMBERED = timedelta(hours=20)  # still shown on the afternoon after a session
 PEER_SILENT = timedelta(hours=1)  # an upgrade or a short power cut takes less
 NAMED_PEERS = 5  # in one alarm
 EXPIRED = "certificate_expired"
@@ -35,7 +35,7 @@ BACKUP_LATE = timedelta(hours=36)  # one is due every day
 class BackupStatus:
     """The last good backup, and the outcome of the last attempt."""
 
-    good_at: datetime | None = None  # when the last good one was made
+    good_at: datetime | None = None
     problem: str = ""  # of the last attempt
     tried_at: datetime | None = None
 
@@ -50,13 +50,13 @@ class HealthStatus:
     storage: str = "ok"  # ok, full, refused, away
     recorder: str = "ok"  # ok, away, refused: it cannot write
     recorder_silent: timedelta = timedelta(0)  # since its last report, or since our start
-    scribe_silent: timedelta = timedelta(0)  # likewise; none where nothing is recognised
+    scribe_silent: timedelta = timedelta(0)  # likewise; zero if transcription is off
     scribe_problem: str = ""
     worker: str = "ok"  # ok, idle, away, unknown
-    disks: dict[str, int] = field(default_factory=dict)  # free bytes, by what lies there
+    disks: dict[str, int] = field(default_factory=dict)  # free bytes, by the disk's purpose
     disk_needed: int = 0  # bytes, for the recordings of the coming week
     upload_waits: datetime | None = None  # since when the recording store refuses uploads
-    certificate_ends: datetime | None = None  # of the first that ends
+    certificate_ends: datetime | None = None  # the earliest expiry
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
     bad_trust_files: tuple[str, ...] = ()  # names in the trust folder
     backups: BackupStatus | None = None  # None: a trial installation has no backups
@@ -64,16 +64,16 @@ class HealthStatus:
     waiting_since: datetime | None = None  # the oldest undelivered message
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
-    committee_away: datetime | None = None  # since when it countersigns nothing of a session
-    history_differs: bool = False  # it holds different entries of a session than we send
+    committee_away: datetime | None = None  # since when countersigning has failed
+    history_differs: bool = False  # the committee holds log entries that differ from ours
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     unclear_cells: int = 0  # that report to none of the paired committees
-    older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
-    newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
+    older_committees: tuple[str, ...] = ()  # too old to verify all of this release's data
+    newer_cells: tuple[str, ...] = ()  # their data is too new for this release to verify
     silent_peers: tuple[str, ...] = ()  # that report here, and have not called for long
-    unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
+    unsent: Mapping[str, datetime] = field(default_factory=dict)  # undelivered alerts, by receiver
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
-    overloaded_at: datetime | None = None  # when pictures last had to be recorded smaller
+    overloaded_at: datetime | None = None  # when load last reduced the recorded video size
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +136,7 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("scribe_away"))
     elif health.scribe_problem:
         alarms.append(Alarm("scribe_fails", params={"problem": health.scribe_problem}))
-    # People may come through a proxy with a certificate of its own, and never meet this one.
+    # Not urgent: users may connect through a proxy that has its own certificate.
     others = {code: text for code, text in health.certificate_faults.items() if code != EXPIRED}
     alarms += [Alarm(code, params={"problem": problem}) for code, problem in others.items()]
     ends = health.certificate_ends

@@ -72,7 +72,7 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
         database.close()
     age_key.preserve_derived_key(config.keys_dir)
     for name in (*FILES, ROTATIONS):
-        (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
+        (config.keys_dir / name).unlink(missing_ok=True)  # foreign or incomplete
     create_key_files(config.keys_dir, installation)
     print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
     again = (

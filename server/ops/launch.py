@@ -51,7 +51,7 @@ from voting.signing import PrivateKey, to_base64url
 
 T = TypeVar("T")
 log = structlog.get_logger()
-REPORT_EVERY = 30.0  # seconds between two lines about a start that is not complete
+REPORT_EVERY = 30.0  # seconds between progress messages during start-up
 PROBE_SECONDS = 10.0  # for the answer to a probe, also on a busy machine
 API_KEY = "chibo"
 FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
@@ -63,7 +63,7 @@ class CannotStart(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """One installation: its settings as environment variables, and whether it runs media."""
+    """An installation's launch plan: its environment variables, and whether it runs media."""
 
     env: Mapping[str, str]
     media: bool
@@ -146,7 +146,7 @@ async def _always_ready() -> bool:
 
 @cache
 def _opener() -> urllib.request.OpenerDirector:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # this machine asks itself
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # only for local probes
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     direct = urllib.request.ProxyHandler({})
     return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
@@ -257,7 +257,7 @@ def port_problems(plans: list[Plan]) -> dict[int, str]:
 
 
 def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
-    """By errno, the ports that cannot be bound, each with the name of its setting."""
+    """Returns the ports that cannot be bound and their settings' names, grouped by errno."""
     by_errno: dict[int, list[str]] = {}
     for plan in plans:
         config = plan.config
@@ -407,8 +407,7 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
 async def check_storage(config: Config) -> None:
     """Raises CannotStart if the blob store denies access, which no retry can fix.
 
-    A store that is unreachable or full is only logged. Requests that need it fail until it
-    is back.
+    An unreachable or full store is only logged. Requests that need it fail until it is back.
     """
     try:
         await open_blobs(config.blob_url).check()

@@ -29,6 +29,6 @@ def is_path(name: str) -> bool:
 
 
 def closest_setting(name: str) -> str:
-    """The setting that was probably meant; empty when none is like it."""
+    """Returns the setting name most similar to a misspelt one, or ""."""
     matches = get_close_matches(name, sorted(NAMES), n=1, cutoff=0.75)
     return matches[0] if matches else ""

@@ -15,7 +15,7 @@ from server.base.texts import say
 from server.ops.setting_names import closest_setting, is_known_setting
 
 DEFAULT = Path("/etc/chibo/chibo.env")
-# Longer marks first: that of UTF-32 begins as that of UTF-16 does.
+# Longer byte order marks first, because UTF-32's begins with UTF-16's.
 MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"),
     (codecs.BOM_UTF32_BE, "utf-32"),

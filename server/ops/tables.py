@@ -7,7 +7,7 @@ from typing import Any
 from server.store.columns import Key, table
 
 
-# Apart from `peer`, whose changes wake the outbox.
+# Separate from the `peer` table, because changes to that wake the outbox.
 @dataclass(frozen=True, slots=True)
 class PeerHealthRow:
     peer_id: Key

@@ -71,7 +71,7 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
     with closing(Database(config.database_url)) as database:
         if before >= (
             version := database.write_blocking(current) or ""
-        ):  # gone back, or never upgraded
+        ):  # already rolled back, or never upgraded
             raise UpgradeRefused(say("upgrade.is_back", found=version))
         if database.write_blocking(heartbeats.is_server_running, datetime.now(UTC)):
             raise UpgradeRefused(say("upgrade.stop_first"))

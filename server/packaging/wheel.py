@@ -27,7 +27,7 @@ DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; inst
 
 class Wheel(BuildHookInterface[Any]):
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        if version == "editable":  # a link to a checkout, where `make` sees to both
+        if version == "editable":  # in a checkout, `make` builds the pages and native code
             return
         root = Path(self.root)
         build_data["force_include"][make_pages(root / "web")] = "web/dist"

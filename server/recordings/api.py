@@ -34,8 +34,8 @@ from server.store.federation import restores
 from server.store.meeting import sessions
 from server.store.rows import Values
 
-LEASE_SECONDS = 10  # seconds; a dead recorder's sessions wait so long
-RENEW_MARGIN = 5  # seconds before the end
+LEASE_SECONDS = 10  # how long a dead recorder's sessions wait for another
+RENEW_MARGIN = 5  # seconds before the lease expires
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
@@ -183,10 +183,7 @@ async def assign_sessions(
 def fair_share(
     running: Collection[str], holders: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
-    """Return the sessions that a recorder should record.
-
-    They are its own, its dead predecessor's, and its share of the unassigned ones.
-    """
+    """Returns a recorder's sessions: its own, its dead predecessor's and a share of free ones."""
     own = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
     free = [s for s in running if s not in holders]
     recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}

@@ -1,4 +1,4 @@
-"""The confined process behind `decoding`.
+"""The sandboxed subprocess that decodes recorded media.
 
 Its arguments are a task and its parameters as JSON. It reads packed files, and writes packed
 results. A file that cannot be decoded ends it with an error.

@@ -1,4 +1,4 @@
-"""Drops in a speaker's sound, and the player's markers for late and lost speech. Pure.
+"""Finds audio dropouts, and builds the player's markers for late and lost speech. Pure.
 
 Spans are in epoch milliseconds.
 """
@@ -19,7 +19,7 @@ from server.verify.recording.supplement import AFTER_CLOSE_MS, TRACK_PREFIX
 MAX_PIECE_GAP_MS = 300
 MUTE_DELAY_MS = 1500  # sound goes on for a moment after the chair's order
 CLOSED_BY_RECORDER = ("stopped", "crash", "disconnected")  # these say nothing about the speaker
-SHORTEST_LOSS_MS = 3000  # an officer is not sent to every missing word
+SHORTEST_LOSS_MS = 3000  # shorter losses get no marker
 
 
 def cut_off(

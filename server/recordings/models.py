@@ -19,7 +19,7 @@ class RecorderJob(Model):
     started_at: datetime
     checkpoint_nonce: str
     recipient: str  # age public key to which finished segments are encrypted; empty for none
-    captions: bool = False  # somebody reads them: speech is to reach the disk at once
+    captions: bool = False  # captions are being read, so audio must reach the disk at once
     large_cameras: list[str] | None = None  # of these people and of speakers; None: all
 
 
@@ -105,7 +105,7 @@ class Handover(Model):
     files_left: int
     bytes_left: int
     at: datetime
-    why: str  # it waits; empty while it does not
+    why: str  # why the transfer is stalled; empty if it is not
 
 
 class SessionAccess(Model):
@@ -122,8 +122,8 @@ class Verdict(Model):
 
     intact: bool
     erased: bool = False  # nothing is wrong, but with content destroyed not all can be recomputed
-    unchecked: int = 0  # what could not be had, or came too late: it never counts as intact
-    unsigned: bool = False  # documents that are owed signed have not come by their deadline
+    unchecked: int = 0  # checks with missing or late evidence, which never count as passed
+    unsigned: bool = False  # required signed documents missed their deadline
     notes: int
     checks: list[dict[str, Any]]  # {ok, level: ok|note|unchecked|erased|broken, sentence}
     checked_at: datetime

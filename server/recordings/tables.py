@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 from server.store.columns import Id, Key, Sql, table
 
 
-# Committee: what a decoded sample of its copy held.
+# The result of analysing a sample of the committee's copy of a recording.
 @dataclass(frozen=True, slots=True)
 class RecordingSampleRow:
     peer_id: Key
@@ -24,15 +24,15 @@ recording_sample = table("recording_sample", RecordingSampleRow)
 class FilmRow:
     session_id: Key
     kind: Key  # video, audio
-    state: Annotated[Literal["making", "stopped", "done"], Sql(40)]  # making, stopped, done
+    state: Annotated[Literal["making", "stopped", "done"], Sql(40)]
     asked_by: str
     asked_at: dt.datetime
     source: str  # what the stored parts were made of
     parts: int
     parts_done: int
     left_out: list[str]  # files that could not be had or decoded
-    why: str  # it stopped, unless somebody stopped it
-    parentage: str  # encrypted, once it is done
+    why: str  # the error that stopped the rendering, if any
+    parentage: str  # the signed provenance, encrypted; set when the film is done
 
 
 film = table("film", FilmRow)
@@ -54,7 +54,7 @@ class TranscriptProgress:
 
 @dataclass(frozen=True, slots=True)
 class TranscriptRow(TranscriptProgress):
-    sealed: bytes | None  # null until something is said
+    sealed: bytes | None  # the encrypted text; null until something is said
 
 
 transcript = table("transcript", TranscriptRow)

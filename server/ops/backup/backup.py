@@ -77,7 +77,7 @@ def make_backup(
                     if pool is None:
                         _add(archive, name, path, listed)
                     else:
-                        with suppress(FileNotFoundError):  # as in _add
+                        with suppress(FileNotFoundError):  # the file may just have been renamed
                             listed[name] = pool.store(name, path)
                 if passphrase_file:
                     _add_keys(archive, config, passphrase_file, listed)
@@ -188,7 +188,7 @@ def files(config: Config) -> Iterator[tuple[str, Path]]:
     for kind, folder in copied_folders(config):
         for path in _files(folder, config.keys_dir):
             yield f"{kind}/{path.relative_to(folder).as_posix()}", path
-    for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read
+    for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # including symlinks
         if path.suffix.lower() in FILE_SUFFIXES and path.is_file():
             yield f"{TRUST}/{path.name}", path
 

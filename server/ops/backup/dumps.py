@@ -17,7 +17,7 @@ from server.secret_ballots.tables import box_secret
 from server.store.database import Database
 from server.store.schema import upgrade
 
-SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
+SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # file names of the dumps
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
 
 

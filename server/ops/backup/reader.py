@@ -19,14 +19,11 @@ from server.store.schema import head
 FORMAT = 1
 LIST = "backup.json"
 KEYS = "keys.age"
-OF_THE_DISK = "lost+found"  # at the top of every ext4 file system, and root's alone
+OF_THE_DISK = "lost+found"  # at the top of every ext4 file system; only root can read it
 
 
 class BackupFailed(Exception):
-    """A backup or restore failed and left its target unchanged.
-
-    The message is for the operator.
-    """
+    """A backup or restore failed and changed nothing. The message is for the operator."""
 
 
 class BackupUnreadable(BackupFailed):
@@ -132,7 +129,7 @@ class RestoreWriter:
 
     def __init__(self, data: Path) -> None:
         self._data = data
-        self._folders: list[Path] = []  # that were not there
+        self._folders: list[Path] = []  # created by this restore
         self._files: list[Path] = []
 
     def __enter__(self) -> Self:
@@ -142,7 +139,7 @@ class RestoreWriter:
     def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
         if failure is None:
             return
-        for file in (*self._files, *self._data.iterdir()):  # with SQLite's own
+        for file in (*self._files, *self._data.iterdir()):  # including SQLite's side files
             with suppress(OSError):
                 if not file.is_symlink():
                     file.unlink()

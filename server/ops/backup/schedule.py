@@ -20,7 +20,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import sessions
 
-RETRY_AFTER = timedelta(hours=1)  # after one that failed
+RETRY_AFTER = timedelta(hours=1)  # after a failed backup
 WEEKS, MONTHS = 5, 12
 BACKUP_TIMEOUT = timedelta(
     hours=12
@@ -65,10 +65,9 @@ def interim_due(
 
 
 def backups_to_keep(backup_times: Iterable[datetime], days: int) -> set[datetime]:
-    """The backups to keep: the last of each of `days` days, 5 weeks and 12 months.
+    """Selects the backups to keep: the last of each of `days` days, 5 weeks and 12 months.
 
-    Periods without a backup do not count, so a server that was off for a year loses
-    nothing.
+    Periods without a backup do not count, so a server that was off for a year loses nothing.
     """
     times = sorted(backup_times)
     keep: set[datetime] = set()
@@ -137,10 +136,7 @@ def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled"
 
 
 async def back_up_when_due(services: CoreServices) -> None:
-    """Runs a backup that is due in a child process.
-
-    The child can be stopped at any time, and its memory is freed when it exits.
-    """
+    """Runs a due backup in a child process, which can be killed and frees its memory on exit."""
     if services.config.upkeep.backup_dir is None:
         return
     now, at = services.clock(), services.config.upkeep.backup_at

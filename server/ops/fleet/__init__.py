@@ -1,1 +1,1 @@
-"""Many installations: their health as the committee sees it, and pairing by command line."""
+"""Fleet management: the health of reporting installations, and command-line pairing."""

@@ -79,5 +79,5 @@ def peer_health(
 def _alarm(code: str, urgent: bool) -> PeerAlarm:
     try:
         return PeerAlarm(code=code, name=say(f"alarm.{code}.name"), urgent=urgent)
-    except UnknownText:  # of a later release
+    except UnknownText:  # an alarm code of a later release
         return PeerAlarm(code=code, name=code, urgent=urgent)

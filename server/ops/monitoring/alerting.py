@@ -53,10 +53,9 @@ class AlertNotification:
 def due_notifications(
     before: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
 ) -> tuple[list[AlertNotification], dict[str, AlertState]]:
-    """The notifications that are due, and the state to store once they are sent.
+    """Returns the alert notifications that are due, and the state to store once they are sent.
 
-    Time differences are absolute, so a timestamp from a clock that was ahead suppresses
-    nothing.
+    Time differences are absolute, so a timestamp from a clock that was ahead suppresses nothing.
     """
     due: list[AlertNotification] = []
     after: dict[str, AlertState] = {}

@@ -37,9 +37,9 @@ from signaling.client.localhost import tls_context
 from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
-RECORDER_STATUS_LASTS = timedelta(seconds=25)  # by another process, which records it periodically
+RECORDER_STATUS_LASTS = timedelta(seconds=25)  # validity of a status that another process stored
 STORAGE_EVERY = timedelta(seconds=15)
-CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
+CERTIFICATES_EVERY = timedelta(minutes=1)  # even for unchanged files: the trust store may change
 PEERS_RETURN = timedelta(minutes=10)  # after our own outage, their backoff has ended by then
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 log = structlog.get_logger()
@@ -127,7 +127,7 @@ class _StoredHealth:
     worker: str = "unknown"
     recorder_at: datetime | None = None
     recorder_problem: str = ""
-    scribe: transcription_health.TranscriberHeartbeat | None = None  # also where none is wanted
+    scribe: transcription_health.TranscriberHeartbeat | None = None  # also None if switched off
     damaged: int = 0
     waiting_since: datetime | None = None
     unsendable: int = 0

@@ -36,16 +36,15 @@ from signaling.shared.tasks import spawn
 EVERY = 10.0  # seconds
 LEASE = 30
 CONTACTS_EVERY = timedelta(minutes=1)
-MAX_UNCONFIRMED = 3  # tries of one alert that may all have arrived
+MAX_UNCONFIRMED = 3  # attempts to send an alert whose delivery is uncertain
 log = structlog.get_logger()
 
 
 class Monitor:
     """Runs the health checks and sends the alerts.
 
-    `others` adds what the process cannot check of itself, e.g. whether the application
-    answers. `speaks` says whether this one alerts while the database cannot decide it; only
-    one of the two may. That one is the application's, and also notes that it is running.
+    `others` adds checks of other processes. `speaks` is true only for the application's monitor,
+    which sends the alerts while the lease is unavailable, and records that it is running.
     """
 
     def __init__(

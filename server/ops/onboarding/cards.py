@@ -22,7 +22,7 @@ from server.store.bodies.administration import managed_by
 from server.store.caller import Actor
 from server.store.core import CoreServices
 
-FETCHED_WITHIN = timedelta(minutes=30)  # then nobody gets these links from the server again
+FETCHED_WITHIN = timedelta(minutes=30)  # after this the cards can no longer be downloaded
 
 
 async def latest_cards(services: CoreServices, actor: Actor) -> bytes:

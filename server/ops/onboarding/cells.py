@@ -1,4 +1,4 @@
-"""Recognises the cells of a list among those of the installation, and plans the new ones. Pure."""
+"""Matches an imported member list's cells to existing ones, and plans the new ones. Pure."""
 
 import re
 from collections import Counter, defaultdict

@@ -1,4 +1,4 @@
-"""The flags of `chibo import-list` and `chibo invite`. It loads nothing that they need to run."""
+"""The flags of `chibo import-list` and `chibo invite`, kept apart to avoid slow imports."""
 
 from argparse import ArgumentParser
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Checks or imports an organisation's list: all of it in one transaction, or nothing."""
+"""Checks or imports an organisation's member list, in one transaction."""
 
 from collections import Counter
 from collections.abc import Callable

@@ -24,7 +24,7 @@ from server.store.bodies.tree import tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
 
-AT_ONCE = 1000  # in one transaction, and in one file of cards
+AT_ONCE = 1000  # invitations per transaction and per PDF of cards
 WAYS: tuple[Way, ...] = ("email", "sms", "card")
 
 
@@ -61,7 +61,7 @@ def invite(
         invitations.lock_without_password(conn, people),
         invitations.cells_of(conn, people),
     )
-    # The query has shown that the managing cell of all others lies in the actor's part.
+    # For everybody else, the query has already checked that the actor administers their cell.
     unclear = invitations.shared_among(conn, people) | {key for key in people if people[key].leads}
     invited = {
         actor.new_id(): invitee

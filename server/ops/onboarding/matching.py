@@ -1,4 +1,4 @@
-"""Recognises the people of a list among the installation's accounts. Pure."""
+"""Matches the people of an imported member list to existing accounts. Pure."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
@@ -38,7 +38,7 @@ class Directory:
         self._rosters = defaultdict[str, list[MemberRow]](list)
         self._roles = defaultdict[str, list[RoleRow]](list)
         self.with_enrolled: set[str] = set()  # cells
-        self.stale_numbers: set[tuple[str, str]] = set()  # of members, and no longer of accounts
+        self.stale_numbers: set[tuple[str, str]] = set()  # (cell, phone) that the account lacks
         self.waiting = defaultdict[str, list[MemberRow]](list)  # by the account that they wait for
         for member in rosters.members:
             if member.waiting_account_id:

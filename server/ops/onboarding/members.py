@@ -49,7 +49,7 @@ class MemberPlan:
         self._outcome, self._writes, self._proposals = outcome, writes, proposals
         self._taken = set(directory.by_phone)
         self._secretaries: dict[str, Line] = {}  # by cell
-        self._with_offices: set[str] = set()  # the cells for which the list names any
+        self._with_offices: set[str] = set()  # cells for which the list names an office holder
         self.audit: list[str] = []
 
     def plan(self, listed: list[Line]) -> None:

@@ -1,4 +1,4 @@
-"""Request and response models of an organisation's list and of invitations to it."""
+"""API models for importing a member list and inviting its people."""
 
 from datetime import datetime
 
@@ -24,7 +24,7 @@ class ListCounts(Model):
     proposals: int = 0
     withdrawn: int = 0  # proposals of earlier lists
     unchanged: int = 0
-    passed: int = 0  # members at a committee, officers elsewhere
+    passed: int = 0  # skipped rows: members at a committee, officers elsewhere
 
 
 class ListFinding(Model):
@@ -106,7 +106,7 @@ class InvitationsBody(Model):
 
     way: Way
     leaders_only: bool = False
-    again: bool = False  # also those who have a link that works, which then ends
+    again: bool = False  # also reinvite people with a valid link, which is revoked
     as_of: AwareDatetime  # of the progress that the caller saw
 
 

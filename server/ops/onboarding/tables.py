@@ -13,7 +13,7 @@ class ListImportRow:
     account_id: Annotated[str, ref("account", index=False, primary_key=True)]
     id: Id
     file_name: str
-    kind: str  # of those whom the list calls neither official nor probationary
+    kind: str  # the default kind of membership, for rows that give none
     state: Annotated[str, Sql(10)]
     summary: Any | None
     file: bytes | None  # encrypted; null once it is imported

@@ -1,4 +1,4 @@
-"""The replica with which a restored cell gets back the attachments that its committee holds."""
+"""Fetches a restored cell's lost attachments back from its committee."""
 
 import hashlib
 from dataclasses import asdict

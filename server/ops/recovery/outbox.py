@@ -54,7 +54,7 @@ class Recovery:
 
     async def _recover(self, to: Peer, restores: list[Restore]) -> None:
         services = self.services
-        # The oldest says how far back to list; of very many, those in the middle are left out.
+        # The oldest restore sets how far back to list, so the limit drops those in the middle.
         declared = [restores[0], *restores[1:][1 - MAX_RESTORES :]]
         body = Restores(restores=[_sign(services.keys, restore) for restore in declared])
         try:

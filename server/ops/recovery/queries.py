@@ -203,7 +203,7 @@ def put_session(conn: Connection, state: State, now: datetime) -> None:
 
 
 def replace_log(conn: Connection, state: State, entries: Sequence[Entry], common: int) -> None:
-    """Keeps the first `common` entries, and continues with the rest of `entries`."""
+    """Replaces a session's log after its first `common` entries with the rest of `entries`."""
     session_id = state.session
     for table in (event_payload, event):
         conn.execute(delete(table).filter_by(session_id=session_id).where(table.c.seq > common))

@@ -1,6 +1,6 @@
-"""The replica with which a restored cell gets back the recordings that its committee holds.
+"""Fetches a restored cell's lost recordings back from its committee.
 
-A manifest is accepted only if our recorder signed its end, and a segment only if it lists its hash.
+A manifest is accepted only if our recorder signed its end, and a segment only if listed in it.
 """
 
 import hashlib

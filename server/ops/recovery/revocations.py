@@ -40,7 +40,7 @@ from server.store.tables.federation import RevocationRow
 PATH = "/api/peer/revocations"
 PADDED = 256  # bytes, so that a record's length does not tell its kind
 _JSON = TypeAdapter(RevocationRow)
-CHECKED = "access_checked/"  # and a peer's id; the value names the comparison that it followed
+CHECKED = "access_checked/"  # key prefix of a peer id; the value names the preceding comparison
 MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
 
 

@@ -47,7 +47,7 @@ from server.session.law.recording import MIN_DISK_FREE
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
 
-CAMERAS = 25  # of the session that the operating manual and DISK_LOW reckon with
+CAMERAS = 25  # the session size that the operating manual and DISK_LOW assume
 # Alarms of the running server about what `check_machine` has already checked.
 MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_", "trust_file_bad")
 ANSWERS = 10.0  # seconds; backups are often on another machine's disk
@@ -170,7 +170,7 @@ def _lasts(free: int) -> str:
 def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
     """Checks that the ports are free. Call it only while the server is stopped."""
     for code, sentence in port_problems([plan]).items():
-        if code not in FORBIDDEN or not machine.has_service():  # which may open them
+        if code not in FORBIDDEN or not machine.has_service():  # systemd grants low ports
             yield CheckResult(FAULT, sentence)
 
 

@@ -33,7 +33,7 @@ from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import check_database, read_stored_status
 from signaling.config import default_workers
 
-ANSWERS = 10  # seconds
+ANSWERS = 10  # timeout in seconds
 YES = ("c", "có", "co", "y", "yes")
 
 
@@ -58,7 +58,7 @@ def set_up(options: argparse.Namespace) -> int:
         print(say("setup.intro", file=file))
     after = {**collect_answers({**before, **extra}, flags, ask), **extra}
     inherited = dict(os.environ)
-    os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as at work
+    os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as in serve
     config = Config.load(after, at_work=False)
     user = machine.service_user(config.data_dir)
     changes = {

@@ -26,8 +26,8 @@ from signaling.client.transport import now_ns
 from signaling.shared.tasks import spawn
 from signaling.wire.rtp import parse
 
-TIMEOUT_SECONDS = 20.0  # seconds; a busy machine at its first start takes some
-RETRY_SECONDS = 3.0  # seconds between two tries
+TIMEOUT_SECONDS = 20.0  # a first start on a busy machine is slow
+RETRY_SECONDS = 3.0
 CLOCK, FRAME = 48_000, 960  # Opus: 20 ms
 FRAMES = 50
 OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
@@ -36,10 +36,7 @@ AUDIBLE = 30  # -dBov: an engine may not forward silence
 
 @dataclass(frozen=True, slots=True)
 class EchoTestResult:
-    """The result of a successful audio echo test.
-
-    `url` is the address used. `instead_of` says why the public one was not.
-    """
+    """A successful echo test: the `url` used and, in `instead_of`, why the public one was not."""
 
     url: str = ""
     instead_of: str = ""

@@ -26,7 +26,7 @@ from server.ops.setup.timeouts import run_async_with_timeout
 from server.store.tables.federation import PeerRow
 
 AT_ONCE = 20
-ANSWERS = 15.0  # seconds for one peer
+ANSWERS = 15.0  # timeout per peer, in seconds
 EXPLAINED = ("peer_removed", "peer_receiver", "peer_signature", "peer_time")
 
 

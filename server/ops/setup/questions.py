@@ -18,7 +18,7 @@ from server.config import KINDS, Config, ConfigError, is_here
 from server.ops.tls import certificates
 
 Settings = Mapping[str, str]
-Ask = Callable[[str, str], str]  # the question and the usual answer; what was typed
+Ask = Callable[[str, str], str]  # takes a question and its default; returns the input
 DATA = "/var/lib/chibo"
 NONE, YES = ("-", "không", "khong", "no", "n"), ("có", "co", "yes", "y")
 BESIDE = "127.0.0.1"  # a proxy on the same machine

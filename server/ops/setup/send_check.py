@@ -25,8 +25,8 @@ from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good
 from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
 
 ALARM = "alarm"
-SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
-LOGS_IN = 25.0  # seconds, all in all; more than a summons waits for one answer
+SENDS = 45.0  # total timeout per message in seconds; longer than any sender's own
+LOGS_IN = 25.0  # total login timeout in seconds; longer than the mail sender's own
 
 
 def send_test_messages(config: Config, destinations: Iterable[str]) -> Iterator[CheckResult]:
@@ -82,7 +82,7 @@ def _send_sms(config: Config, to: str) -> CheckResult:
 
 
 def _alarms(config: Config) -> Iterator[CheckResult]:
-    # The subject is that of any alarm, with the installation's name: so the name carries the mark.
+    # An alarm's subject contains the installation's name, so the test marker is added to the name.
     targets = receivers(replace(config, name=say("trial.marked", name=config.name)))
     if not targets:
         yield fault("no_alarms")

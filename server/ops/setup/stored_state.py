@@ -18,21 +18,18 @@ from server.store.database import Database
 from server.store.federation import peers
 from server.store.tables.federation import PeerRow
 
-ANSWERS = 10.0  # seconds
+ANSWERS = 10.0  # timeout in seconds
 
 
 @dataclass(frozen=True, slots=True)
 class StoredStatus:
-    copy_of: datetime | None = None  # restored from a backup of then, and not taken over
+    copy_of: datetime | None = None  # the backup's time, if restored and not yet taken over
     backup_problem: str = ""
     peers: Sequence[PeerRow] = ()
 
 
 def read_stored_status(config: Config) -> StoredStatus:
-    """The stored status; empty if the database is missing, too old or unreachable.
-
-    Creates and changes nothing.
-    """
+    """Reads the stored status without writing; empty if the database is unusable or too old."""
     try:
         return run_with_timeout(ANSWERS, partial(_read, config))
     except Exception:  # `check_database` says which of these it is

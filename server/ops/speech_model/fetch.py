@@ -34,7 +34,7 @@ _NAME = re.compile(r"\w[\w.-]*/\w[\w.-]*", re.ASCII)
 
 
 def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
-    """Downloads the model and says what is left to do. Raises FetchFailed or ConfigError."""
+    """Downloads the speech model and reports the next steps. Raises FetchFailed or ConfigError."""
     before = Config.load(environ, at_work=False)
     if name and (not _NAME.fullmatch(name) or Path(name).is_dir()):
         raise FetchFailed(say("model.bad_name", name=name, example=DEFAULT_MODEL))

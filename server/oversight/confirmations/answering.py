@@ -11,7 +11,7 @@ from server.oversight.confirmations.tables import ConfirmationRow, Way
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
 
-MAX_OPEN_DISPUTES = 10  # of one member by one way
+MAX_OPEN_DISPUTES = 10  # per member and channel
 
 
 def record_answer(

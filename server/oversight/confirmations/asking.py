@@ -39,7 +39,7 @@ from voting.kinds import PARTIAL
 ANSWER_PERIOD = timedelta(days=60)  # for an enrolled device; a link expires sooner
 # Messages that the reports of one cell may cause in 24 hours.
 DAILY_PER_ADDRESS, DAILY_PER_CELL = 12, 1000
-# What the tables can hold. One odd log must not stop the job for all other cells.
+# Column limits, checked so that one malformed log cannot stop the job for all other cells.
 LOG_ID, CELL_ID = re.compile(r"[!-~]{1,12}"), re.compile(r"[!-~]{1,40}")
 YEARS = range(2000, 3000)
 log = structlog.get_logger()

@@ -95,7 +95,7 @@ class Witness(Model):
     reach: Literal["sent", "waiting", "failed", "device", "none"]
     problem: str  # why the message has not gone out
     sampled: bool
-    to_call: bool  # sampled, and not heard yet by a way that the cell does not control
+    to_call: bool  # sampled, and has not yet answered independently of the cell
     phone: str
     phone_verified: bool
     disputes: list[DisputeShown]
@@ -108,7 +108,7 @@ class Witnesses(Model):
     members: list[Witness]
     open_disputes: int
     to_remind: int
-    no_reminder: str  # why not now
+    no_reminder: str  # why no reminder can be sent now
     read_only: bool  # the reader has a grant, or is of the cell's former body
 
 

@@ -1,4 +1,4 @@
-"""What a session's log says of one member, for that member to confirm. Pure."""
+"""Builds the statement of attendance and votes that a member is asked to confirm. Pure."""
 
 from datetime import datetime
 from typing import Literal
@@ -12,7 +12,7 @@ from voting.signing import statement_hash
 from voting.tally import Tally
 
 MAX_NAME = 200  # characters
-MAX_MOTION = 2000  # all that can be proposed: a member must not confirm only its beginning
+MAX_MOTION = 2000  # a motion's full length, so that no member confirms a truncated one
 
 Part = Literal["attended", "put_out", "absent", "excused", "barred", "not_summoned"]
 # voted: the choice is not shown. paper: in the room during a secret ballot on paper.

@@ -34,7 +34,7 @@ class ConfirmationRow:
     id: Key
     session_id: Id
     person_id: Id  # the cell's id of the member
-    person: Annotated[str, Sql(12)]  # in the log; empty if not summoned
+    person: Annotated[str, Sql(12)]  # the member's id in the log; empty if not summoned
     member_id: Annotated[str | None, Sql(40, index=True)]  # in the register, if they are in it
     statement: dict[str, Any]
     sampled: bool  # the officer is to call them
@@ -44,7 +44,7 @@ class ConfirmationRow:
 confirmation = table("confirmation", ConfirmationRow, UniqueConstraint("session_id", "person_id"))
 
 
-# Has the id of the message that carries it.
+# A confirmation link. Its id is that of the message that carries it.
 @dataclass(frozen=True, slots=True)
 class ConfirmationLinkRow:
     id: Key
@@ -62,8 +62,8 @@ confirmation_link = table("confirmation_link", ConfirmationLinkRow)
 class ConfirmationAnswerRow:
     id: Key
     confirmation_id: Annotated[str, ref("confirmation")]
-    answer: Annotated[Literal["confirmed", "disputed"], Sql(10)]  # confirmed, disputed
-    way: Annotated[Way, Sql(20)]  # as a link's, or device, call
+    answer: Annotated[Literal["confirmed", "disputed"], Sql(10)]
+    way: Annotated[Way, Sql(20)]  # verified_contact, cell_contact, device or call
     shown: dict[str, Any]  # the statement that was answered
     about: Annotated[Disputed, Sql(20)]  # what a dispute says is wrong
     words: str
@@ -76,7 +76,7 @@ class ConfirmationAnswerRow:
     outcome_note: str
     settled_by: str
     settled_at: dt.datetime | None
-    # The officer replaced the contact that it came by.
+    # Set when the officer has replaced the contact through which the answer came.
     contact_changed_at: dt.datetime | None = None
 
     @property

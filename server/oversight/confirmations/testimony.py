@@ -8,7 +8,7 @@ from server.oversight.confirmations.tables import ConfirmationAnswerRow, Confirm
 from server.verify.answers import Statement
 
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
-SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members whom only the cell reaches
+SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied contact
 
 
 def counted_way(answer: ConfirmationAnswerRow, independent: Collection[str]) -> Way:

@@ -1,4 +1,4 @@
-"""What the members of one session have answered, for the verdict and for the officer's list."""
+"""Collects the members' confirmations of a session for the verdict and the officer's list."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

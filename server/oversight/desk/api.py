@@ -38,7 +38,7 @@ from server.store.federation import verdicts
 from server.store.tables.oversight import SummaryRow
 from voting.ruleset import RuleSet
 
-MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
+MAX_SESSIONS = 50_000  # per request, including the baseline sessions
 _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
 BASELINE_PERIOD = timedelta(days=190)  # the half year that a session is compared with
 MIN_BASELINE_SESSIONS = 3  # earlier sessions; fewer say nothing about what is usual

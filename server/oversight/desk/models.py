@@ -9,7 +9,7 @@ class Anomaly(Model):
     """A reason to listen, and no judgement."""
 
     kind: str
-    sentence: str  # with its arithmetic
+    sentence: str  # includes the calculation
     at: datetime | None  # the moment in the recording
 
 

@@ -6,7 +6,7 @@ from typing import Annotated
 from server.store.columns import Id, Key, Sql, table
 
 
-# What is added up of `summary.figures`; no row if those are unknown.
+# The summable values of `summary.figures`. A session with unknown figures has no row.
 @dataclass(frozen=True, slots=True)
 class SessionFiguresRow:
     session_id: Key

@@ -55,7 +55,7 @@ async def list_cells(call: Call) -> dispatch_models.Addressees:
 
 async def list_of_cell(call: Call) -> dispatch_models.Threads:
     def read(conn: Connection) -> dispatch_models.Threads:
-        # What is about a session is read in its dossier, where each access is logged.
+        # Dispatches about a session are read in its dossier, where each access is logged.
         return dispatch_models.Threads(
             threads=dispatch_envelopes.build_threads(store.find(conn, **call.path, session_id=""))
         )
@@ -188,10 +188,9 @@ def _remark(conn: Connection, row: InboxRow, body: dispatch_models.RemarkBody) -
 
 
 def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, str]:
-    """Return the digests of the findings and answers on which a conclusion rests.
+    """Returns the digests of the findings and answers on which an officer's conclusion rests.
 
-    Raises Conflict if the author has not seen one, such as an answer that came while they
-    were writing.
+    Raises Conflict if the author has not seen one, such as an answer that has just arrived.
     """
     digests = {
         dispatch_envelopes.parse_dispatch(row).id: dispatch_envelopes.digest([row.body])

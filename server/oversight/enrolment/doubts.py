@@ -1,4 +1,4 @@
-"""Which devices an officer must check before they count as independent witnesses. Pure."""
+"""Flags enrolled devices that an officer must check before their confirmations count. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

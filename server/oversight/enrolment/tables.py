@@ -28,12 +28,12 @@ class EnrolmentInvitationRow:
 enrolment_invitation = table("enrolment_invitation", EnrolmentInvitationRow)
 
 
-# Never removed.
+# A member's enrolled device. Rows are never deleted.
 @dataclass(frozen=True, slots=True)
 class MemberDeviceRow:
     id: Key
     member_id: Annotated[str, ref("registered_member")]
-    member_name: str  # at that time
+    member_name: str  # at enrolment
     invitation_id: Annotated[str, ref("enrolment_invitation")]
     label: str
     spki: str  # a browser has one key for all members who enrol it

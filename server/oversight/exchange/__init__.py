@@ -1,1 +1,1 @@
-"""What passes between the levels of committees: petitions up, answers and papers down."""
+"""Exchange between committees: petitions go up, answers and documents go down."""

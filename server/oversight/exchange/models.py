@@ -33,8 +33,8 @@ class Referral(Model):
     text: str
     steps: list[ReferralStep]
     body_id: str  # the reader's body, if it has to answer; else empty
-    waits_at: str  # the body that has it, by name
-    above: str  # to whom that body can pass it, by name
+    waits_at: str  # the name of the Party body where it is pending
+    above: str  # the name of the next higher Party body
     answer: str
     answered_by: str
     answered_in: str

@@ -31,7 +31,7 @@ from server.verify.log.box_reader import ballot_file
 from voting.signing import canonical_bytes, to_base64url
 
 FORMAT = "chibo-export/1"
-EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
+EPOCH = (1980, 1, 1, 0, 0, 0)  # ZIP's earliest date, used as every file's timestamp
 
 
 async def write_export(

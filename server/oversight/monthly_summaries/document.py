@@ -1,4 +1,4 @@
-"""A monthly summary as a Party report, and the text that is proposed to its editor. Pure."""
+"""Lays out a monthly summary as a Party report, and drafts its default text. Pure."""
 
 import re
 from collections.abc import Iterator, Sequence

@@ -89,7 +89,7 @@ async def store_files(
 def row_of(
     envelope: Envelope, record: SummaryRecord, findings: Sequence[Finding]
 ) -> dict[str, Any]:
-    """The columns of `monthly_summary` that follow from the record."""
+    """Returns the `monthly_summary` column values derived from a signed record."""
     content = record.content
     return {
         "id": id_of(envelope),

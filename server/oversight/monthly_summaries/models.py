@@ -66,7 +66,7 @@ class BodyRow(BodyLink):
 
 class BodyMonth(BodyLink):
     month: str
-    exists: bool  # the body did in that month
+    exists: bool  # the Party body existed in that month
     own: bool  # the reader writes its summary
     remote: bool
     above: list[BodyLink]  # as far as the reader oversees them, the highest first

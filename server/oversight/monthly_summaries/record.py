@@ -1,4 +1,4 @@
-"""What a monthly summary says, and the statements that installations sign about it. Pure."""
+"""A monthly summary's content, signed record and receipt. Pure."""
 
 import hashlib
 from collections.abc import Collection
@@ -18,7 +18,7 @@ from voting.signing import PrivateKey, PublicKey, to_base64url
 
 MAX_TEXT, MAX_NUMBER, MAX_VERSIONS = 20_000, 30, 50
 Sha256 = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
-Position = Literal["officer", "secretary", "deputy"]  # in which the signer signs
+Position = Literal["officer", "secretary", "deputy"]  # the signer's office
 
 
 class SummaryText(Model):

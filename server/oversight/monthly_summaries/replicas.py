@@ -1,4 +1,4 @@
-"""The replica that brings a committee's signed summaries to the committee above."""
+"""Replicates a committee's signed monthly summaries to the committee above."""
 
 from server.base.texts import say
 from server.federation.cell.formats import exchange_formats

@@ -9,7 +9,7 @@ from sqlalchemy import Index
 from server.store.columns import Id, Key, Sql, table
 
 
-# An officer's choice, in place of the keywords'.
+# A petition's topic as chosen by an officer, overriding the keyword match.
 @dataclass(frozen=True, slots=True)
 class PetitionTopicRow:
     session_id: Key
@@ -43,7 +43,7 @@ class MonthlySummaryRow:
     signer: str
     position: Annotated[str, Sql(20)]
     signed_at: dt.datetime
-    digest: Annotated[str, Sql(64)]  # of what a correction would change
+    digest: Annotated[str, Sql(64)]  # hash of the text and figures
     counts: Any
     cells: Any
     findings: Any

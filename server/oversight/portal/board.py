@@ -91,7 +91,7 @@ def build_board(
         ):
             unsigned.append(_tile(row, deadline_days, now))
         if row.review == "accepted" and past:
-            continue  # done, and of a month that is over
+            continue  # finished, and from a past month
         tile = _tile(row, deadline_days, now, verdicts.get((row.peer_id, row.session_id)))
         if tile.to_review or tile.state in ("late", "returned"):
             waiting.append(tile)

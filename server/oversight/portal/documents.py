@@ -66,7 +66,7 @@ async def take_issued(call: Call) -> Done:
     if record.name in DISPOSABLE_DOCUMENTS:
         disposal = await read(disposals.get_disposal, record.session, "documents")
         if disposal.destroyed:
-            return Done()  # its term is over here
+            return Done()  # its retention period has ended here
     rows = await read(issuing.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:

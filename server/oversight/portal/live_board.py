@@ -38,8 +38,8 @@ from voting.threshold import Threshold
 
 NORMAL_CLOSURE = 1000  # close code
 POLL_INTERVAL = 1.0  # seconds between polls of the reported statuses
-PAUSE_FACTOR = 4  # times as long as a poll took: a large board takes a fifth of the process at most
-# What every officer of its body may know of a cell.
+PAUSE_FACTOR = 4  # times a poll's duration, so a large board uses at most a fifth of the CPU time
+# The fields of a cell's tile that every officer of its Party body may see.
 PUBLIC_TILE_FIELDS = (
     "peer_id",
     "cell_id",

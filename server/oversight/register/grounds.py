@@ -43,7 +43,7 @@ RECENT_DAYS = "register.recent_days"
 REPORT_MARGIN = timedelta(days=1)  # a change that waited with a report arrives within this time
 UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, VotingError)
 MINUTE = timedelta(minutes=1)
-SAME_MOMENT = timedelta(minutes=1)  # the chair's press and the revocation may have crossed
+SAME_MOMENT = timedelta(minutes=1)  # the chair's action and the revocation may be concurrent
 NO_EFFECT_ON_SESSIONS = frozenset(rule.key for rule in OUTSIDE_SESSIONS)
 
 

@@ -17,7 +17,7 @@ from voting.rules import RuleSet, rules_of_log
 @dataclass(frozen=True, slots=True)
 class SessionClaims:
     cell_name: str
-    day: date  # whose rules apply
+    day: date  # selects the rules that apply
     summoned_at: datetime  # with this roster
     opened_at: datetime
     whole_cell: bool

@@ -23,7 +23,7 @@ from voting.signing import PublicKey
 LIVE_DELAY = timedelta(minutes=2)  # a session sends its entries every ten seconds
 CLOSING_DELAY = timedelta(minutes=1)  # what was written before the end and sent after it
 SHORT_OUTAGE = timedelta(minutes=15)  # a connection down this long, and back before the end
-MAX_LISTED_SPANS = 5  # named one by one
+MAX_LISTED_SPANS = 5
 KINDS = ("live", "closing", "delayed", "missed", "late", "undated", "ahead")
 NONE = timedelta(0)
 NOTICEABLE = timedelta(minutes=1)  # a busy server may take nearly so long to log our answer
@@ -35,7 +35,7 @@ class ClockOffsets:
 
     measured: Sequence[tuple[int, timedelta]]
     largest: timedelta  # by the countersignatures alone
-    set_back: bool  # the cell's clock was; by how much shows only once it has caught up
+    set_back: bool  # the cell's clock was set back; the amount is known once it has caught up
 
     def at(self, seq: int) -> timedelta:
         """Returns the larger clock offset measured around an entry, in case a clock was reset."""
@@ -52,13 +52,13 @@ class Arrivals:
     closing: Sequence[VerifiedEntry]  # right after its end, and written right before it
     delayed: Sequence[VerifiedEntry]  # by a short outage or a busy server
     missed: Sequence[VerifiedEntry]  # written while we were off, and sent as soon as we were back
-    late: Sequence[VerifiedEntry]  # when whoever has the cell's server could have written them anew
-    undated: Sequence[VerifiedEntry]  # from before the times were written down
+    late: Sequence[VerifiedEntry]  # late enough for the cell's operator to have rewritten them
+    undated: Sequence[VerifiedEntry]  # received before arrival times were stored
     ahead: Sequence[VerifiedEntry]  # arrived before their own timestamp: that clock is unreliable
     times: Mapping[int, datetime]  # when we had each entry, by our clock
     offsets: ClockOffsets
     downtimes: Sequence[Downtime]  # ours, from the opening until we knew of the end
-    excused: timedelta  # of the delay of what follows the end: the clocks, and our downtime
+    excused: timedelta  # delay allowed after the session's end: clock offset and our downtime
 
     @property
     def behind(self) -> frozenset[int]:
@@ -136,7 +136,7 @@ def classify_arrivals(
 
 @dataclass(frozen=True, slots=True)
 class LoggedCountersignature:
-    entry: VerifiedEntry  # that holds it
+    entry: VerifiedEntry
     seq: int  # of the head that we signed
     received_at: datetime
 

@@ -30,7 +30,7 @@ MALFORMED_LOG_ERRORS = (
     NotEnded,
     BrokenLog,
 )
-_MARKUP = re.compile(r"<[^<>]*>")  # in time that grows with the page
+_MARKUP = re.compile(r"<[^<>]*>")  # matches in linear time
 
 
 def check_documents_against_log(

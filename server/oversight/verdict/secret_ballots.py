@@ -58,7 +58,7 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
     slip, names = box.read_slip(), {}
-    with suppress(*MALFORMED_DATA_ERRORS):  # other checks say so
+    with suppress(*MALFORMED_DATA_ERRORS):  # other checks report malformed data
         names = listed_names(log)
     rows = [
         ", ".join(

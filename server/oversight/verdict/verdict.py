@@ -95,7 +95,7 @@ CONTINUE_BUDGET = FetchBudget(seconds=20, bytes=512 * 1024 * 1024, again=timedel
 class CommitteeEvidence:
     """The committee's own evidence about a session, against which its report is verified."""
 
-    hashes: Mapping[int, str]  # of its entries
+    hashes: Mapping[int, str]  # of the log entries, by seq
     times: Mapping[int, datetime | None] = field(default_factory=dict)  # when each of them came
     keys: Sequence[DeviceKeyEvent] = ()  # its device keys
     keys_elsewhere: frozenset[str] = frozenset()  # those of them that another session reported too
@@ -189,7 +189,7 @@ def _answers(
     recording: RecordingEvidence,
 ) -> Answers:
     records: Sequence[Mapping[str, Any]] = ()
-    with suppress(*MALFORMED_DATA_ERRORS):  # the checks have said so
+    with suppress(*MALFORMED_DATA_ERRORS):  # already reported by the checks
         copy = trusted_manifest(log, recording)
         if copy and isinstance(manifest := read_manifest(copy.lines), Manifest):
             records = manifest.records

@@ -49,7 +49,7 @@ from server.store.meeting import sessions
 
 PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
-POLL_INTERVAL = timedelta(minutes=1)  # between two requests for what officers have asked for
+POLL_INTERVAL = timedelta(minutes=1)  # between polls for recordings that officers requested
 SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
 log = structlog.get_logger()
 

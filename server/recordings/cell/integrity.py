@@ -196,7 +196,7 @@ def _verify_recording(
     try:
         all_gaps = playback.timeline(evidence.recording).gaps
     except RecordingError:
-        return  # the manifest's fault has been named
+        return  # the manifest's fault is already reported
     gaps = [gap for gap in all_gaps if not gap.track]
     seconds = round(sum(gap.to_ms - gap.from_ms for gap in gaps) / 1000)
     if gaps:

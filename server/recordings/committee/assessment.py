@@ -33,7 +33,7 @@ from voting.signing import PublicKey
 
 # Why the cell gives no manifest: it is unreachable, has none, or does not know that we may ask.
 ManifestFetchResult = Literal["given", "away", "gone", "unasked", "garbled"]
-MAX_LISTED = 8  # of each kind of fault; one is enough to ask
+MAX_LISTED = 8  # findings per kind of fault
 Record = Mapping[str, Any]
 
 
@@ -59,7 +59,7 @@ class RecordingEvidence:
     last_head: str = ""  # of the finished manifest, reported when the session ended
     last_told_at: datetime | None = None
     excused: timedelta = timedelta(0)  # of its delay: the two clocks' offset, and our own downtime
-    earlier: bool = False  # followed by a version of ours that did not ask for the end
+    earlier: bool = False  # tracked by an older release, which did not ask for the final hash
     # The SHA-256 of each file in our own store, and since when, by the last part of its name.
     held: Mapping[str, tuple[str, datetime]] = field(default_factory=dict)
     destroyed: Sequence[Certificate] = ()  # the cell's copy, or ours
@@ -127,7 +127,7 @@ def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[
     digest, at = received.held[segment_basename(record)]
     others = {
         other: then for other, then in arrivals.items() if other
-    }  # lost there, it is still here
+    }  # our replica makes up for a loss at the cell
     return others | {digest: max(at, arrivals.get(digest, at))}
 
 

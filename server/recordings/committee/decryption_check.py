@@ -61,7 +61,7 @@ async def check_decryption(
     if opened:
         return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(encrypted)))]
     if not shut and (here or received.damaged):
-        return []  # what had come is damaged here, which the check of the files says
+        return []  # our copies are damaged, which the file check reports
     # Key and files follow the report automatically, and get a grace period.
     level: Level = (
         "note" if services.clock() < row.received_at + RECORDING_FINISH_DELAY else "unchecked"

@@ -43,7 +43,7 @@ from server.verify.recording.manifest import read_manifest
 from signaling.shared.tasks import spawn
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
-CONCURRENT_DOWNLOADS = 4  # files on the way
+CONCURRENT_DOWNLOADS = 4
 COLLECTION_PERIOD = timedelta(days=2)  # the cell may be unreachable for a while after its report
 RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
 LONGEST_WAIT = timedelta(days=1)  # of a handover, for other sessions of the installation

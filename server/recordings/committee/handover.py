@@ -40,7 +40,7 @@ from server.store.database import Connection
 from server.store.federation import peers, restores
 from server.store.federation.peers import ReceivedReport
 
-BATCH_SIZE = 50  # names in one answer
+BATCH_SIZE = 50  # file names per response
 RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back
 
 

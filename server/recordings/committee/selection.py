@@ -14,7 +14,7 @@ from server.verify.log.session import ENDS
 from server.verify.recording.manifest import person_of
 
 RULE = "recording.handed_over_whole"
-ROOM = "room"  # whose picture the meeting room's own device sends
+ROOM = "room"  # the participant id of the meeting room's camera
 _FLOOR_ENDING_EVENTS = ("floor-ended", "left", "removed", "check-in-struck")
 
 

@@ -1,4 +1,4 @@
-"""HTTP handlers for films, shared by the cell's leaders and the committee's officers."""
+"""HTTP handlers for films (MP4 exports of recordings), for cell leaders and officers."""
 
 import json
 from functools import partial
@@ -29,8 +29,8 @@ class Film(Model):
     kind: str  # video, audio
     state: Literal["none", "making", "stopped", "done"] = "none"
     percent: int = 0
-    why: str = ""  # it stopped by itself
-    left_out: int = 0  # files of the recording that belong in it and could not be had
+    why: str = ""  # the error that stopped the rendering
+    left_out: int = 0  # the number of segments that were unavailable
     bytes: int = 0
     sha256: str = ""
 

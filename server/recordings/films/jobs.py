@@ -14,10 +14,7 @@ POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped
 
 
 async def render_next_film(services: CoreServices) -> datetime | None:
-    """Render the first queued film until it is done or stopped.
-
-    After a film it is due again at once.
-    """
+    """Renders the next queued film until it is done or stopped, and is then due again at once."""
     row = await services.database.read(films.next_queued)
     if row is None:
         return None

@@ -28,7 +28,7 @@ FPS, RATE = 1000 // FRAME_MS, 24_000
 FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
 STALL_TIMEOUT = 300.0  # seconds in which a run must write something more
 _PROGRESS = (b"frame=", b"total_size=", b"out_time_us=")  # lines of `-progress`
-# At the committee the files are another server's: ffmpeg is not left to guess what they are.
+# The input format is fixed, because at the committee the files come from an untrusted server.
 _WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
 _READ_AS = {
     "v": _WEBM | {"vcodec": "vp8", "codec_whitelist": "vp8", "max_pixels": 4096 * 4096},

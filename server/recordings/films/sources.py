@@ -23,7 +23,7 @@ from server.store.meeting import events
 from server.verify.recording.supplement import is_late
 
 MAX_HOURS = 24
-RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may
+RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # after this the recorder may never finish
 _DAMAGE_CODES = ("recording_damaged", "recording_altered", "recording_file_altered")
 
 
@@ -43,10 +43,10 @@ class Footage:
         return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
 
     async def files(self, names: Iterable[str]) -> dict[str, bytes]:
-        """Return the plaintext of those files that are available and intact.
+        """Returns the decrypted content of the requested segments that are available and intact.
 
-        Raises Refused for failures that affect every file, such as a missing key or a store
-        that is down.
+        Raises Refused for a failure that affects every file, such as a missing key or a store
+        outage.
         """
         plaintexts = {}
         for name in names:

@@ -27,7 +27,7 @@ from server.store.core import Blobs, CoreServices
 from server.store.federation import routing
 
 OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
-AUDIT = "audit_key/"  # with a committee's id, in the key-value store: the public key it has signed
+AUDIT = "audit_key/"  # key-value prefix of a committee's id; the value is its signed public key
 log = structlog.get_logger()
 
 
@@ -64,10 +64,9 @@ def decrypt_with(data: bytes, identities: Sequence[str]) -> bytes:
 
 
 def unwrap_key(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
-    """Unwrap a key file; None unless our key decrypts it and it names this session.
+    """Unwraps a key file. Returns None unless our key decrypts it and it names this session.
 
-    The name check stops a cell from having us unwrap another cell's key under a session of
-    its own.
+    The name check stops a cell from passing off another cell's key as that of its own session.
     """
     try:
         text = decrypt_with(data, age_key.identities(services))
@@ -191,10 +190,7 @@ def _heading(session_id: str) -> bytes:
 
 
 class RecipientCache:
-    """Unwraps a session's key once per recorder.
-
-    A recorder polls every second but uses only the first answer.
-    """
+    """Caches sessions' public keys, as a recorder polls every second but uses only the first."""
 
     def __init__(self) -> None:
         self._told: dict[str, tuple[str, str]] = {}  # session id -> (recorder, public key)

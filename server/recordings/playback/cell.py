@@ -20,7 +20,7 @@ from server.recordings.playback.reader import RecordingReader, is_encrypted, ope
 from server.recordings.storage.segments import read_raw
 from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
 
-# Private: an intermediate or the disk of a borrowed machine must not keep a session's pictures.
+# Neither a proxy nor the disk of a borrowed computer may cache a session's media.
 _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
 
 

@@ -33,9 +33,9 @@ from server.store.federation.peers import ReceivedReport
 from server.verify.recording.supplement import is_late
 
 PROBE_TIMEOUT = 5.0  # seconds; the longest wait for the cell when our own copy can be played
-# What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
+# The only headers of the cell's response that are forwarded to the officer's browser.
 PROXIED_HEADERS = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
-# What a recorder makes, and nothing that a browser would run in our origin, as it does SVG.
+# Only the recorder's media types. Others, such as SVG, could run scripts in our origin.
 PROXIED_MEDIA_TYPES = ("video/webm", "audio/webm", "image/jpeg")
 
 

@@ -34,7 +34,7 @@ async def recorded_presence(
     results = await services.database.read(samples.results, row.peer_id, row.session_id)
     try:
         return await in_thread_pool(_from_evidence, log, recording, results)
-    except MALFORMED_DATA_ERRORS:  # the checks of log and manifest say so
+    except MALFORMED_DATA_ERRORS:  # reported by the log and manifest checks
         return Outside()
 
 

@@ -35,7 +35,7 @@ RETRY_DELAY = timedelta(minutes=10)  # the key follows the files
 FAILED_DELAY = timedelta(days=1)
 _CHILD = "server.recordings.presence.child"
 log = structlog.get_logger()
-# Of a person's sound or picture. `shared`: several devices took the same at the same moment.
+# The result for a person's audio or video. `shared`: several devices captured it simultaneously.
 Result = Literal[
     "real", "repeated", "shared", "silence", "tone", "noise", "blank", "dark", "still", "unread"
 ]

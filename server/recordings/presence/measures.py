@@ -18,7 +18,7 @@ from server.recordings.recogniser.voice_activity import SILENT, detect_speech, h
 
 Content = Literal["voice", "silence", "tone", "noise", "moving", "blank", "dark", "still", "unread"]
 Trace = NDArray[np.float32]
-SECONDS = 12  # of a segment that are looked at
+SECONDS = 12  # analysed per segment
 
 WINDOW, HOP = 1024, audio.RATE // 50  # samples
 BAND_EDGES = np.geomspace(10, 256, 17).astype(int)  # bins: 156 to 4,000 Hz

@@ -1,4 +1,4 @@
-"""Queries for what the committee found in a sample of each recording that it holds."""
+"""Queries for the results of the committee's analysis of recording samples."""
 
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass

@@ -20,13 +20,13 @@ from server.recordings.recogniser.interface import (
 from server.recordings.recogniser.voice_activity import FRAME, SILENT, has_voice
 from server.recordings.transcription.protocol import MAX_UTTERANCE_CHARS, HeardLine
 
-MAX_SPEAKERS = 3  # speakers of a session
+MAX_SPEAKERS = 3  # per session
 LINES = 6  # captions retained for readers
 TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
 SKIPPED = "…"
 STOPPED_NS = 600_000_000  # without a packet
 ABOVE_NOISE = 2.5
-NOISE_RISES = 1.005  # a frame; it falls at once
+NOISE_RISES = 1.005  # the noise floor's growth per frame; it falls at once
 PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
 OVERTAKEN = 2.0  # seconds for which a line may grow above a later speaker's
 LONG, LONGEST = 15.0, 60.0  # seconds
@@ -47,7 +47,7 @@ class _Microphone:
     def __init__(self, participant: str) -> None:
         self.participant, self.heard_ns = participant, 0
         self.line: _OpenCaption | None = None
-        self.skipped = False  # sound before the next line
+        self.skipped = False  # audio was skipped before the next caption
         self._decoder, self._ticks = Decoder(), 0
         self.voiceless = 0  # samples since a voice was heard
         self._before: Samples = np.zeros(LEAD, np.float32)
@@ -106,9 +106,9 @@ class LiveCaptioner:
         self.lines: dict[str, HeardLine] = {}
 
     def process_new_audio(self, now_ns: int) -> bool:
-        """Process new audio and return whether the captions changed.
+        """Captions new audio.
 
-        Raises ModelUnavailable or OSError.
+        Returns whether captions changed. Raises ModelUnavailable or OSError.
         """
         before = dict(self.lines)
         for head, units in self._journals.read_new():

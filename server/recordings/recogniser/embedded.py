@@ -28,7 +28,7 @@ from server.recordings.recogniser.interface import (
 
 SHA256 = "b34e699e5557f87741c6fca80246267268922c9d57045602da6fdf77039f0057"
 VOCABULARY_SIZE = 4968  # that the model scores; its vocabulary lists four more
-WINDOW, STEP = 43, 40  # frames of 10 ms that the model sees, and by which it goes on
+WINDOW, STEP = 43, 40  # the model's input length and stride, in frames of 10 ms
 FIRST_POSITION = 40  # in frames of 40 ms, as all below; the model's table ends at 5040
 SYLLABLE_ENDS = 5  # blank frames after which no further piece of it comes
 EDGE = int(0.4 * RATE)

@@ -6,7 +6,7 @@ from typing import NamedTuple, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
-Samples = NDArray[np.float32]  # at 16 kHz, with the values of 16 bits
+Samples = NDArray[np.float32]  # 16 kHz, in the range of 16-bit integers
 SPEECH_LEVEL = 3277.0  # -20 dBFS, where models make the fewest errors
 MAX_GAIN = 30.0
 SYLLABLE_PREFIXES = ("▁", " ")  # a piece that begins a syllable
@@ -14,7 +14,7 @@ SYLLABLE_PREFIXES = ("▁", " ")  # a piece that begins a syllable
 
 class Syllable(NamedTuple):
     text: str
-    sure: int | None  # per cent; None where the recogniser does not say
+    sure: int | None  # confidence in per cent, if the recogniser gives one
 
 
 class Recogniser(Protocol):

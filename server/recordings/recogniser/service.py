@@ -140,7 +140,7 @@ class TranscriptionService:
 
         key, model = job.session_id, self._loader.local_recogniser
         if key not in self._captioning:
-            model()  # now, and not when the first word waits for it
+            model()  # preload, so that the first caption is not delayed
             self._captioning[key] = LiveCaptioner(self._recordings / key, model, job.phrases)
         captioning = self._captioning[key]
         if captioning.process_new_audio(time.time_ns()):

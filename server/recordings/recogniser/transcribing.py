@@ -34,7 +34,7 @@ from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import TRACK_PREFIX, is_late
 
 BATCH_SIZE = 6  # segments
-JOINS_MS = 500  # segments nearer than this are one sound
+JOINS_MS = 500  # segments closer than this are treated as continuous audio
 OPEN_END_MS = 400  # speech this close to the end of the recorded audio may continue
 SHORTEST_MS = 200
 PER_MS = RATE // 1000

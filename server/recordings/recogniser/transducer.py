@@ -155,7 +155,7 @@ class SherpaRecogniser:
         """Recognises audio and returns each token with its log probability and start time."""
         plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
         cased = (text.upper() if self._capitals else text.lower() for text in plain)
-        # One phrase that it cannot spell makes it drop all, and write them into the log.
+        # One hotword that sherpa-onnx cannot tokenise makes it drop and log all of them.
         favoured = "/".join(text for text in cased if text.strip() and set(text) <= self._pieces)
         stream = self._model.create_stream(favoured if self._favours and favoured else None)
         stream.accept_waveform(RATE, np.pad(sound, (0, max(0, SHORTEST - len(sound)))) / 32768)

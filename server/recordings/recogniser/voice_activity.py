@@ -12,11 +12,11 @@ from numpy.lib.stride_tricks import sliding_window_view
 from recording.audio import RATE
 from server.recordings.recogniser.interface import Samples
 
-FRAME = RATE // 50  # the lengths below are in these, of 20 ms
+FRAME = RATE // 50  # samples per 20 ms frame, the unit of the lengths below
 SMOOTHED, SHORTEST, MARGIN, PAUSE, LONGEST = 7, 8, 18, 36, 900
 SILENT = 30.0  # -61 dBFS
 ABOVE_NOISE = 1.35
-BELOW_SPEECH = 0.02  # of the loudest: the breath and the rustle of who speaks
+BELOW_SPEECH = 0.02  # share of the peak level; below it are breathing and rustling
 
 PITCH_WINDOW, PITCH_STEP, FFT_SIZE = RATE // 25, RATE // 100, 1024  # samples
 SHORTEST_PERIOD, LONGEST_PERIOD = RATE // 500, RATE // 70  # samples

@@ -32,7 +32,7 @@ from server.verify.recording.destruction import (
 )
 from server.verify.recording.supplement import is_late
 
-SAMPLE_SIZE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
+SAMPLE_SIZE = 32  # files; detects the loss of a tenth of all files 29 times in 30
 EVER = datetime(2000, 1, 1, tzinfo=UTC)
 
 

@@ -26,7 +26,7 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.verify.recording.destruction import describe_certificate, loss_sentences, months_after
 
-MAX_DUE_LISTED = 50  # listed at once
+MAX_DUE_LISTED = 50
 
 
 def load_retention_state(
@@ -51,7 +51,7 @@ def apply_retention_action(
     conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool
 ) -> Keeping:
     """Apply a retention action, audit it and notify the others involved. Raises Refused."""
-    load_retention_state(conn, session_id, actor.today)  # no row for what is no session
+    load_retention_state(conn, session_id, actor.today)  # raises for an unknown session
     retention.lock_row(conn, session_id)
     now, row = load_retention_state(conn, session_id, actor.today)
     action, role = build_action_record(conn, actor, body), retention_role(conn, row, actor, admin)

@@ -38,10 +38,9 @@ async def store_replica(services: CoreServices, row: InboxRow, file: File, data:
 async def read_replica(
     services: CoreServices, row: InboxRow, name: str, sha256: str
 ) -> bytes | None:
-    """Return the verified replica of a file, or None if there is none.
+    """Returns our verified copy of a recording file, or None.
 
-    A damaged replica is marked as lost, so that it is requested again. Raises Unavailable
-    while the store is down.
+    Marks a damaged copy as lost, so it is requested again. Raises Unavailable if the store is down.
     """
     key = row.peer_id, row.session_id, name
     known = await services.database.read(received_files.get_file, *key)

@@ -22,8 +22,8 @@ from server.store.blobs import BlobMissing, clamp_range
 from server.store.core import BlobStream, CoreServices
 from server.store.database import Connection
 
-CHUNK_BYTES = 4 * 1024 * 1024  # bytes
-# Delete rows that reveal what was said. Each gets the session, in the destroying transaction.
+CHUNK_BYTES = 4 * 1024 * 1024
+# Callbacks that delete a session's speech-derived rows when its recording is destroyed.
 ROW_DELETERS: tuple[Callable[[Connection, str], object], ...] = (
     films.forget,
     transcripts.forget,

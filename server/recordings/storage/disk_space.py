@@ -11,7 +11,7 @@ from server.store.database import Connection
 PER_PERSON_MINUTE = 3_750_000  # bytes of a camera and a microphone: docs/operating/recordings.md
 MIN_MINUTES = 90  # an agenda's minutes leave out the gathering, the roll call and the close
 FORECAST_PERIOD = timedelta(days=7)  # time enough to buy a disk
-OVERDUE_CUTOFF = timedelta(hours=12)  # one that was convened for longer ago will hardly be held
+OVERDUE_CUTOFF = timedelta(hours=12)  # a session this overdue is unlikely to be held
 
 
 def bytes_needed(conn: Connection, moved: bool, now: datetime, session_id: str = "") -> int:

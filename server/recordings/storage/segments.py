@@ -20,7 +20,7 @@ from server.store.blobs import NAME, BlobMissing, open_blobs, translate_os_error
 from server.store.core import Blobs, CoreServices
 from server.store.federation import restores
 
-CONCURRENT_READS = 8  # files being read
+CONCURRENT_READS = 8
 _cached_blob_store = lru_cache(maxsize=4)(open_blobs)
 
 

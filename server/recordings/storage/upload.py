@@ -30,7 +30,7 @@ from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
 from server.verify.recording import supplement
 
-CONCURRENT_UPLOADS = 4  # files on the way
+CONCURRENT_UPLOADS = 4
 TIME_SLICE = (
     20.0  # seconds for one recording, and for all that have ended: running ones must not wait
 )

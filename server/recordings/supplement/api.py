@@ -1,4 +1,4 @@
-"""HTTP handlers with which a member's device learns what the recorder lacks, and sends it."""
+"""HTTP handlers with which a member's device finds and uploads speech that was not recorded."""
 
 from collections.abc import Iterable, Iterator, Sequence
 

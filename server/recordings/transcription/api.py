@@ -1,8 +1,7 @@
 """HTTP handlers for reading and correcting a transcript.
 
-Access is the same as for the recording: leaders and officers may read it, and each
-access is logged. During the session its chair and secretary may also read it, as their
-draft.
+As with the recording, leaders and officers may read it, and each access is logged. During the
+session its chair and secretary may also read it, as their draft.
 """
 
 import asyncio

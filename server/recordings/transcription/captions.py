@@ -140,7 +140,7 @@ async def _send(call: Call, socket: WebSocket) -> int:
             raise Conflict("no_words")
         own = CaptionFeed(services, await session_key(services, state.session))
         feed = _feeds.setdefault((services.config.instance, state.session), own)
-        with session_service(services).subscribe(state.session):  # which keeps the fold up to date
+        with session_service(services).subscribe(state.session):  # keeps the session state current
             while True:
                 newest = await feed.lines()
                 _require_in_room(call, session_service(services).log.cached(state.session) or state)
@@ -209,10 +209,7 @@ def _attended_spans(member: Member, now: datetime) -> list[Span]:
 
 
 def _require_in_room(call: Call, state: State) -> str:
-    """Return the caller's pseudonym. Only members visibly present may read captions.
-
-    Raises Forbidden.
-    """
+    """Returns the caller's pseudonym. Raises Forbidden unless they are visibly present."""
     person = state.person_of(call.principal.member_id or "") or ""
     member = state.member(person)
     if member is None or member.is_excluded or not member.connected or state.stage in ENDED:

@@ -8,7 +8,7 @@ from server.store import key_values
 from server.store.database import Connection, Database
 
 NAME = "scribe"
-WRITE_INTERVAL = timedelta(seconds=5)  # it asks every second, and every four without a session
+WRITE_INTERVAL = timedelta(seconds=5)  # the service polls every second, or every four if idle
 NEVER = datetime.min.replace(tzinfo=UTC)
 HEARTBEAT_TIMEOUT = timedelta(seconds=15)
 

@@ -39,13 +39,13 @@ MAX_PROMPT_CHARS = (
     2500  # characters asked about at once: what overflows a context loses its instructions
 )
 MAX_TOKENS, MAX_ANSWERS = 1200, 60  # of one part
-MAX_CONCURRENT_REQUESTS = 2  # questions of this process
+MAX_CONCURRENT_REQUESTS = 2  # per process
 MONTHS = 12  # sessions that are compared
 # Ollama reads the first option, llama.cpp and vLLM the second. Strict servers reject either.
 _EFFORT: dict[str, object] = {"reasoning_effort": "none"}
 _TEMPLATE: dict[str, object] = {"chat_template_kwargs": {"enable_thinking": False}}
 NO_THINKING: Sequence[dict[str, object]] = (_EFFORT | _TEMPLATE, _TEMPLATE, _EFFORT, {})
-Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
+Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the text and its answer's validator
 log = structlog.get_logger()
 _running_queries: set[asyncio.Task[None]] = set()
 

@@ -10,8 +10,8 @@ from server.recordings.transcription.spelling import normalise_syllable, syllabl
 
 TOPICS = ("roads", "farming", "land", "welfare", "order", "party", "other")
 MEASURES = ("speakers", "minutes", "opinion", "task", "petition")
-MIN_SYLLABLES = 4  # syllables of a sentence
-MIN_RUN_SYLLABLES = 3  # of each piece of it: single syllables could spell anything
+MIN_SYLLABLES = 4  # per excerpt
+MIN_RUN_SYLLABLES = 3  # per quoted run, as single syllables could spell anything
 OMITTED = "…"
 SessionCounts = tuple[str, Mapping[str, int]]  # a session's day, and its figures by measure
 

@@ -75,7 +75,7 @@ class HandedTranscript(Model):
 
 
 class Transcript(HandedTranscript):
-    names: dict[str, str] = Field(default={})  # as misheard, and as they are written
+    names: dict[str, str] = Field(default={})  # misheard name -> correct spelling
     advice: list[Advice] = Field(default=[])
 
 
@@ -87,8 +87,8 @@ class SpokenLine(Model):
     from_ms: int
     to_ms: int
     text: str
-    doubtful: list[int]  # which of its syllables, from 0
-    heard: str  # what the machine made of it, where that was changed
+    doubtful: list[int]  # indexes of the low-confidence syllables
+    heard: str  # the recogniser's original text, if it was corrected
     mended_by: str
     likely: Likely | None
     late: str = ""  # says that the speaker sent it later, and why
@@ -134,7 +134,7 @@ class CaptionLine(Model):
 
 class CaptionLines(Model):
     lines: list[CaptionLine]
-    stopped: bool = False  # nothing comes, even if somebody speaks
+    stopped: bool = False  # the recogniser is down or failing
 
 
 class SpeechSearch(Model):

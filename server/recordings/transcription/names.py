@@ -10,7 +10,7 @@ from server.recordings.transcription.models import Transcript, Utterance
 from server.recordings.transcription.spelling import find_phrase, normalise_syllable, syllables
 
 MAX_NAMES = 300  # of a cell; the oldest go first
-MAX_NAME_SYLLABLES = 5  # syllables
+MAX_NAME_SYLLABLES = 5
 _ENDS = (".", "?", "!", "…", ":")
 
 
@@ -46,15 +46,14 @@ def apply_name_corrections(text: str, names: Mapping[str, str]) -> str | None:
         wrong = misheard.split()
         for n in reversed(find_phrase(wrong, keys)):
             parts[n : n + len(wrong)] = written.split()
-            keys[n : n + len(wrong)] = [""] * len(written.split())  # nothing is put right twice
+            keys[n : n + len(wrong)] = [""] * len(written.split())  # prevents a second correction
     return None if parts == text.split() else " ".join(parts)
 
 
 def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
-    """Apply a user's correction, and fix the same misheard names in other utterances.
+    """Applies a user's correction, and fixes the same misheard names in other utterances.
 
-    Corrections learnt earlier from the same syllables are dropped, which undoes a wrong
-    one.
+    Corrections learnt earlier from the same syllables are dropped, which undoes a wrong one.
     """
     recognised_syllables, corrected_syllables = syllables(mended.text), syllables(mended.said)
     still_valid = {
@@ -83,10 +82,9 @@ def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
 
 
 def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
-    """Map misheard syllables to the capitalised names that a user wrote in their place.
+    """Maps misheard syllables to the capitalised names that a user wrote in their place.
 
-    A one-syllable name includes the two syllables before it, since "xen" alone is also a
-    word.
+    A one-syllable name includes the two syllables before it, since "xen" alone is also a word.
     """
     old, parts = syllables(heard), [word for word in written.split() if normalise_syllable(word)]
     new = [normalise_syllable(word) for word in parts]
@@ -102,7 +100,7 @@ def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
         name = parts[first:end]
         if len(name) == 1:
             if first == 0 or parts[first - 1].endswith(_ENDS):
-                continue  # only a sentence begins
+                continue  # capitalised only as the start of a sentence
             first = max(0, first - 2)
             name = [*(word.lower() for word in parts[first : end - 1]), *name]
         if first in where and end in where and len(name) <= MAX_NAME_SYLLABLES:

@@ -23,10 +23,7 @@ class RequestRejected(ModelUnavailable):
 
 
 def pick_private_address(addresses: Sequence[str]) -> str:
-    """Pick one of a host's addresses, IPv4 first.
-
-    Raises ModelUnavailable unless all of them are private.
-    """
+    """Picks a host's address, IPv4 first. Raises ModelUnavailable unless all are private."""
     if not addresses or not all(map(is_private_address, addresses)):
         raise ModelUnavailable("the name leads outside the body's own network")
     return min(addresses, key=lambda address: ":" in address)

@@ -14,7 +14,7 @@ Ms = Annotated[int, Field(ge=0, lt=10**13)]
 TrackPosition = tuple[int, int]  # in a track: the number of a segment, and ms into it
 Span = tuple[int, int]
 START: TrackPosition = (0, 0)
-MAX_UTTERANCE_CHARS = 2000  # characters of an utterance
+MAX_UTTERANCE_CHARS = 2000
 
 
 class ScribeTroubles(Model):
@@ -27,11 +27,11 @@ class ScribeTroubles(Model):
 
 class ScribeJob(Model):
     session_id: str
-    spans: list[Span]  # in which what is said may be written down
+    spans: list[Span]  # the periods that may be transcribed
     known_until: int  # what was recorded later waits: a recess may have begun
     finished: bool  # the recorder has closed its files
     captions: bool  # somebody reads them now
-    phrases: list[str]  # to be favoured, the most important first
+    phrases: list[str]  # hotwords, the most important first
     places: dict[str, TrackPosition]  # by track: the position up to which its text is stored
     expects_late: bool = False  # after the recorder has finished, a device may yet send speech
 

@@ -30,7 +30,7 @@ from server.store.tables.people import CellRow, MemberRow, RoleRow, cell, member
 
 T = TypeVar("T")
 Row = dict[str, Any]
-CHUNK = 2000  # rows of one statement
+CHUNK = 2000  # rows per SQL statement
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ class Rosters:
     accounts: list[KnownAccount]
     members: list[MemberRow]  # also former ones
     roles: list[RoleRow]  # held now
-    with_content: set[str]  # cells
+    with_content: set[str]  # ids of the cells that have session content
 
 
 @dataclass(slots=True)
@@ -102,7 +102,7 @@ def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None
 
 def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
     for table, changed in ((account, writes.changed_accounts), (member, writes.changed_members)):
-        # Numbers are unique and may be swapped, so each first gives way to its row's id.
+        # Phone numbers are unique and may be swapped, so each is first set to its row's id.
         _update(
             conn, table, {id_: {"phone": id_[:20]} for id_ in changed if "phone" in changed[id_]}
         )
