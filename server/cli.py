@@ -56,7 +56,7 @@ def _run(argv: Sequence[str] | None) -> int:
         print(f"chibo: {LINUX_ONLY}", file=sys.stderr)
         return 1
     os.umask(0o077)  # what we write holds people's opinions and keys
-    if options.run is not media:  # which needs short pauses
+    if options.run is not media:  # the media engine needs short GC pauses
         gc.set_threshold(GC_THRESHOLD)
     try:
         if options.run is not setup:  # which writes the file

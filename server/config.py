@@ -74,7 +74,7 @@ class Config:
     host: str
     port: int
     app_url: str  # where the worker reaches the application
-    public_url: str  # what people type, without a slash at the end
+    public_url: str  # the URL that users open, without a trailing slash
     demo: bool
     demo_other_url: str  # in demo, the other installation of the pair
     installation_kind: str  # cell, committee
@@ -91,7 +91,7 @@ class Config:
     tls_cert: str
     tls_key: str
     metrics_token: Secret
-    sessions_at_once: int  # more are not convened for one hour; 0: any number
+    sessions_at_once: int  # limit on concurrent sessions; 0: no limit
     trusted_proxies: str  # addresses whose X-Forwarded-For is believed
     web_dist: Path
     name: str  # of the installation, shown before anybody signs in
@@ -133,7 +133,7 @@ class Config:
         tls_cert, tls_key = read.text("CHIBO_TLS_CERT"), read.text("CHIBO_TLS_KEY")
         secure = "s" if tls_cert else ""
         public = _origin(read, "CHIBO_PUBLIC_URL", f"http{secure}://localhost:{port}")
-        # Browsers find the engine where they found us, our own processes inside this machine.
+        # Browsers reach the engine at our public host; our own processes reach it locally.
         public_host = urlsplit(public).hostname or "localhost"
         engine = reachable(read.text("CHIBO_MEDIA_HOST", "localhost"))
         engine_secure = "s" if tls_cert or read.text("CHIBO_MEDIA_TLS_CERT") else ""

@@ -53,7 +53,7 @@ KINDS: dict[Purpose, DecisionKind] = {
     Purpose.STRIKE: DecisionKind.STRIKE_PROBATIONARY,
     Purpose.EXPULSION: DecisionKind.EXPULSION,
 }
-# Kinds that are never put as a mere text.
+# Kinds of decision that cannot be proposed as free text.
 ON_PAPER = frozenset(KINDS[purpose] for purpose in Purpose if purpose not in (*OFFICES, *PROCEDURE))
 
 

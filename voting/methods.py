@@ -60,7 +60,7 @@ class PaperBallot:
         return [member for member in base.members if member in present and member in in_room]
 
     def count(self, base: Base, threshold: Threshold, evidence: Sheet) -> PaperResult:
-        # Papers do not tell who kept silent, so that nobody leaves the base for it.
+        # Paper ballots do not show who did not vote, so non-voters stay in the base.
         return count(self.slip, evidence, base.size, threshold, self.rules)
 
 

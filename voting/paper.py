@@ -23,7 +23,7 @@ class Verdict(StrEnum):
     PASSED = "passed"
     FAILED = "failed"
     ELECTED = "elected"
-    TIED = "tied"  # for the last seats, of which there are fewer than such names
+    TIED = "tied"  # more candidates are tied than seats remain
     NOT_ELECTED = "not_elected"
     EXCELLENT = "excellent"
     GOOD = "good"

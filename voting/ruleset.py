@@ -12,7 +12,7 @@ from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.points import worth_the_same
 from voting.signing import statement_hash
 
-# Settings such as "2/3"; None sets none.
+# Rules whose value is a share such as "2/3", or None for no requirement.
 _SHARES = frozenset({"quorum.attendance_floor", "kind.committee.quorum", "kind.group.quorum"})
 _SHARE = re.compile(r"[0-9]{1,3}(/[1-9][0-9]{0,2})?")
 DAY_LISTS = frozenset({"session.added_days_off"})  # settings such as "03/02/2028; 04/02/2028"

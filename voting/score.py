@@ -9,7 +9,7 @@ from voting.ruleset import RuleSet
 
 Grade = Literal["good", "fair", "average", "poor"]
 
-# The seven groups of the frame, each with what of it can be measured.
+# The seven groups of criteria, each with its measurable parts.
 FRAME = {
     "time": "length",
     "attendance": "present",

@@ -54,7 +54,7 @@ def read(text: str, names: Iterable[str] = ()) -> Reading:
 
 
 def _search(pattern: str, text: str) -> str:
-    # Marks are not taken off the text: "cành cao" is no warning.
+    # Keep the diacritics: "cành cao" (high branch) is not "cảnh cáo" (warning).
     match = re.search(rf"\b(?:{pattern}|{_bare(pattern)})\b", text, re.IGNORECASE)
     return match[0] if match else ""
 

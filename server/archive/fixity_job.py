@@ -99,7 +99,7 @@ def _period(conn: Connection, now: datetime) -> timedelta:
 async def check_store_fixity(
     services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
 ) -> list[str] | None:
-    """Checks the file store and return its faults; None if it paused, to resume later.
+    """Checks the file store and returns its faults; None if it paused, to resume later.
 
     Files found intact since `before` are skipped. Raises Unavailable.
     """

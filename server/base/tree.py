@@ -14,7 +14,7 @@ ALWAYS = date(1900, 1, 1)  # the start date of anything that predates the instal
 
 @dataclass(frozen=True, slots=True)
 class Body:
-    """A committee. It exists from `since` to the day before `until`."""
+    """A Party body (committee), which exists from `since` to the day before `until`."""
 
     id: str
     level: Level

@@ -23,7 +23,7 @@ PAUSES_FOR_VISITOR = PAUSES | {
     "vote": 10,
     "agree_minutes": 8,
 }
-BLOCKED_SECONDS = 45  # then the terminal says what the chair waits for
+BLOCKED_SECONDS = 45  # after this long, the terminal shows what blocks the chair
 HAND_SECONDS = 60  # how long a discussion waits for the visitor to ask for the floor
 
 

@@ -19,9 +19,9 @@ MARK = "demo"  # marks a folder whose data is fictional and may be wiped
 UNSEEDED = "unseeded"  # exists from the beginning of the first start until its data is complete
 INSTALLATIONS = ("cell", "committee")
 ONCE = "once"  # the subfolder of `chibo demo --once`
-RESULTS = "sample-session"  # the files that it saves
+RESULTS = "sample-session"  # the folder where `--once` saves its results
 NAME = "chibo.log"
-MAX_BYTES = 10_000_000  # then it becomes chibo.log.1, which replaces the one before
+MAX_BYTES = 10_000_000  # size at which the log is rotated to chibo.log.1
 DRAIN_SECONDS = 1.0  # an orphaned subprocess can hold the pipe open for ever
 
 

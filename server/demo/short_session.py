@@ -31,7 +31,7 @@ UNATTENDED = "Lượt xem thử đã dừng."
 
 
 async def convene(config: Config) -> str:
-    """Convenes the session for now, and returns its id."""
+    """Convenes the tour's short session to start now, and returns its id."""
     async with acting_as(config, CHAIR) as chair:
         cell_id = chair.me["roles"][0]["cell_id"]
         await authorise(chair, cell_id)

@@ -116,8 +116,8 @@ class Replica:
     lane: Literal["polls", "documents", "recordings"]  # the outbox job that copies it
     below: Holding
     above: Holding
-    send: Copy | None = None  # an item that the committee lacks
-    fetch: Copy | None = None  # an item that we lack
+    send: Copy | None = None  # copies an item that the committee lacks
+    fetch: Copy | None = None  # copies an item that we lack
     subjects: Subjects = subjects.REPORTED_SESSIONS
     versioned: bool = False  # items sort by age, and only a later one is copied
     prerequisite: bool = False  # while a subject differs in this, later replicas wait

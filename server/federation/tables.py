@@ -25,7 +25,7 @@ class KeyDirectoryRow:
 key_directory = table("key_directory", KeyDirectoryRow)
 
 
-# Upper committee; the row stays when the attachment is destroyed.
+# Attachments received by the committee. A row stays when its attachment is destroyed.
 @dataclass(frozen=True, slots=True)
 class ReceivedPaperRow:
     peer_id: Key
@@ -68,7 +68,7 @@ class RegisteredCell:
     body_id: Annotated[str, Sql(40, index=True)]  # at its last entry
     name: str
     digest: Annotated[str, Sql(64)]  # of the roster that the cell sent last
-    entries: int  # how many its history has
+    entries: int  # number of entries in the cell's register history
     registered_at: dt.datetime
     changed_at: dt.datetime
 
@@ -116,7 +116,7 @@ register_entry = table("register_entry", RegisterEntryRow)
 @dataclass(frozen=True, slots=True)
 class ParcelPieceRow:
     peer_id: Key
-    sha256: Annotated[str, Sql(64, primary_key=True)]  # of the whole
+    sha256: Annotated[str, Sql(64, primary_key=True)]  # of the whole file
     place: Annotated[int, Sql(primary_key=True)]
     data: bytes
     received_at: dt.datetime

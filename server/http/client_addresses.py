@@ -17,7 +17,7 @@ from server.http.services import Services
 from signaling.shared.connection_limits import network
 from signaling.shared.metrics_auth import may_scrape
 
-# Characters, five times our longest. Route matching can be quadratic in the length.
+# Path limit in characters, five times our longest. Route matching can be quadratic in the length.
 LONGEST_PATH = 1000
 HELD = 2.0  # seconds for which the response to a refused client is delayed, holding its connection
 
@@ -36,7 +36,7 @@ class AddressRateLimit:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if len(scope.get("path", "")) > LONGEST_PATH:
-            scope["path"] = "/api/too-long"  # which leads nowhere
+            scope["path"] = "/api/too-long"  # matches no route
         if scope["type"] == "http" and (refusal := await self._refusal(HTTPConnection(scope))):
             await asyncio.sleep(HELD)
             await problem_response(refusal)(scope, receive, send)

@@ -75,7 +75,7 @@ class SecurityHeaders:
                     headers.setdefault(name, value)
                 if api:
                     headers.setdefault("Cache-Control", "no-store")
-                # A report of another installation is a page too, and it may run nothing here.
+                # A peer's report is served as HTML, and must not run scripts in our origin.
                 if not api or headers.get("content-type", "").startswith("text/html"):
                     headers.setdefault("Content-Security-Policy", NOTHING if api else self.policy)
             await send(message)

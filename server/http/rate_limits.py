@@ -36,7 +36,7 @@ class RateLimit:
 
     @property
     def refill_seconds(self) -> float:
-        """Seconds from empty to full."""
+        """The seconds that an empty token bucket takes to refill."""
         return self.burst / self.per_second
 
 
@@ -52,7 +52,7 @@ PREVIEW_RATE = RateLimit(
 IMPORT_RATE = RateLimit("import", 6, 0.05)  # each occupies SQLite's only writer for up to a second
 PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # segments of a recording with all its cameras
 PEER_RATE = RateLimit("peer", 1000, 100)  # one other installation, playing recordings included
-REPORT_RATE = RateLimit("report", 20, 1)  # its sealed reports, the largest things that it sends
+REPORT_RATE = RateLimit("report", 20, 1)  # a peer's sealed reports, its largest uploads
 ADDRESS_RATE = RateLimit(
     "source", 3000, 100
 )  # a hundred browsers behind one address open a page at once

@@ -80,7 +80,7 @@ class RevocationMonitor:
                 await self._poll()
             except Unavailable:
                 pass  # the database logs its own outages
-            except Exception as error:  # no fault must end the watching
+            except Exception as error:  # keep polling after any error
                 log.error("guard_failed", exc_info=error)
             await asyncio.sleep(POLL_INTERVAL)
 

@@ -20,7 +20,7 @@ from server.base.texts import say
 from server.http.problems import problem_response
 
 SMALL = 900  # bytes; below this gzip does not pay
-ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")  # already compressed
+ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")
 FOREVER = "public, max-age=31536000, immutable"
 TYPES = {
     ".js": "text/javascript; charset=utf-8",
@@ -40,7 +40,7 @@ SEGMENTER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; co
 @dataclass
 class Asset:
     body: bytes
-    packs: bool  # gzip pays
+    packs: bool  # whether the file is worth compressing
     media_type: str
     etag: str
     cache: str

@@ -11,7 +11,7 @@ from server.store import leases
 from server.store.core import CoreServices
 
 LEASE_NAME = "worker"
-LEASE, RENEW = 15, 4.0  # seconds; a database that stalls for ten cancels no job
+LEASE, RENEW = 15, 4.0  # seconds; a ten-second database stall cancels no job
 STOP_MARGIN = 0.5  # seconds before an unrenewed lease expires, at which the work is cancelled
 log = structlog.get_logger()
 

@@ -10,7 +10,7 @@ from voting.belenios.keys import KEY, check_key, known_key, public_key
 from voting.paper import Slip
 
 FORMAT = "belenios/1"
-CELL, COMMITTEE, BOARD = 1, 2, 3  # the trustees' numbers; the board's count on from its own
+CELL, COMMITTEE, BOARD = 1, 2, 3  # trustee numbers; board members are numbered from BOARD up
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ ChangeKind = Literal["admission", "official", "strike", "expulsion"] | OfficeKin
 
 
 # Members are named without a foreign key, so that one entered by mistake can still be deleted.
-# never changed.
+# Rows are never updated.
 @dataclass(frozen=True, slots=True)
 class RosterChangeRow:
     id: Key

@@ -17,7 +17,7 @@ from signaling.shared.settings import SettingsReader
 MODELS_FOLDER = "speech-models"  # in the data folder
 MODEL_RECORD = "chibo-model.json"  # in a downloaded model's folder
 
-# Named one by one: what libraries call private includes the link-local services of cloud hosts.
+# Private networks, listed explicitly: libraries also include cloud hosts' link-local services.
 _PRIVATE_NETWORKS = (
     "127.0.0.0/8",
     "10.0.0.0/8",
@@ -54,7 +54,7 @@ class ModelRecord:
 @dataclass(frozen=True, slots=True)
 class TranscriptionSettings:
     recognises: bool = False
-    captions: bool = False  # they need a model on this machine
+    captions: bool = False  # live captions, which need a local model
     folder: Path | None = None
     recogniser: ModelServer | None = None
     language_model: ModelServer | None = None

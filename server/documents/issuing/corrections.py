@@ -14,7 +14,7 @@ from typing import Literal
 from server.base.names import fold_for_matching
 from server.documents.issuing.decided import Passage
 
-MAX_OTHER_WORDS = 8  # taken out and put in, in one passage: enough to replace a name
+MAX_OTHER_WORDS = 8  # words removed and inserted per passage: enough to replace a name
 SIMILAR = 0.7  # the least share of common letters in two spellings of the same words
 _NUMBER = re.compile(r"\d+(?:[.,/:-]\d+)*%?")
 _UNIT = re.compile(_NUMBER.pattern + r"((?:[ /]*[^\W\d]+){0,2})")  # two words, or up to a stop

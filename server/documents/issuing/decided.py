@@ -33,7 +33,7 @@ class Passage:
     """A piece of decided text from the log. A later version may correct its spelling."""
 
     id: str
-    name: str  # by which people find it: điểm 2 phần II
+    name: str  # the passage's display name: điểm 2 phần II
     words: str
     form: Form = "lines"
     label: str = ""  # before the words: II., 2., Điều 1.

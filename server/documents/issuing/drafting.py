@@ -71,7 +71,7 @@ class EditableText:
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """A heading that is numbered, and left out when nothing stands under it."""
+    """A numbered section of a document, omitted if it is empty."""
 
     key: str
     parts: Sequence[Block | Decided | EditableText]

@@ -21,14 +21,14 @@ IN_SEALED_REPORT = ("minutes", "report", "addendum")  # signed as they stand in 
 REQUIRED_DOCUMENTS = (
     *IN_SEALED_REPORT,
     "resolution",
-)  # the others are issued if the cell has use for them
-ANNEXES = ("attendance", "tally")  # of the minutes: without a number, signed like them
+)  # the other kinds of document are optional
+ANNEXES = ("attendance", "tally")  # annexes of the minutes: unnumbered, with the same signers
 DISPOSABLE_DOCUMENTS = (
     "conclusion",
     "notice",
     "summons",
     *ANNEXES,
-)  # may be destroyed when their term is over
+)  # documents that may be destroyed after their retention period
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)

@@ -49,7 +49,7 @@ from server.verify.files.documents import quoted
 from server.verify.findings import Finding, Level
 
 MAX_QUOTED = 200  # characters of each passage that was added
-MAX_RECIPIENTS = 600  # characters that a cell may type there
+MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients
 
 
 def parse_log_entries(log: bytes) -> list[Entry]:

@@ -41,7 +41,7 @@ class ImpededSigner(Model):
 
     person: str
     sentence: str  # who, why, and whether they can still sign
-    outcome: str  # of passing it on
+    outcome: str  # what reassigning the signature would do
 
 
 class OpenSignatures(Model):
@@ -61,7 +61,7 @@ class IssuedVersion(Model):
     mine_later: bool = False  # the reader signs after `waits_for`
     findings: list[IssuedFinding]
     received_at: datetime | None  # by the upper committee
-    error: str  # why it has not gone there yet
+    error: str  # why the committee has not received it yet
     corrections: list[IssuedCorrection] = Field(default_factory=list)
     later: list[LaterText] = Field(default_factory=list)  # written after the session
     set_apart: bool = True  # false: an earlier release printed `later` among the decided text
@@ -79,10 +79,10 @@ class WritingPlace(Model):
 class IssuedDocument(Model):
     name: str
     title: str
-    about: str = ""  # the motion, of a decision
+    about: str = ""  # for a decision, its motion
     number: str
     owed: bool  # the upper committee waits for it
-    outdated: bool = False  # a summons to an hour that was moved since
+    outdated: bool = False  # a summons for a session that has been rescheduled since
     places: list[WritingPlace] = Field(default_factory=list)  # none: the reader cannot write it
     # Decided text whose form the next version may correct; keys of `WritingBody.texts` too.
     passages: list[WritingPlace] = Field(default_factory=list)
@@ -103,13 +103,13 @@ class IssuedDocuments(Model):
 
 
 class WritingBody(Model):
-    revision: int = Field(ge=0, le=1_000_000)  # that was read
+    revision: int = Field(ge=0, le=1_000_000)  # the revision that the client read
     texts: dict[str, str] = Field(max_length=1000)
 
 
 class IssueBody(Model):
     revision: int = Field(ge=0, le=1_000_000)
-    version: int = Field(ge=1, le=1000)  # that this makes
+    version: int = Field(ge=1, le=1000)  # the number of the version to create
     reason: str = Field("", max_length=MAX_REASON)
 
 
@@ -135,6 +135,6 @@ class SignAllBody(Model):
 
 
 class SignedAll(Model):
-    signed: list[str]  # names
-    failure: str  # why the others are not; empty when all are signed
+    signed: list[str]  # names of the signed documents
+    failure: str  # why signing stopped early; empty if all were signed
     listing: IssuedDocuments

@@ -32,7 +32,7 @@ Impediment = Literal["transferred", "died", "expelled", "unknown", "barred", "ou
 class PassedSignature(Model):
     signer: Signer  # who does not sign
     reason: Impediment
-    by: str = Field(max_length=200)  # the leader who says so
+    by: str = Field(max_length=200)  # the leader who reassigned the signature
     at: AwareDatetime
 
 
@@ -50,12 +50,12 @@ class Record(Model):
     reason: str = Field(max_length=2000)
     set_apart: bool = False  # later text stands in a frame, although the wording is before 2
     signers: tuple[Signer, ...] = Field(min_length=1, max_length=2)
-    signed: int = Field(default=0, ge=0, le=2)  # how many of them have
+    signed: int = Field(default=0, ge=0, le=2)  # how many signers have signed
     passed: tuple[PassedSignature, ...] = Field(default=(), max_length=20)
     unsigned_size: int = Field(ge=1)  # the file's first bytes are the document without signatures
     unsigned_sha256: Digest
     sha256: Digest
-    authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
+    authorities: tuple[str, ...] = Field(default=(), max_length=10)  # own CAs, base64url
     # By pseudonym: a signer's name as the roster corrected it after the log was written.
     corrected_names: dict[str, Annotated[str, Field(max_length=200)]] = Field(
         default_factory=dict, max_length=2

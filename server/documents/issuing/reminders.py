@@ -112,7 +112,7 @@ async def send_due_reminders(services: CoreServices) -> None:
     for session_id in await database.read(_due_sessions, now):
         await database.write(
             issuing.mark_reminded, session_id, now
-        )  # first: one odd log stops no others
+        )  # done first, so that one bad log does not block the others
         folder = await load_session_documents(services, session_id)
         await send_reminders(services, folder)
         await database.write(_queue_messages, services, folder)

@@ -41,7 +41,7 @@ _history_cache: dict[
 class DocumentVersion:
     record: Record
     row: IssuedDocumentRow | None  # None: it is in the sealed report, and nobody has signed it
-    blobs: Mapping[str, str]  # by form
+    blobs: Mapping[str, str]  # blob names by file format
     error: str = ""  # why the outbox has not sent it
 
     @classmethod
@@ -57,7 +57,7 @@ class SessionDocuments:
     drafts: Mapping[str, IssuedDraftRow]
     versions: Mapping[
         str, list[DocumentVersion]
-    ]  # of all that is or can be issued, the oldest first
+    ]  # versions of each issued or issuable document, oldest first
     accounts: Mapping[str, str]  # by pseudonym, also of former members who may still sign
     leaders: frozenset[str]  # pseudonyms of those who lead the cell today
     impediments: Mapping[str, Impediment]  # by pseudonym

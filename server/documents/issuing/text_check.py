@@ -24,7 +24,7 @@ Cells = tuple[str, ...]
 @dataclass(frozen=True, slots=True)
 class Row:
     cells: Cells
-    head: Cells = ()  # of its table, which stands again on each page
+    head: Cells = ()  # its table's header row, repeated on each page
     signed_on: bool = False  # a signature may lie over it
 
 

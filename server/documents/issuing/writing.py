@@ -39,7 +39,7 @@ from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
 
-# Characters and lines. Recipients stand beside the signature, on one page with it.
+# Maximum characters and lines of a field. Recipients must fit on one page with the signature.
 DEFAULT_LIMITS, LIMITS_BY_PLACE = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
 
 
@@ -140,7 +140,7 @@ def next_version_input(
 async def freeze_version(
     services: CoreServices, actor: Actor, folder: SessionDocuments, name: str, body: IssueBody
 ) -> None:
-    """Numbers the draft and makes its files. Raises BadInput, Conflict."""
+    """Numbers the draft and renders it as an immutable version. Raises BadInput, Conflict."""
     issue, course = (
         next_version_input(folder, name, actor.now, one_line(body.reason)),
         folder.course,

@@ -55,7 +55,7 @@ def docx_text(data: bytes) -> PaperText:
 
 
 def _part(archive: zipfile.ZipFile, name: str) -> Element:
-    """The part's tree, without namespace prefixes; an empty element if there is no such part."""
+    """Parses a DOCX part without namespace prefixes; a missing part gives an empty element."""
     if name not in archive.namelist():
         return Element("missing")
     if archive.getinfo(name).compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):

@@ -25,7 +25,7 @@ class _Column:
     left: float
     right: float
     size: float
-    leading: float  # times the size
+    leading: float  # line spacing, as a multiple of the font size
 
     @classmethod
     def of(cls, lines: Sequence[Line]) -> "_Column":

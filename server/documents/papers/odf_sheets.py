@@ -28,7 +28,7 @@ _CELL_STYLE = "style:table-cell-properties"
 class Cell:
     text: str
     bold: bool
-    rows: range  # that it covers
+    rows: range  # the rows that the cell spans
     columns: range
 
 

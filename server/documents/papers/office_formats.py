@@ -25,7 +25,7 @@ class RejectedOffice(Exception):
 @dataclass(frozen=True, slots=True)
 class Format:
     kind: Kind
-    filter: str  # LibreOffice's reader; naming it keeps a file away from a hundred others
+    filter: str  # LibreOffice's import filter; naming it keeps all other parsers from running
 
 
 FORMATS = {

@@ -6,7 +6,7 @@ from itertools import groupby
 from statistics import mean, median
 
 WIDTH = 595.0  # points: every page is measured as if it were A4
-SURE_LINE, SURE_PAGE = 45, 60  # mean confidence below which it is a stamp, a drawing or script
+SURE_LINE, SURE_PAGE = 45, 60  # minimum mean OCR confidence; less is a stamp or handwriting
 
 
 @dataclass(slots=True)

@@ -52,7 +52,7 @@ def grids_of(page: Page) -> Iterator[Grid]:
         return
     while vertical:
         down, across = [vertical.pop()], list[Rule]()
-        for rule in down:  # which grows
+        for rule in down:  # the list grows during the loop
             for crossing in [line for line in horizontal if _cross(line, rule)]:
                 horizontal.remove(crossing)
                 across.append(crossing)

@@ -42,7 +42,7 @@ class TextBlock(Model):
     runs: list[TextRun] = Field(default_factory=list)
     rows: list[list[TextCell]] = Field(default_factory=list)
     page: int = 1  # the page picture on which it begins
-    aside: bool = False  # part of the letterhead or the signatures, not of the body
+    aside: bool = False  # part of the letterhead or the signatures, not of the main text
 
     @property
     def text(self) -> str:

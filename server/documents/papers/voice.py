@@ -7,7 +7,7 @@ from pathlib import Path
 
 from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 
-# For a passage. Piper starts a thread for each core, and each reserves address space.
+# Limits for one passage. Piper starts a thread for each core, and each reserves address space.
 LIMITS = Limits(seconds=600, waiting=90, memory=8192 * MB)
 
 

@@ -62,7 +62,7 @@ def render_docx(document: Document, at: datetime) -> bytes:
     about.author, about.comments = _text(document.issuer)[:255], ""
     about.created = about.modified = at
     _styles(file)
-    # Or a justified line that ends in a break is spread over the page, however few its words.
+    # Otherwise Word stretches a justified line that ends in a break across the page.
     file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
     _pages(file.sections[0], footer_of(document))
     issuer = [(document.superior, "Letterhead"), (document.issuer, "Issuer")]
@@ -78,7 +78,7 @@ def render_docx(document: Document, at: datetime) -> bytes:
             file.add_paragraph(_text(words), style)
     for before, block in zip((None, *document.blocks), document.blocks, strict=False):
         if isinstance(before, Table | Aside) and isinstance(block, Table | Aside):
-            file.add_paragraph()  # or Word joins the two
+            file.add_paragraph()  # otherwise Word merges adjacent tables
         _block(file, block, "Enacting" if document.kind == "decision" else "Heading 1")
     last = file.paragraphs[-1].paragraph_format
     last.keep_with_next, last.space_after = True, Pt(18)  # signatures never stand alone
@@ -100,7 +100,7 @@ def _styles(file: Any) -> None:
         if name not in file.styles:
             file.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH)
         style = file.styles[name]
-        for themed in style.element.xpath("w:rPr | w:pPr/w:pBdr"):  # the template's blue and faces
+        for themed in style.element.xpath("w:rPr | w:pPr/w:pBdr"):  # the template's colour and font
             themed.getparent().remove(themed)
         font, form = style.font, style.paragraph_format
         font.name, font.size = "Times New Roman", Pt(size)

@@ -1,4 +1,4 @@
-"""What the documents' fonts can print, and what stands in for the rest."""
+"""Finds the characters that the documents' fonts can print, and substitutes for the others."""
 
 import re
 import unicodedata
@@ -17,7 +17,7 @@ UNKNOWN = "□"
 MAX_MARKS = 2  # on one composed letter; more would reach into the next line
 MARK_GAP = 0.04  # em, between a mark and what it stands on
 MARKED_LETTER = re.compile(r"[^\s\u0300-\u036f][\u0300-\u036f]+")
-# Coloured pictures of chat programs, and the signs of the same meaning that the fonts have.
+# Emoji, mapped to the equivalent symbols in the fonts.
 EQUIVALENTS = dict(zip("✅❌❎➕➖➗❗❕❓❔⭐⭕⬜⬛", "✔✘☒+−÷!!??★○☐■", strict=True))
 # Of Tinos: Latin, Greek, Cyrillic, punctuation and signs. Not Hebrew, which runs from the right.
 _BLOCKS = ((0x20, 0x52F), (0x1D00, 0x1DBF), (0x1E00, 0x2C7F), (0xA720, 0xA7FF), (0xFFFD, 0xFFFD))

@@ -34,7 +34,7 @@ ASIDE = """.later{border:2px solid;margin:1.2em 0;padding:0 .8em .4em}.later h2{
 
 
 def render_html(document: Document) -> bytes:
-    """The page in UTF-8; the same document always gives the same bytes."""
+    """Renders the document as UTF-8 HTML; the same document always gives the same bytes."""
     title = escape(f"{document.title} {document.subject}")
     date = f"<p><em>{escape(document.place_date)}</em></p>" if document.place_date else ""
     head = (

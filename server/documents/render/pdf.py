@@ -26,7 +26,7 @@ HERE = Path(__file__).parent
 
 @cache
 def _fonts() -> "typst.Fonts":
-    # Only ours: a machine's own fonts would give other bytes for the same document.
+    # Only the bundled fonts: system fonts would give other bytes for the same document.
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FONTS])
 
 

@@ -25,7 +25,7 @@ class SearchHit(Model):
     name: str
     at: datetime
     pieces: list[str]  # of the text; every second one is a match
-    link: str  # the page on which this reader goes on
+    link: str  # the page that opens this hit for the caller
 
 
 class SearchHits(Model):

@@ -9,7 +9,7 @@ from sqlalchemy import Index
 from server.base.search_terms import Kind
 from server.store.columns import Sql, table
 
-FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin
+FULL_TEXT = "passage_words"  # name of the index, and prefix of its parts' names
 
 
 # Derived from the logs; can be rebuilt. The full-text index on `words` is specific to each
@@ -18,7 +18,7 @@ FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin
 class PassageRow:
     n: Annotated[int, Sql(primary_key=True, autoincrement=True)]
     session_id: Annotated[str, Sql(40, index=True)]
-    told: bool  # to the whole cell
+    told: bool  # whether the whole cell may read the passage
     kind: Annotated[Kind, Sql(20)]
     name: str
     at: dt.datetime

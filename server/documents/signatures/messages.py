@@ -41,7 +41,7 @@ class SignatureFault(Exception):
 class Signer:
     person: str
     name: str
-    line: str  # under which they sign
+    line: str  # the printed line under which the signature goes
     left: bool = False
 
 
@@ -86,7 +86,7 @@ class TimestampSource:
 
     url: str = field(repr=False)
     key: SoftwareKey | HeldKey
-    revocations: bytes  # our own authority's list
+    revocations: bytes  # the revocation list of our own CA
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,7 @@ from server.documents.signatures.messages import (
 )
 from server.documents.signatures.trust import WEAK_DIGESTS, Chain, TrustStore, may_stamp, name_of
 
-TSA_TIMEOUT = 8.0  # seconds; somebody waits with a phone in their hand
+TSA_TIMEOUT = 8.0  # seconds; short, because the signer is waiting
 ANY_POLICY = "2.5.29.32.0"
 
 

@@ -59,8 +59,8 @@ class TrustStore:
     def __init__(self, expected: SignatureExpectations) -> None:
         self._folder = read_trust_folder(expected.trust_dir)
         self.certificates = list(self._folder.certificates)
-        self.known = RevocationData(self._folder.lists)  # and what is fetched
-        self.carried = RevocationData()  # by the file
+        self.known = RevocationData(self._folder.lists)  # fetched data is added
+        self.carried = RevocationData()  # embedded in the PDF
         self._roots = [cert for cert in self.certificates if cert.self_issued]
         self._own = [x509.Certificate.load(der) for der in expected.authorities]
         self._fetcher = None

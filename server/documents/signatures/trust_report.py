@@ -11,7 +11,7 @@ from server.documents.signatures.timestamps import TimestampClient, stamp_chain
 from server.documents.signatures.trust import TrustStore, is_sha1_authority, name_of
 from server.documents.signatures.trust_files import is_signed_by, read_trust_folder
 
-TRIAL_STAMPS = 6  # to meet each of the servers behind one address
+TRIAL_STAMPS = 6  # enough to reach every server behind one address
 
 
 @dataclass(frozen=True, slots=True)

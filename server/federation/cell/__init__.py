@@ -1,1 +1,1 @@
-"""The cell's half: what it sends to its upper committee and fetches from it."""
+"""The cell's side of federation: sends data to its upper committee and polls it."""

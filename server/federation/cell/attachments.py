@@ -1,4 +1,4 @@
-"""The replica of a session's attachments, which follow its report and never delay it."""
+"""Replicates a session's attachments to the committee, after the report so as not to delay it."""
 
 import hashlib
 from collections.abc import Collection

@@ -119,7 +119,7 @@ class Comparison:
                 else:
                     failure = refusal
         for name, listing in remote.items():
-            if listing:  # singly: what a prerequisite held back would wait for its next listing
+            if listing:  # one at a time, or items behind a prerequisite would wait a round
                 await self._queue(link, {name: listing}, {})
         if changed:
             await database.write(store.forget_changes, peer_id, changed)

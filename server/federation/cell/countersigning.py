@@ -101,7 +101,7 @@ class CountersignProgress:
 
     @property
     def awaits_recording_end(self) -> bool:
-        """The session has ended and that is countersigned; only its recording is still to end."""
+        """Whether the session's end is countersigned but its recording has not ended yet."""
         state = self.state
         return bool(
             self.end and state and state.witnessed_seq >= self.end and not state.unwitnessed
@@ -125,7 +125,7 @@ def _to_countersign(
 
 
 class LogHeadSender:
-    """Sends log headers for countersigning, with one WitnessProgress per session."""
+    """Sends log headers for countersigning, with one CountersignProgress per session."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
@@ -171,7 +171,7 @@ class LogHeadSender:
         problem: Exception | None = None
         try:
             await self.send(session_id)
-        except PeerBusy as busy:  # it is not away, and the next message carries these headers too
+        except PeerBusy as busy:  # not an outage; the next message resends these headers
             self.followers[session_id].due_at = self.services.clock() + busy.delay(random.random())
             return
         except (PeerUnavailable, PeerRefused, BadCountersignature, AppUnavailable) as error:

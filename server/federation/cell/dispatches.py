@@ -71,7 +71,7 @@ def dispatch_replica(
 
 
 def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str, str]]:
-    """Tells the committee which cells it can address. A change makes a new key, due at once."""
+    """Returns the outbox kind that sends our cells' names to the committee after each change."""
 
     def pending(conn: Connection, to: Peer) -> Sequence[Message[dict[str, str]]]:
         cells = routing.cell_names(conn, to.id, vietnam_day(services.clock()))

@@ -1,4 +1,4 @@
-"""The replica of signed documents, which follow their session's report."""
+"""Replicates signed documents to the committee, after their session's report."""
 
 from server.base.model import Done
 from server.base.texts import say

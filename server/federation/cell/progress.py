@@ -18,7 +18,7 @@ from server.store.tables.federation import PeerRow
 
 BATCH = 1500  # headers in one message; about 600 kB
 MAX_MESSAGE_BYTES = (
-    800_000  # of headers and keys in one message, of which the route takes a megabyte
+    800_000  # limit on the headers and keys in one message; the route accepts a megabyte
 )
 
 

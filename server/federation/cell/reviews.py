@@ -159,7 +159,7 @@ def _store_and_notify(
     row: SentReport,
     status: ReportStatus,
 ) -> None:
-    """Stores the answer; a return is shown to secretary and deputy on their next screen."""
+    """Stores the committee's review, and notifies the leaders if the report was returned."""
     reports.put_review(conn, row.id, status.model_dump_json())
     if status.state != "returned":
         return

@@ -1,1 +1,1 @@
-"""The committee's half: checks, stores and signs for what cells send."""
+"""The committee's side of federation: validates, stores and acknowledges cells' data."""

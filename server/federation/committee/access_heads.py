@@ -1,4 +1,4 @@
-"""Notices a shortened access log: by its stored head, and by the head that the cell holds."""
+"""Detects a truncated access log by comparing it with its stored head and the cell's copy."""
 
 from datetime import datetime
 

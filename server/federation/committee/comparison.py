@@ -41,7 +41,7 @@ async def answer_comparison(
 
     sequence = request.sequence or await database.write(restart)
     progress = await database.read(store.progress, peer_id)
-    # Ours is one ahead if the last answer was lost on its way.
+    # Our sequence number is one ahead if the last response was lost.
     if progress is None or progress.sequence - sequence not in (0, 1):
         return ComparisonAnswer(sequence=0)
     if request.compared:

@@ -66,7 +66,7 @@ async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPacka
         if version_of(package.manifest) == row.version:
             return package
     newest = await read(peers.inbox_row, *key)
-    assert newest is not None  # no document is taken before it
+    assert newest is not None  # documents are accepted only after the report
     return await load_received_package(services, newest.blob)
 
 

@@ -364,7 +364,7 @@ def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: 
     status = dict(old.status) if old else {}
     live = [(str(v.get("title")), str(v["arithmetic"])) for v in status.get("results") or ()]
     results = [vote for vote in manifest["votes"] if vote["sentence"]]
-    # In any order: they arrive live as proposed, and reported by item and as held.
+    # Ignore the order: live results come as proposed, reported ones by item and as held.
     if Counter(live) - Counter((str(vote["text"]), str(vote["sentence"])) for vote in results):
         status["told"] = [sentence for _, sentence in live]  # these differ from the report
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]

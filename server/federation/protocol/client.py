@@ -33,7 +33,7 @@ LIMITS = httpx.Limits(
 )
 MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is listed in a fifth of it
 MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
-MIN_UPLOAD_RATE = 4096  # bytes a second at which a file may still be on its way when all is written
+MIN_UPLOAD_RATE = 4096  # slowest upload that the timeout allows for, in bytes a second
 MAX_RETRY_AFTER = 60  # seconds, whatever a busy peer asks for
 M = TypeVar("M", bound=Model)
 CHUNK_BYTES = 64 << 10  # bytes; eight seconds on the slowest connection that a member may have
@@ -125,7 +125,7 @@ class PeerClient:
     async def announce_key_rotation(self, to: PeerAddress, body: KeyRotations) -> None:
         """Send our key rotations.
 
-        The body is signed, but the request is not: the peer does not know our new key yet.
+        The request body is signed, but the request is not: the peer does not know our new key yet.
         """
         headers = {"content-type": "application/json"}
         data = body.model_dump_json().encode()

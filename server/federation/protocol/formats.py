@@ -33,28 +33,28 @@ class Formats(Model):
         return later + sorted(set(needed.entry_types) - set(self.entry_types))
 
 
-# What it takes to judge a document whose record has `passed`.
+# Support for verifying a document whose record has `passed`.
 PASSED_SIGNATURES = Formats(release=VERSION, versions={"passed_signatures": 1}, entry_types=[])
-# And one whose record has `set_apart`.
+# Support for verifying a document whose record has `set_apart`.
 SET_APART = Formats(release=VERSION, versions={"set_apart": 1}, entry_types=[])
-# What it takes to receive the explanation of a session by its cell.
+# Support for a cell's explanation of a session.
 EXPLANATIONS = Formats(release=VERSION, versions={"explanation": 1}, entry_types=[])
-# What it takes to keep a register of rosters, and to receive the revocation of a permit.
+# Support for the register of rosters, and for revocations of permits.
 REGISTER = Formats(release=VERSION, versions={"register": 1}, entry_types=[])
 REVOCATION = Formats(release=VERSION, versions={"revocation": 1}, entry_types=[])
-# What it takes to register who leads a cell.
+# Support for registering a cell's leaders.
 OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
-# What it takes to pass a notice on to members, and to receive its reminder and withdrawal.
+# Support for notices to members, with their reminders and withdrawals.
 MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_types=[])
-# What it takes to be a trustee of a secret vote.
+# Support for acting as a trustee of a secret vote.
 SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_types=[])
-# What it takes to receive the health of an installation below.
+# Support for health reports from lower installations.
 HEALTH = Formats(release=VERSION, versions={"health": 1}, entry_types=[])
-# What it takes to receive the monthly summary of a committee below.
+# Support for monthly summaries from lower committees.
 MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entry_types=[])
-# What it takes to place cells in bodies, and to send binding rulings down.
+# Support for placing cells in bodies and sending binding rulings down.
 TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
-# What it takes to hold a peer's revocations of access, and to list the register's departures.
+# Support for storing a peer's access revocations and listing members who left the register.
 ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}, entry_types=[])
 
 

@@ -12,7 +12,7 @@ from server.base.revisions import Edit
 from server.session.view.agenda_models import LoggedStage
 from server.verify.answers import Tone
 
-Identifier = Annotated[str, Field(max_length=40)]  # as long as ours may be
+Identifier = Annotated[str, Field(max_length=40)]  # the maximum length of our own ids
 
 KEY_EVENTS = ("device-certified", "device-key-revoked")
 FINISHED = "recording-finished"
@@ -128,7 +128,7 @@ class Peer(Model):
     id: str
     name: str
     kind: Literal["cell", "committee", "lower_committee"]
-    body_id: str = ""  # that it is paired for; empty for the root
+    body_id: str = ""  # the body that the peer is paired for; empty for the root
     url: str
     key_id: str
     fingerprint: str
@@ -139,7 +139,7 @@ class Peer(Model):
     contact: str = ""
     phone: str = ""
     revision: str  # of the address and the contact
-    recordings: RecordingsWaiting | None = None  # of the committee to which ours go
+    recordings: RecordingsWaiting | None = None  # set for the committee that gets our recordings
     unreachable_since: datetime | None = None
     outbox: tuple[WaitingMessage, ...] = ()
 
@@ -238,7 +238,7 @@ class ReportReceipt(Model):
 
 
 class PiecesHeld(Model):
-    places: list[int]  # from 0
+    places: list[int]  # indexes of the received chunks, from 0
 
 
 class Holdings(Model):
@@ -344,14 +344,14 @@ class CellTile(Model):
     results: tuple[tuple[str, str], ...] = ()  # announced while it runs: motion and arithmetic
     secret_vote: Literal["", "ready", "running"] = ""  # on devices; running from its first ballot
     to_review: bool = False  # a dossier is here that no officer has accepted or returned
-    corrected: bool = False  # what waits is the cell's answer to a return
+    corrected: bool = False  # the pending dossier corrects a returned report
     signatures: Literal["", "missing", "unchecked", "broken"] = ""  # missing: past the deadline
-    overdue: bool = False  # its hour is past, and it has not begun
+    overdue: bool = False  # the start time has passed, and the session has not begun
     has_reported: bool = False  # on some session of this month, whatever the tile shows
     contact: str = ""  # whom to phone about it, as this committee wrote it down
     phone: str = ""
     followed: bool = True  # by this officer; of others' cells only the status is shown
-    followers: tuple[str, ...] = ()  # whom to ask, if not
+    followers: tuple[str, ...] = ()  # the officers to ask if this one does not follow the cell
     broken_off: bool = False  # the session was opened, and ended before its close
     verdict: VerdictSummary | None = None  # None until its report has been checked
     installation: str = ""  # its name and key, if another cell has the same name
@@ -432,4 +432,4 @@ class ReviewBody(Model):
     sha256: str  # of the report that the officer has read
     accept: bool
     note: str = ""
-    open_disputes: int = 0  # in spite of which the officer accepts
+    open_disputes: int = 0  # unresolved disputes that the officer knowingly accepts

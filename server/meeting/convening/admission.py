@@ -12,10 +12,10 @@ from datetime import datetime, timedelta
 
 from server.base.times import VIETNAM
 
-MARGIN_BEFORE = timedelta(minutes=15)  # people come before the hour
-MARGIN_AFTER = timedelta(minutes=15)  # and sessions last longer than planned
-STEP = timedelta(minutes=30)  # between the hours proposed
-SEARCH_RANGE = timedelta(days=1)  # how far from the wanted hour
+MARGIN_BEFORE = timedelta(minutes=15)  # members join before the start time
+MARGIN_AFTER = timedelta(minutes=15)  # sessions often overrun
+STEP = timedelta(minutes=30)  # between proposed start times
+SEARCH_RANGE = timedelta(days=1)  # maximum distance from the requested start time
 START_HOURS = range(7, 21)  # hours in Vietnam at which a session may be proposed to begin
 MAX_PROPOSALS = 3
 

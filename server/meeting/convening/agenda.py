@@ -13,7 +13,7 @@ from voting.kinds import may_decide
 from voting.rules import RuleSet
 
 MAX_ITEMS = 40
-YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; what is later is a slip
+YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; a later year is a typo
 MAX_MINUTES = 600
 
 
@@ -82,7 +82,7 @@ def validate_items(
 
 
 def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet) -> list[str]:
-    """Why an item may not be held in that mode, each with the rule's source, as sentences."""
+    """Returns the reasons, with sources, why an agenda item is barred in this session mode."""
     try:
         kind = DecisionKind(decision)
         bars = bars_in(mode, kind, [Content(name) for name in contents], rules)

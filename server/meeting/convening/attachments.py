@@ -361,5 +361,5 @@ async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -
 
 
 async def delete_blobs(services: Services, document_id: str) -> None:
-    """Destroys the file and all that was derived from it."""
+    """Deletes an attachment's file and all blobs derived from it."""
     await services.blobs.clear(attachment_folder(document_id))

@@ -62,7 +62,7 @@ class Summons(Model):
     answer: AbsenceAnswer = "none"
     entered_by: str = ""  # the leader who entered the reply, if the member did not
     phone: str
-    reached_at: datetime | None  # by e-mail or text message, with the newest about the hour
+    reached_at: datetime | None  # when an e-mail or SMS with the current start time was sent
     not_reached: str  # why neither went out, as sentences; empty also while under way
     unconfirmed: str  # why it is unknown whether one went out, as sentences; it can be resent
 
@@ -133,8 +133,8 @@ class SessionListed(Model):
     documents_read: int
     i_chair: bool
     report_received_at: datetime | None
-    report_returned: bool = False  # the newest one, so that a correction is due
-    removed: bool = False  # the chair has put the viewer out of it: it does not let them in
+    report_returned: bool = False  # the latest report was returned and needs a correction
+    removed: bool = False  # the chair has removed the viewer, who cannot rejoin
     # The viewer's answer to the summons, while the session is not over; None: not summoned.
     reply: Literal["none", "coming", "absent"] | None = None
     reply_reason: str = ""
@@ -164,7 +164,7 @@ class SessionDetail(Model):
     answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
     documents: list[Document]
     summons: list[Summons]  # leaders see all, a member their own
-    not_summoned: list[str]  # leaders: who of the roster is not, and why, as sentences
+    not_summoned: list[str]  # for leaders: who is not summoned and why, as sentences
     eligible: bool
     authorised: bool
     obstacles: list[str]  # why it cannot be convened yet, as sentences
@@ -174,7 +174,7 @@ class SessionDetail(Model):
     end_reason: str  # why it was cancelled, adjourned or abandoned
     rescheduled: list[Rescheduling]
     withdrawn: list[WithdrawnDocument]
-    roster_changed: list[str]  # leaders: names that stand otherwise than when convened
+    roster_changed: list[str]  # for leaders: members whose standing changed since the convening
     to_amend: list[str] = Field(default_factory=list)  # leaders: what an amendment would change
-    amend_obstacle: str = ""  # why it cannot be made
+    amend_obstacle: str = ""  # why the summons cannot be amended
     amended: list[str] = Field(default_factory=list)  # leaders: each amendment, as a sentence

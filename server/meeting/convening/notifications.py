@@ -27,7 +27,7 @@ SCHEDULE_NOTICE_CODES = (
     "session_adjourned",
     "session_leaderless",
 )
-# These leave an unread notice about the time, which still asks for an answer.
+# These notices do not replace an unread one about the time, which still needs a reply.
 PLACE_NOTICE_CODES = ("session_relocated", "session_relocated_rules")
 # A message goes out with these, and that is pushed.
 _ALSO_IN_MESSAGES = (

@@ -23,7 +23,7 @@ MAX_TOTAL_PIXELS = 2_000_000_000  # 200 pages of A4 at 300 dots an inch
 PAGE_PIXELS = (1754, 2339)  # a larger page is reduced to this area: A4 at 200 dots an inch
 MAX_SIDE = 16_000  # pixels of a page
 LONG = 3  # a picture is cut into pages if one side is more than this many times the other
-MIN_CUT_LENGTH = 1100  # pixels; a narrow picture is not cut into stamps
+MIN_CUT_LENGTH = 1100  # pixels, so that a narrow picture is not cut into tiny pages
 A4 = (595, 842)  # points
 _TAG = ExifTags.Base
 _PREVIEW_OR_MASK = 0b101  # bits of a TIFF's NewSubfileType
@@ -100,7 +100,7 @@ def _frames_of_paged(file: Image.Image) -> Iterator[Image.Image]:
 
 
 def _pages(frame: Image.Image) -> Iterator[bytes]:
-    """The picture as PDFs of one page each."""
+    """Converts a picture into single-page PDFs."""
     aspect, profile = _pixel_aspect(frame), frame.info.get("icc_profile")
     turned = frame.getexif().get(_TAG.Orientation) in (5, 6, 7, 8)
     if turned and frame.format != "TIFF":

@@ -66,15 +66,15 @@ class Preparation:
     session: CellSession
     items: Sequence[AgendaItemRow]
     documents: Sequence[ReadDocument]
-    members: Sequence[MemberRow]  # current ones whose session it is, in roster order
+    members: Sequence[MemberRow]  # current members who take part, in roster order
     roles: Sequence[RoleRow]
     authorisation: AuthorisationRow | None  # in force on the session's day
-    revoked: AuthorisationRow | None  # one that would be, had it not been revoked
+    revoked: AuthorisationRow | None  # a revoked authorisation that would otherwise apply
     rules: RuleSet  # of that day
     cell_members: int
     group_months: frozenset[int]
     drafts: Mapping[str, ResolutionText]  # by agenda item, until the session is convened
-    tasks: tuple[events.TaskLine, ...] = ()  # what a draft would bring back
+    tasks: tuple[events.TaskLine, ...] = ()  # open tasks that a draft session would review
     answers: tuple[events.AnswerLine, ...] = ()
 
     @property
@@ -138,7 +138,7 @@ class Preparation:
 
     @property
     def pseudonyms(self) -> dict[str, str]:
-        """p01, p02, ... in roster order, by member id."""
+        """The members' pseudonyms by member id: p01, p02, ... in roster order."""
         width = max(2, len(str(len(self.members))))
         return {row.id: f"p{n:0{width}d}" for n, row in enumerate(self.members, 1)}
 

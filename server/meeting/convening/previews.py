@@ -28,7 +28,7 @@ from server.store.core import CoreServices
 
 LIFETIME = timedelta(hours=1)
 _ROOT = "preview"
-_ID = re.compile(r"([0-9]{1,12})-[A-Za-z0-9_-]{1,40}")  # begins with the time of its end
+_ID = re.compile(r"([0-9]{1,12})-[A-Za-z0-9_-]{1,40}")  # begins with the expiry time
 _PRIVATE = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
 
 
@@ -36,7 +36,7 @@ class Preview(Model):
     id: str
     name: str
     pages: int
-    omitted: list[Omission]  # was in the file, and is not published
+    omitted: list[Omission]  # kinds of content removed from the file before publication
     text_only: bool  # the server could not convert it: the pages have no pictures or layout
 
 

@@ -151,7 +151,7 @@ def _cancelled(session: CellSession) -> bool:
 def _readiness(
     conn: Connection, prepared: Preparation | None, now: datetime, at_once: int
 ) -> dict[str, object]:
-    if prepared is None:  # it was convened, so all this held
+    if prepared is None:  # a convened session has passed these checks
         return {"eligible": True, "authorised": True, "obstacles": []}
     return {
         "eligible": prepared.eligible,

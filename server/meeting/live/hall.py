@@ -35,7 +35,7 @@ def code_hash(code: str) -> str:
 
 
 async def create_pairing_code(call: Call) -> models.RoomPairing:
-    """A one-time code that makes a device the meeting room's camera and microphone."""
+    """Creates a one-time code that pairs a device as the room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
     state, person = await _require_chair_or_secretary(call)
     if state.convened.one_room:
@@ -73,7 +73,7 @@ async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
 
 
 async def list_hall_devices(call: Call) -> models.PairedRooms:
-    """The paired hall devices, and who paired each."""
+    """Lists the paired hall devices, and who paired each."""
     state, _ = await _require_chair_or_secretary(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return models.PairedRooms(
@@ -110,7 +110,7 @@ async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
 
 
 async def hall_device_view(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
-    """What a paired device shows now, with a fresh token for its camera and microphone."""
+    """Returns a paired hall device's current view and a fresh media token."""
     return await _screen(call, await _paired_device(call, call.body.key))
 
 

@@ -39,7 +39,7 @@ from server.store.meeting import presence
 from server.store.meeting import sessions as store
 from signaling.shared.tasks import spawn
 
-TICK_SECONDS = 0.5  # seconds
+TICK_SECONDS = 0.5
 CONTEXT_EVERY_TICKS = 2
 LEASES_EVERY_TICKS = 5
 LEASES_OVERDUE = 3.5  # seconds after which leases are renewed out of schedule
@@ -179,7 +179,7 @@ class SessionHub:
         known = key in self._devices
         self._devices[key] = heard
         self.wake()
-        with contextlib.suppress(Unavailable):  # then a later turn does it
+        with contextlib.suppress(Unavailable):  # a later tick retries
             if renew or not known:
                 await self._renew([key])
             if not known:
@@ -217,7 +217,7 @@ class SessionHub:
                 idle = await self._turn(turn)
             except Unavailable as error:
                 log.warning("hub_waits", reason=error.code)
-            except Exception as error:  # no fault must end the watching
+            except Exception as error:  # keep polling after any error
                 log.error("hub_turn_failed", exc_info=error)
             # While nothing can be written the log cannot say that the recorder has stopped.
             if self._database.trouble != logged_trouble or (

@@ -54,7 +54,7 @@ def device_id_of(sign_in_id: str) -> str:
 
 
 def member_token(config: Config, session_id: str, identity: str) -> str:
-    """A token to publish camera, microphone and screen, and to subscribe; nothing else."""
+    """Returns a media token that can only publish camera, microphone, screen, and subscribe."""
     grants = api.VideoGrants(
         room_join=True,
         room=session_id,
@@ -68,7 +68,7 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
 
 
 def guest_token(config: Config, session_id: str, guest: str) -> str:
-    """A subscribe-only token."""
+    """Returns a subscribe-only media token for a guest."""
     grants = api.VideoGrants(
         room_join=True, room=session_id, can_publish=False, can_publish_data=False
     )
@@ -76,7 +76,7 @@ def guest_token(config: Config, session_id: str, guest: str) -> str:
 
 
 def recorder_token(config: Config, session_id: str) -> str:
-    """A subscribe-only token for a hidden participant."""
+    """Returns a subscribe-only media token for the recorder, a hidden participant."""
     grants = api.VideoGrants(
         room_join=True,
         room=session_id,
@@ -296,7 +296,7 @@ class MediaReconciler:
                 who = api.RoomParticipantIdentity(
                     room=session_id,
                     identity=person.identity,
-                    revoke_token_ts=int(self._clock().timestamp()),  # all that it has by now
+                    revoke_token_ts=int(self._clock().timestamp()),  # all tokens issued so far
                 )
                 with _ignore_departed_participant():
                     await engine.room.remove_participant(who)

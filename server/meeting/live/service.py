@@ -56,7 +56,7 @@ from voting.signing import PublicKey, statement_hash, to_base64url
 
 # Absent members are notified of these commands too.
 ENDING_COMMANDS = ("adjourn", "abandon", "end-leaderless")
-CROWD = 16  # requests under way, from which views wait for them
+CROWD = 16  # number of pending requests at which view updates are delayed
 
 
 class SessionService:

@@ -41,7 +41,7 @@ class CachedLog:
 
     session: str
     state: State | None = None
-    entries: list[Entry] = field(default_factory=list)  # bodies of old ones are in the database
+    entries: list[Entry] = field(default_factory=list)  # old payloads are only in the database
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     waiting: "deque[_PendingCommand]" = field(default_factory=deque)
     writing: asyncio.Task[None] | None = None

@@ -26,7 +26,7 @@ class MonthTask(Model):
     status: str  # the state in a word or two
     link: str = ""
     act: Literal["prepare", "copy"] | None = None  # in place of a link
-    button: str = ""  # its label, when the bar offers this task
+    button: str = ""  # the button's label when this task is the next step
 
 
 class MonthStep(Model):

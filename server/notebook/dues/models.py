@@ -15,7 +15,7 @@ class DuesLine(Model):
     name: str
     months: list[DuesState]  # twelve
     owed: list[bool]  # twelve; a month that is not owed can still be marked
-    last_month: int  # that can be marked: the month of leaving, else 12
+    last_month: int  # last month that can be marked: the month of leaving, else 12
     exempt_before: bool  # the last mark of the year before is an exemption
 
 

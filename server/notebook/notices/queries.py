@@ -35,7 +35,7 @@ class NoticeDispatch:
     about: str
     peer_id: str
     cell_id: str
-    body_id: str  # that sent it
+    body_id: str  # the Party body that sent the notice
     received: bool
     withdrawn: bool
 

@@ -23,7 +23,7 @@ cell_opinion = table("cell_opinion", CellOpinionRow, tag="private")
 
 @dataclass(frozen=True, slots=True)
 class NamedOpinion(CellOpinionRow):
-    member_name: str = ""  # at that time: the cell can change the register's
+    member_name: str = ""  # the name at submission, since the cell can change the register
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,7 @@ class CommitteeOpinionRow(NamedOpinion):
 committee_opinion = table("committee_opinion", CommitteeOpinionRow)
 
 
-# Upper committee: sent to a verified contact.
+# Upper committee: links to its opinion page, each sent to a member's verified contact.
 @dataclass(frozen=True, slots=True)
 class OpinionLinkRow:
     id: Key  # of the message that carries it

@@ -40,7 +40,7 @@ class RecordRequestRow:
 record_request = table("record_request", RecordRequestRow, tag="private")
 
 
-# Apart from `access_line`, whose entries administrators and other installations learn of.
+# Who read a record. Kept out of `access_line`, which administrators and peers can see.
 @dataclass(frozen=True, slots=True)
 class RecordReadingRow:
     n: Annotated[int, Sql(primary_key=True, autoincrement=True)]

@@ -18,7 +18,7 @@ class Tried(Model):
 
 class Rehearsal(Model):
     id: str
-    ends_at: datetime  # at the latest, or when it did
+    ends_at: datetime  # the time limit or, once ended, the actual end
     over: bool
     end_reason: str
     i_chair: bool

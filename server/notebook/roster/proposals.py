@@ -24,7 +24,7 @@ from voting.decision import DecisionKind
 from voting.matter import Purpose
 from voting.paper import Verdict
 
-LAPSES = timedelta(days=365)  # or an upgrade would bring up every vote that was ever taken
+LAPSES = timedelta(days=365)  # older proposals lapse, or an upgrade would list all past votes
 _BY_DECISION: dict[str, ChangeKind] = {
     DecisionKind.ADMIT_MEMBER: "admission",
     DecisionKind.RECOGNISE_OFFICIAL: "official",

@@ -17,8 +17,8 @@ from server.store.tables.people import MemberRow
 
 PAGE = "/dang-vien"
 ANNIVERSARY_NOTICE = timedelta(days=14)
-MOST_LINES = 3  # of one topic; more become one line
-REMINDED = "probation/"  # followed by the member's id: the end of which the leaders were told
+MOST_LINES = 3  # alerts per topic; more are merged into one
+REMINDED = "probation/"  # key prefix before a member id; holds the probation end last notified
 
 
 def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attention]:

@@ -7,7 +7,7 @@ from typing import Annotated
 from server.store.columns import Sql, ref, table
 
 
-# Only added to; the highest `n` of a task counts.
+# Progress reports, append-only. A task's report with the highest `n` is current.
 @dataclass(frozen=True, slots=True)
 class TaskReportRow:
     n: Annotated[int, Sql(primary_key=True, autoincrement=True)]

@@ -52,7 +52,7 @@ class ParsedLine:
     errors: tuple[str, ...] = ()
     member: MemberBody | None = None
     notes: tuple[str, ...] = ()
-    told: tuple[str, ...] = ()  # the fields of standing that the list gives
+    told: tuple[str, ...] = ()  # notes on the member's standing, as the list gives it
     shares_with: int | None = None  # the line above that has the same telephone
 
     def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:

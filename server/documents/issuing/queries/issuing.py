@@ -18,7 +18,7 @@ from server.store.tables.messages import message, notice
 from server.store.tables.people import LeftReason, member
 from voting.kinds import REHEARSAL
 
-OURS = ""  # in the place of a sender's id
+OURS = ""  # the sender id of this installation's own documents
 OUTBOX_KIND = "document"
 KEY = ("peer_id", "session_id", "name", "version")
 

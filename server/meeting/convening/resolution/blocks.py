@@ -1,4 +1,4 @@
-"""What a draft is imported from: the lines and tables of pasted text or of a Word file."""
+"""Parses pasted text or a Word file into lines and tables, to import a draft resolution."""
 
 import re
 from collections.abc import Iterator, Sequence

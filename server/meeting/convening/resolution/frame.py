@@ -1,4 +1,4 @@
-"""Separates a resolution's body from its letterhead, title, recipients and signatures.
+"""Separates a resolution's text from its letterhead, title, recipients and signatures.
 
 The signed document gets these from the session, so the draft does without them.
 """
@@ -86,7 +86,7 @@ def _title_place(blocks: Sequence[Block]) -> int | None:
 
 
 def _is_caption(text: str) -> bool:
-    """A short line that is neither a sentence nor the entry of a list."""
+    """Whether the block is a short line that is neither a sentence nor a list item."""
     is_sentence = text.endswith((".", ";", ":")) and not text.isupper() and ".." not in text
     return len(text) <= SHORT and not (is_sentence or _NUMBERED.match(text) or text[:2] == "- ")
 
