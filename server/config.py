@@ -33,9 +33,8 @@ SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
-_AT_IN_PASSWORD = re.compile(
-    r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@"
-)  # the text after the first @ would be read as the host
+# Matches an unescaped @ in a database password: the text after it would be read as the host.
+_AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
 NOT_A_PORT = partial(say, "config.port")
 NOT_A_NUMBER = partial(say, "config.number")
 

@@ -13,9 +13,8 @@ from voting.errors import BrokenSuccession, VotingError
 from voting.signing import PublicKey, to_base64url
 from voting.succession import Rotation
 
-KeyDescription = Mapping[
-    str, Any
-]  # a SigningKey or one of its changes, as /api/installation returns it
+# A SigningKey or one of its changes, as /api/installation returns it.
+KeyDescription = Mapping[str, Any]
 FIELDS = ("installation", "former", "spki", "time", "by")
 
 

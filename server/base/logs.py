@@ -16,9 +16,8 @@ JWT = re.compile(r"(?<![A-Za-z0-9_-])eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0
 PHONE = re.compile(r"(?<![\w.])(?:\+84[ .]?|0)\d(?:[ .]?\d){7,9}(?!\w)")
 MAIL = re.compile(r"(?<![\w.+-])[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+")
 CODE = re.compile(r"(?<![\w.:-])\d{6,8}(?![\w.:-])")
-QUOTED = re.compile(
-    r"input_value=.*?(?=, input_type=|\]|$)", re.DOTALL
-)  # as pydantic quotes a request body
+# Matches the part of a request body that pydantic quotes in its errors.
+QUOTED = re.compile(r"input_value=.*?(?=, input_type=|\]|$)", re.DOTALL)
 # Not `reason`: the operator reads the log to learn why something failed.
 PRIVATE = frozenset(
     (

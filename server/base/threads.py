@@ -41,6 +41,5 @@ async def to_thread_uninterrupted(work: Callable[P, T], *args: P.args, **kwargs:
 
 
 in_thread_pool = BoundedThreadPool("aside")  # for work of seconds at most
-in_long_task_pool = BoundedThreadPool(
-    "leisure"
-)  # for what may take minutes: a whole recording, read or written out
+# For work that may take minutes, such as reading or writing a whole recording.
+in_long_task_pool = BoundedThreadPool("leisure")

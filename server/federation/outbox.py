@@ -108,7 +108,7 @@ def address(peer: Peer) -> PeerAddress:
 
 
 def backoff_delay(attempts: int, random: float) -> float:
-    """Return the backoff in seconds after `attempts` failures; `random` is from 0 to 1.
+    """Returns the backoff in seconds after `attempts` failures; `random` is from 0 to 1.
 
     It doubles from one second to five minutes. Jitter of a quarter either way keeps cells
     from all retrying at once when their committee comes back.
@@ -175,7 +175,7 @@ class Outbox:
         return await self.services.database.read(read)
 
     async def send_due(self, peer_id: str | None = None) -> datetime | None:
-        """Try each due message once, to all peers or to one.
+        """Tries each due message once, to all peers or to one.
 
         Returns when to call again, if anything is pending.
         """
@@ -239,7 +239,7 @@ class Outbox:
         return entries, obsolete
 
     async def _attempt(self, kind: Kind[Any], entry: _Entry) -> datetime:
-        """Send one message unless its peer is down. Returns when to try it again."""
+        """Sends one message unless its peer is down. Returns when to try it again."""
         write, clock = self.services.database.write, self.services.clock
         # A new report restarts the backoff: its chair is waiting, and the peer may be back.
         restart = entry.is_new and kind.name in store.QUEUED_KINDS

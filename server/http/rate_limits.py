@@ -41,25 +41,21 @@ class RateLimit:
 
 
 DEFAULT_RATE = RateLimit("usual", 300, 20)
-COMMAND_RATE = RateLimit(
-    "act", 200, 5
-)  # session commands: a secretary calls a roll of two hundred in one go
+# Session commands: a secretary calls a roll of two hundred in one go.
+COMMAND_RATE = RateLimit("act", 200, 5)
 BALLOT_RATE = RateLimit("vital", 100, 20)  # ballots and check-ins
 HEAVY_RATE = RateLimit("heavy", 40, 1)  # requests that cost a file, an image or a whole log
-PREVIEW_RATE = RateLimit(
-    "look", 20, 0.5
-)  # previews of a list that is being corrected line by line; they write nothing
+# Previews of a list that is being corrected line by line; they write nothing.
+PREVIEW_RATE = RateLimit("look", 20, 0.5)
 IMPORT_RATE = RateLimit("import", 6, 0.05)  # each occupies SQLite's only writer for up to a second
 PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # segments of a recording with all its cameras
 PEER_RATE = RateLimit("peer", 1000, 100)  # one other installation, playing recordings included
 REPORT_RATE = RateLimit("report", 20, 1)  # a peer's sealed reports, its largest uploads
-ADDRESS_RATE = RateLimit(
-    "source", 3000, 100
-)  # a hundred browsers behind one address open a page at once
+# A hundred browsers behind one address open a page at once.
+ADDRESS_RATE = RateLimit("source", 3000, 100)
 ANONYMOUS_RATE = RateLimit("stranger", 300, 10)  # unauthenticated requests: passwords, codes
-SOCKET_MESSAGE_RATE = RateLimit(
-    "said", 20, 2
-)  # what a device sends on its live socket: a heartbeat every five seconds
+# What a device sends on its live socket: a heartbeat every five seconds.
+SOCKET_MESSAGE_RATE = RateLimit("said", 20, 2)
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,9 +13,8 @@ from server.http.authorise import authorise
 from server.http.call import Call
 from server.store.caller import Principal
 
-RECHECK_INTERVAL = (
-    30.0  # seconds, even without a change; the check also keeps the sign-in from idling out
-)
+# Seconds between checks even without a change; a check also keeps the sign-in from idling out.
+RECHECK_INTERVAL = 30.0
 RECHECK_STEP = 3.0  # seconds; sockets that are due within one step are checked in one batch
 AGAIN = 1.0  # seconds until an unavailable database is retried
 

@@ -28,9 +28,8 @@ AccessAction = Literal[
     "looked", "read", "exported", "opened", "played", "filmed", "film", "accepted", "returned"
 ]
 FIRST_PREV = "0" * 64
-DEDUPLICATION_SECONDS = (
-    30 * 60
-)  # seconds without an access, after which the same access is logged again
+# Seconds without an access, after which the same access is logged again.
+DEDUPLICATION_SECONDS = 30 * 60
 READER_CHAIN_PREFIX = "by-"  # plus an account id: a reader's own chain, never a session's id
 MAX_ATTEMPTS = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()

@@ -32,9 +32,8 @@ from server.store.meeting import events
 from server.store.tables.documents import IssuedDocumentRow
 
 MAX_CACHED_SESSIONS = 8
-_history_cache: dict[
-    tuple[int, str], SessionHistory
-] = {}  # by log head, so that each request need not replay the log
+# By log head, so that each request need not replay the log.
+_history_cache: dict[tuple[int, str], SessionHistory] = {}
 
 
 @dataclass(frozen=True, slots=True)

@@ -33,7 +33,7 @@ PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
 
 
 def may_forward(paper: ReportedAttachment) -> bool:
-    """Return whether an attachment may be sent to the committee.
+    """Returns whether an attachment may be sent to the committee.
 
     It may not if it concerns individuals, as declared for it or its agenda item or as
     follows from the item's kind of decision. Nor may one that was attached while

@@ -71,7 +71,7 @@ class CountersignProgress:
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
     def schedule_next(self, now: datetime, failed: bool) -> None:
-        """Schedule the next send. Retries start quickly, since a restart is soon over."""
+        """Schedules the next send. Retries start quickly, since a restart is soon over."""
         self.failures = self.failures + 1 if failed else 0
         pause = (
             min(SEND_INTERVAL, FIRST_RETRY_DELAY * 2 ** min(self.failures - 1, 8))
@@ -225,7 +225,7 @@ class LogHeadSender:
         await self._log_countersignature(follower, answer, from_base64url(committee.spki))
 
     async def expedite_recording_end(self, session_id: str) -> None:
-        """Make the end of an ended session's recording due at once, ahead of the interval.
+        """Makes the end of an ended session's recording due at once, ahead of the interval.
 
         Without it the officer, who has the report by then, cannot verify the last minute.
         """

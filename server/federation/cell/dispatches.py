@@ -229,7 +229,7 @@ def _threads(conn: Connection, cell_id: str) -> Threads:
 
 
 async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
-    """Sign and store an answer; the worker sends it once the committee is reachable."""
+    """Signs and stores an answer; the worker sends it once the committee is reachable."""
     cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
     if not call.body.text:
         raise BadInput("dispatch_empty")

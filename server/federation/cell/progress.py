@@ -17,9 +17,8 @@ from server.store.federation import routing
 from server.store.tables.federation import PeerRow
 
 BATCH = 1500  # headers in one message; about 600 kB
-MAX_MESSAGE_BYTES = (
-    800_000  # limit on the headers and keys in one message; the route accepts a megabyte
-)
+# Limit on the headers and keys in one message; the route accepts a megabyte.
+MAX_MESSAGE_BYTES = 800_000
 
 
 def header_of(entry: Entry) -> dict[str, Any]:
@@ -59,7 +58,7 @@ def build_live_status(
     after: int,
     until: int | None = None,
 ) -> RunningBody:
-    """Build the message with at most one batch of the headers after entry `after`.
+    """Builds the message with at most one batch of the headers after entry `after`.
 
     `headers` and `keys` cover the whole log from entry 1. The message's `seq` and `head`
     are those of the last header included.

@@ -125,7 +125,7 @@ class ReportPreparer:
             await self._log_receipt(message)
 
     async def _assign_numbers(self, session_id: str, state: State) -> None:
-        """Assign document numbers and log them before any document is rendered with them."""
+        """Assigns document numbers and logs them before any document is rendered with them."""
         if state.numbers or state.report_sealed or state.ended_at is None:
             return
         day = state.ended_at.astimezone(VIETNAM).date()
@@ -166,7 +166,7 @@ class ReportPreparer:
     async def _is_logged(
         self, session_id: str, kind: type[ReportSealed | ReportReceived], sha256: str
     ) -> bool:
-        """Return whether the log has an event of this kind for the report with that SHA-256."""
+        """Returns whether the log has an event of this kind for the report with that SHA-256."""
         payloads = await self.services.database.read(
             retention.logged_payloads, session_id, kind.TYPE
         )

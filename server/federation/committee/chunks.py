@@ -43,7 +43,7 @@ async def receive_chunk(call: Call) -> Done:
 
 
 async def read_upload(call: Call) -> bytes:
-    """Return the request body, or the joined chunks of the upload named by `?parcel=`.
+    """Returns the request body, or the joined chunks of the upload named by `?parcel=`.
 
     The chunks are kept, because the file may be refused only temporarily. Raises Conflict
     if they do not make up the file; they must then be sent again.

@@ -17,7 +17,7 @@ def version_of(manifest: Mapping[str, Any]) -> int:
 
 
 def require_displayable(package: ReportPackage) -> None:
-    """Check that officers will be able to open the report once it is accepted for storage.
+    """Checks that officers will be able to open the report once it is accepted for storage.
 
     Raises ValueError, KeyError, TypeError or RecursionError for a malformed package.
     """
@@ -39,7 +39,7 @@ def corrections_of(package: ReportPackage) -> list[Correction]:
 
 
 def require_correction(old: ReportPackage, new: ReportPackage) -> None:
-    """Check that `new` is the next version of `old` and that its log extends the old one.
+    """Checks that `new` is the next version of `old` and that its log extends the old one.
 
     Raises Conflict: a correction may not rewrite the session's history.
     """

@@ -23,7 +23,7 @@ from server.store.tables.oversight import InboxFormerRow
 
 
 async def access_dossier(call: Call) -> ReceivedReport:
-    """Return the inbox row of the session in the path, and log the access.
+    """Returns the inbox row of the session in the path, and logs the access.
 
     Raises NotFound.
     """

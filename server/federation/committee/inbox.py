@@ -44,9 +44,8 @@ from voting.signing import PublicKey
 
 ENDED = ("closed", "adjourned", "abandoned")
 FEW_HEADERS = 10  # checking these costs less than handing them to a thread
-MAX_SCHEDULE_AHEAD = timedelta(
-    days=400
-)  # a session further away than this is a mistake of the sender
+# A session further away than this is a mistake of the sender.
+MAX_SCHEDULE_AHEAD = timedelta(days=400)
 
 
 async def store_schedule(
@@ -72,7 +71,7 @@ async def store_schedule(
 
 
 def _require_sensible(starts_at: datetime, now: datetime) -> None:
-    """Reject a naive or far-off time, which would break the board for all cells.
+    """Rejects a naive or far-off time, which would break the board for all cells.
 
     Raises BadInput.
     """
@@ -81,7 +80,7 @@ def _require_sensible(starts_at: datetime, now: datetime) -> None:
 
 
 def _require_own(conn: Connection, peer_id: str, session_id: str) -> None:
-    """Check that no other installation reported this session id first.
+    """Checks that no other installation reported this session id first.
 
     Our signatures and the officers' dossiers identify a session by its id alone. Raises
     Conflict.
@@ -279,7 +278,7 @@ def _verify_package(
 
 
 def _sign_with_current_key(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
-    """Sign the receipt again with our current key, which is the one the sender knows."""
+    """Signs the receipt again with our current key, which is the one the sender knows."""
     signing_key = services.keys.seal
     if receipt.key_id == signing_key.key_id:
         return receipt

@@ -39,7 +39,7 @@ class DeviceKeyEvent:
 
 
 def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
-    """Return the key events of a live status message, each checked against its header.
+    """Returns the key events of a live status message, each checked against its header.
 
     Raises BadKeys.
     """
@@ -57,7 +57,7 @@ def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
 
 
 def reported_recording_head(body: RunningBody) -> str | None:
-    """Return the final hash of the recording's manifest, if the message carries it.
+    """Returns the final hash of the recording's manifest, if the message carries it.
 
     Raises BadKeys.
     """
@@ -112,7 +112,7 @@ def check_device_keys(
     late: Collection[int] = (),
     delayed: Collection[int] = (),
 ) -> list[Finding]:
-    """Compare the device keys in the delivered log with those reported during the session.
+    """Compares the device keys in the delivered log with those reported during the session.
 
     `elsewhere` holds key ids seen in other sessions. `late` holds the numbers of entries
     that arrived late enough to have been rewritten, `delayed` those of the others that did not

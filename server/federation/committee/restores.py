@@ -139,7 +139,7 @@ async def show_holdings(call: Call) -> Holdings:
 
 
 async def restore_signed_statements(call: Call[OwnWords]) -> Done:
-    """Restore a receipt and review that carry our own signature.
+    """Restores a receipt and review that carry our own signature.
 
     A later or final decision is never overwritten.
     """

@@ -34,7 +34,7 @@ log = structlog.get_logger()
 
 
 async def apply_rotations(services: CoreServices, body: KeyRotations, now: datetime) -> None:
-    """Apply a peer's signed key rotations, starting from the key we know. Idempotent.
+    """Applies a peer's signed key rotations, starting from the key we know. Idempotent.
 
     Raises NotSignedIn for an unknown peer, and BadInput if the chain does not start from
     that key.
@@ -80,7 +80,7 @@ def _follow(
 def propose_peer_key(
     conn: Connection, services: CoreServices, row: PeerRow, key: PublicKey, now: datetime
 ) -> None:
-    """Store a peer's new, unsigned key for an administrator to accept or refuse."""
+    """Stores a peer's new, unsigned key for an administrator to accept or refuse."""
     _require_unknown(conn, services.keys, key)
     peer_keys.propose(conn, row.id, key.key_id, to_base64url(key.spki), now)
     _notify_administrators(conn, services, row, "peer_key_proposed", key, now)

@@ -223,7 +223,7 @@ async def store_peer(
     now: datetime,
     place: dict[str, Any],
 ) -> None:
-    """Store a peer. A new key of a confirmed peer is proposed to the administrator.
+    """Stores a peer. A new key of a confirmed peer is proposed to the administrator.
 
     `place` has its `kind`, and `witness` or `body_id`. Raises Conflict if that peer's address
     or kind differs, and BadInput if the key is already known.
@@ -257,7 +257,7 @@ def _store_peer(
 
 
 def confirm(conn: Connection, actor: Actor, peer_id: str, seen: SeenKeyBody) -> None:
-    """Trust the peer, provided that its key has the fingerprint the administrator saw.
+    """Trusts the peer, provided that its key has the fingerprint the administrator saw.
 
     The comparison is needed because anyone who presents our next code can claim the same
     id. Raises NotFound, BadInput or Conflict.
@@ -328,7 +328,7 @@ async def answer_pairing(services: CoreServices, hello: PeerHello, now: datetime
 async def answer_lower_committee(
     services: CoreServices, request: CommitteeHello, now: datetime
 ) -> PeerCard:
-    """Answer a committee that asks to report to this one."""
+    """Answers a committee that asks to report to this one."""
     if services.config.installation_kind != "committee":
         raise NotFound
     hello = request.hello

@@ -108,7 +108,7 @@ class PeerClient:
         return await self.post(to, path, data, "application/json", answer)
 
     async def push(self, to: PeerAddress, path: str, data: bytes) -> None:
-        """Upload a file, with a timeout that grows with its size.
+        """Uploads a file, with a timeout that grows with its size.
 
         Raises PeerUnavailable or PeerRefused.
         """
@@ -123,7 +123,7 @@ class PeerClient:
         parse_response(response, Done)
 
     async def announce_key_rotation(self, to: PeerAddress, body: KeyRotations) -> None:
-        """Send our key rotations.
+        """Sends our key rotations.
 
         The request body is signed, but the request is not: the peer does not know our new key yet.
         """
@@ -210,7 +210,7 @@ async def send_bounded_request(
     body: bytes | None,
     timeout: httpx.Timeout = TIMEOUT,
 ) -> httpx.Response:
-    """Send a request and read the response within limits of size and time.
+    """Sends a request and reads the response within limits of size and time.
 
     Raises PeerUnavailable.
     """
@@ -233,7 +233,7 @@ async def send_bounded_request(
 
 
 def parse_response(response: httpx.Response, answer: type[M]) -> M:
-    """Parse a response into its model.
+    """Parses a response into its model.
 
     Raises PeerRefused for a rejection, and PeerUnavailable for any other failure.
     """

@@ -10,7 +10,7 @@ from server.store.rows import fetch_all
 
 
 def put_keys(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> int | None:
-    """Add the new keys. If one conflicts with a stored key, add none and return its seq."""
+    """Adds the new keys. If one conflicts with a stored key, adds none and returns its seq."""
     if not rows:
         return None
     known = {k.seq: k for k in keys_of(conn, rows[0]["peer_id"], rows[0]["session_id"])}

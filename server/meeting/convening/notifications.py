@@ -29,7 +29,7 @@ SCHEDULE_NOTICE_CODES = (
 )
 # These notices do not replace an unread one about the time, which still needs a reply.
 PLACE_NOTICE_CODES = ("session_relocated", "session_relocated_rules")
-# A message goes out with these, and that is pushed.
+# These notices need no push of their own, because the accompanying message is pushed.
 _ALSO_IN_MESSAGES = (
     "session_moved",
     "session_moved_rules",

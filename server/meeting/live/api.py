@@ -141,7 +141,7 @@ async def show_room(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
 
 
 async def receive_worker_event(call: Call[WorkerNote]) -> Done:
-    """Append an event for the worker; only the application writes to a session's log."""
+    """Appends an event for the worker; only the application writes to a session's log."""
     note = call.body
     try:
         await session_service(call.services).append_system_event(

@@ -37,7 +37,7 @@ from server.store.tables.meeting import SessionRow
 
 SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
 MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow
-NEWS_LASTS = timedelta(days=31)  # how long the committee's news is shown: about one session
+NEWS_LASTS = timedelta(days=31)  # committee news is shown until about the next session
 MAX_DETAIL = 90  # characters
 SOURCES: list[Source] = [
     unanswered_opinions,

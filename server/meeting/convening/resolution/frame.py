@@ -86,7 +86,7 @@ def _title_place(blocks: Sequence[Block]) -> int | None:
 
 
 def _is_caption(text: str) -> bool:
-    """Whether the block is a short line that is neither a sentence nor a list item."""
+    """Whether the text is a short line that is neither a sentence nor a list item."""
     is_sentence = text.endswith((".", ";", ":")) and not text.isupper() and ".." not in text
     return len(text) <= SHORT and not (is_sentence or _NUMBERED.match(text) or text[:2] == "- ")
 
