@@ -78,10 +78,10 @@ test('a connection that was gone altogether is not blamed on the network', async
   void enter();
   await pass(25_000);
   expect(told()).toBe('Mạng này chặn tiếng và hình.');
-  room.signalled(false);
+  room.connection.signalled(false);
   await pass(30_000);
   expect(told(), 'nothing is heard at all').toMatch(/[Đđ]ang kết nối/);
-  room.signalled(true);
+  room.connection.signalled(true);
   await pass(3000);
   expect(told(), 'it has only just come back').toMatch(/[Đđ]ang kết nối/);
   await pass(25_000);
@@ -98,7 +98,7 @@ test('a browser without such connections is told so', async () => {
 test('a camera is sent in three sizes', async () => {
   const seen = engine();
   await enter({ ...listening, camera: true });
-  await vi.waitFor(() => expect(room.camera).toBe(true));
+  await vi.waitFor(() => expect(room.publisher.camera).toBe(true));
   const [camera] = seen.senders;
   const sizes = () => camera!.parameters.encodings.map((one) => 540 / one.scaleResolutionDownBy!);
   await vi.waitFor(() => expect(sizes()).toEqual([90, 180, 360]));
@@ -107,7 +107,7 @@ test('a camera is sent in three sizes', async () => {
 test.each([[0], [2]])('and so is the next camera, with %i layers paused', async (paused) => {
   const seen = engine();
   await enter({ ...listening, camera: true });
-  await vi.waitFor(() => expect(room.camera).toBe(true));
+  await vi.waitFor(() => expect(room.publisher.camera).toBe(true));
   const [camera] = seen.senders;
   const sizes = (of: number) =>
     camera!.parameters.encodings.map((one) => of / one.scaleResolutionDownBy!);
@@ -115,7 +115,7 @@ test.each([[0], [2]])('and so is the next camera, with %i layers paused', async 
   camera!.parameters.encodings.forEach((one, index) => (one.active = index < 3 - paused));
   const next = new Source('video', { width: 1280, height: 720 });
   seen.devices.getUserMedia = async () => new Stream([next]);
-  await room.use('videoinput', 'back');
+  await room.publisher.use('videoinput', 'back');
   expect(camera!.track).toBe(next);
   await vi.waitFor(() => expect(sizes(720)).toEqual([90, 180, 360]));
   await new Promise((go) => soon(go, 50));
@@ -127,16 +127,16 @@ test.each([[0], [2]])('and so is the next camera, with %i layers paused', async 
 test('choosing blur stops the camera at once, and it stays off when blur fails', async () => {
   const seen = engine();
   await enter({ ...listening, camera: true });
-  await vi.waitFor(() => expect(room.camera).toBe(true));
+  await vi.waitFor(() => expect(room.publisher.camera).toBe(true));
   const source = seen.senders[0]!.track!;
   blur.choose(true);
   expect(source.readyState).toBe('ended');
   await vi.waitFor(() => expect(told()).toBe('Hình đang tắt vì chưa làm mờ nền được.'));
-  await room.setCamera(true);
-  expect([room.camera, seen.senders.length]).toEqual([false, 1]);
+  await room.publisher.setCamera(true);
+  expect([room.publisher.camera, seen.senders.length]).toEqual([false, 1]);
   blur.choose(false);
-  await room.setCamera(true);
-  expect([room.camera, told()]).toEqual([true, '']);
+  await room.publisher.setCamera(true);
+  expect([room.publisher.camera, told()]).toEqual([true, '']);
 });
 
 test('a camera that was still opening when blur was chosen is not sent', async () => {
@@ -144,7 +144,7 @@ test('a camera that was still opening when blur was chosen is not sent', async (
   await enter();
   const source = new Source('video');
   seen.devices.getUserMedia = async () => (blur.choose(true), new Stream([source]));
-  await room.setCamera(true);
+  await room.publisher.setCamera(true);
   await vi.waitFor(() => expect(blur.state).toBe('failed'));
   expect([seen.senders, source.readyState]).toEqual([[], 'ended']);
 });
@@ -152,16 +152,20 @@ test('a camera that was still opening when blur was chosen is not sent', async (
 test('a microphone that a telephone call takes is said to be unheard, until it is back', async () => {
   const seen = engine();
   await enter({ ...listening, microphone: true });
-  await vi.waitFor(() => expect(room.microphone).toBe(true));
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(true));
   const source = seen.senders[0]!.track as Source;
   vi.useFakeTimers();
   source.dispatchEvent(new Event('mute'));
   await pass(6000);
   expect(told()).toBe('Không ai nghe thấy đồng chí.');
-  expect([room.sent.microphone, seen.muted.get(source.id)]).toEqual([false, true]);
+  expect([room.publisher.sent.microphone, seen.muted.get(source.id)]).toEqual([false, true]);
   source.dispatchEvent(new Event('unmute'));
   await pass(100);
-  expect([told(), room.sent.microphone, seen.muted.get(source.id)]).toEqual(['', true, false]);
+  expect([told(), room.publisher.sent.microphone, seen.muted.get(source.id)]).toEqual([
+    '',
+    true,
+    false,
+  ]);
 });
 
 const ordered = (seq: number, spared = ['p01']) => ({
@@ -174,22 +178,25 @@ const ordered = (seq: number, spared = ['p01']) => ({
 test('muting all also switches off a microphone that is still opening', async () => {
   const seen = engine();
   await enter();
-  room.obey(ordered(5));
+  room.publisher.obey(ordered(5));
   const { getUserMedia } = seen.devices;
-  seen.devices.getUserMedia = (wanted) => (room.obey(ordered(9)), getUserMedia(wanted));
-  await room.setMicrophone(true);
-  expect([room.microphone, told()]).toEqual([false, 'Chủ trì đã tắt tiếng của đồng chí.']);
-  await room.setMicrophone(true);
-  room.obey(ordered(9));
-  expect([room.microphone, told()], 'an order counts once').toEqual([true, '']);
+  seen.devices.getUserMedia = (wanted) => (room.publisher.obey(ordered(9)), getUserMedia(wanted));
+  await room.publisher.setMicrophone(true);
+  expect([room.publisher.microphone, told()]).toEqual([
+    false,
+    'Chủ trì đã tắt tiếng của đồng chí.',
+  ]);
+  await room.publisher.setMicrophone(true);
+  room.publisher.obey(ordered(9));
+  expect([room.publisher.microphone, told()], 'an order counts once').toEqual([true, '']);
 });
 
 test('an order that the engine missed in a drop is obeyed when it arrives', async () => {
   engine();
   await enter({ ...listening, microphone: true });
-  room.obey(ordered(0));
-  room.obey({ ...ordered(0), my_mutes: { microphone: 9 } });
-  await vi.waitFor(() => expect(room.microphone).toBe(false));
+  room.publisher.obey(ordered(0));
+  room.publisher.obey({ ...ordered(0), my_mutes: { microphone: 9 } });
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(false));
   expect(told()).toBe('Chủ trì đã tắt tiếng của đồng chí.');
 });
 
@@ -197,25 +204,25 @@ test('an order that arrives together with the floor spares the speaker, a later 
   engine();
   await enter({ ...listening, microphone: true });
   const floor = { person: 'p04' } as never;
-  room.obey(ordered(0));
-  room.obey({ ...ordered(0), floor, my_mutes: { microphone: 9 } });
-  expect(room.wanted.microphone).toBe(true);
-  room.obey({ ...ordered(0), floor, my_mutes: { microphone: 12 } });
-  await vi.waitFor(() => expect(room.microphone).toBe(false));
+  room.publisher.obey(ordered(0));
+  room.publisher.obey({ ...ordered(0), floor, my_mutes: { microphone: 9 } });
+  expect(room.publisher.wanted.microphone).toBe(true);
+  room.publisher.obey({ ...ordered(0), floor, my_mutes: { microphone: 12 } });
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(false));
 });
 
 test('an order from before joining, or one that spares the member, mutes nothing', async () => {
   engine();
   await enter({ ...listening, microphone: true });
-  room.obey(ordered(5));
-  room.obey(ordered(9, ['p01', 'p04']));
-  expect([room.microphone, told()]).toEqual([true, '']);
+  room.publisher.obey(ordered(5));
+  room.publisher.obey(ordered(9, ['p01', 'p04']));
+  expect([room.publisher.microphone, told()]).toEqual([true, '']);
 });
 
 test('a headset taken away is told, and whoever was speaking speaks on with the next', async () => {
   const seen = engine();
   await enter({ ...listening, microphone: true });
-  await vi.waitFor(() => expect(room.microphone).toBe(true));
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(true));
   const gone = () => Promise.reject(Object.assign(new Error(), { name: 'NotFoundError' }));
   const { getUserMedia } = seen.devices;
   seen.devices.getUserMedia = gone;
@@ -223,46 +230,50 @@ test('a headset taken away is told, and whoever was speaking speaks on with the 
   await vi.waitFor(() => expect(told()).toBe('Không ai nghe thấy đồng chí.'));
   seen.devices.getUserMedia = getUserMedia;
   seen.devices.dispatchEvent(new Event('devicechange'));
-  await vi.waitFor(() => expect([told(), room.microphone]).toEqual(['', true]));
+  await vi.waitFor(() => expect([told(), room.publisher.microphone]).toEqual(['', true]));
 });
 
 test('a shared page that does not move stays, and who cancels sharing is told nothing', async () => {
   const seen = engine();
   await enter();
-  await room.share(true);
-  expect(room.sharing).toBe(true);
+  await room.publisher.share(true);
+  expect(room.publisher.sharing).toBe(true);
   const source = seen.senders[0]!.track as Source;
   vi.useFakeTimers();
   source.dispatchEvent(new Event('mute'));
   await pass(10_000);
   expect([seen.senders[0]!.track, seen.muted.get(source.id)]).toEqual([source, undefined]);
   vi.useRealTimers();
-  await room.share(false);
+  await room.publisher.share(false);
   const refused = (message: string) => () =>
     Promise.reject(Object.assign(new Error(message), { name: 'NotAllowedError' }));
   seen.devices.getDisplayMedia = refused('Permission denied');
-  await room.share(true);
+  await room.publisher.share(true);
   expect(told()).toBe('');
   seen.devices.getDisplayMedia = refused('Permission denied by system');
-  await room.share(true);
+  await room.publisher.share(true);
   expect(told()).toBe('Chưa trình chiếu được.');
 });
 
-const sending = () => [room.camera, room.microphone];
+const sending = () => [room.publisher.camera, room.publisher.microphone];
 
 test('a secret slip pauses camera, microphone and screen, and they come back as they were', async () => {
   const seen = engine();
   await enter({ ...listening, camera: true, microphone: true });
-  await room.share(true);
+  await room.publisher.share(true);
   await vi.waitFor(() => expect(sending()).toEqual([true, true]));
   const screen = seen.senders.at(-1)!.track as Source;
-  await room.hold(true);
+  await room.publisher.hold(true);
   expect([screen.enabled, screen.readyState]).toEqual([false, 'live']);
-  await room.setCamera(true);
-  await room.setMicrophone(true);
+  await room.publisher.setCamera(true);
+  await room.publisher.setMicrophone(true);
   await vi.waitFor(() => expect(sending()).toEqual([false, false]));
-  expect([room.wanted.camera, room.wanted.microphone, told()]).toEqual([true, true, '']);
-  await room.hold(false);
+  expect([room.publisher.wanted.camera, room.publisher.wanted.microphone, told()]).toEqual([
+    true,
+    true,
+    '',
+  ]);
+  await room.publisher.hold(false);
   await vi.waitFor(() => expect(sending()).toEqual([true, true]));
   expect(screen.enabled).toBe(true);
 });
@@ -274,32 +285,34 @@ test.each([
 ])('a %s that the chair mutes during a slip stays off after it', async (source, after) => {
   const seen = engine();
   await enter({ ...listening, camera: true, microphone: true });
-  await room.share(true);
+  await room.publisher.share(true);
   await vi.waitFor(() => expect(sending()).toEqual([true, true]));
   const screen = seen.senders.at(-1)!.track as Source;
   const muted = (seq: number) => ({ ...ordered(0), my_mutes: { [source]: seq } });
   const pause = async (order: number) => {
-    await room.hold(true);
+    await room.publisher.hold(true);
     await vi.waitFor(() => expect(sending()).toEqual([false, false]));
-    room.obey(muted(order));
-    await room.hold(false);
+    room.publisher.obey(muted(order));
+    await room.publisher.hold(false);
   };
-  const sent = () => [...sending(), room.sharing && screen.enabled];
-  room.obey(muted(5));
+  const sent = () => [...sending(), room.publisher.sharing && screen.enabled];
+  room.publisher.obey(muted(5));
   await pause(5);
   await vi.waitFor(() => expect(sent(), 'an order from before').toEqual([true, true, true]));
   await pause(9);
   await vi.waitFor(() => expect(sent()).toEqual(after));
-  expect([room.wanted.camera, room.wanted.microphone]).toEqual(after.slice(0, 2));
+  expect([room.publisher.wanted.camera, room.publisher.wanted.microphone]).toEqual(
+    after.slice(0, 2),
+  );
 });
 
 test('a slip that is open before the room sends nothing, and switches on nothing that was off', async () => {
   const seen = engine();
   room = new MediaRoom(token);
-  await room.hold(true);
+  await room.publisher.hold(true);
   await room.join({ ...listening, camera: true });
   expect([room.state, seen.senders]).toEqual(['on', []]);
-  await room.hold(false);
+  await room.publisher.hold(false);
   await vi.waitFor(() => expect(sending()).toEqual([true, false]));
 });
 
@@ -366,8 +379,8 @@ test('the chosen microphone is remembered by id or name, and used whenever it is
   };
   await plug(own, usb);
   await enter({ ...listening, microphone: true });
-  await vi.waitFor(() => expect(room.microphone).toBe(true));
-  await room.use('audioinput', 'u1');
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(true));
+  await room.publisher.use('audioinput', 'u1');
   expect(asked.at(-1)).toEqual({ exact: 'u1' });
   await plug(own);
   expect(devices.chosen('audioinput')).toBe('');
@@ -417,12 +430,17 @@ test.each(['camera', 'screen'])('a %s switched off during a drop stays off', asy
   const tokens = vi.fn(() => meanwhile().then(token));
   room = new MediaRoom(tokens);
   await room.join({ ...listening, camera: source === 'camera' });
-  await room.share(source === 'screen');
-  await vi.waitFor(() => expect(room.camera || room.sharing).toBe(true));
+  await room.publisher.share(source === 'screen');
+  await vi.waitFor(() => expect(room.publisher.camera || room.publisher.sharing).toBe(true));
   const { track } = seen.senders.at(-1)!;
 
-  meanwhile = () => (source === 'camera' ? room.setMode('listenOnly') : room.share(false));
+  meanwhile = () =>
+    source === 'camera' ? room.setMode('listenOnly') : room.publisher.share(false);
   seen.say({ case: 'leave', value: new LeaveRequest({ action: LeaveRequest_Action.RECONNECT }) });
   await vi.waitFor(() => expect([tokens.mock.calls.length, room.state]).toEqual([2, 'on']), 5000);
-  expect([track?.readyState, room.camera, room.sharing]).toEqual(['ended', false, false]);
+  expect([track?.readyState, room.publisher.camera, room.publisher.sharing]).toEqual([
+    'ended',
+    false,
+    false,
+  ]);
 });

@@ -31,12 +31,14 @@ let account = 0;
 let posts: { name: string; body: any; text: string }[];
 let ballotsArrive: boolean;
 let held: boolean;
-const media = { sharing: false, hold: async (on: boolean) => void (held = on) } as MediaRoom;
+const media = {
+  publisher: { sharing: false, hold: async (on: boolean) => void (held = on) },
+} as MediaRoom;
 const above = createRawSnippet(() => ({ render: () => '<span></span>' }));
 
 beforeEach(async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true, toFake: ['setTimeout', 'clearTimeout'] });
-  [posts, ballotsArrive, held, media.sharing] = [[], true, false, false];
+  [posts, ballotsArrive, held, media.publisher.sharing] = [[], true, false, false];
   account += 1;
   self.installation = installation;
   await saveKey({ ...(await makeKey('s1', `a${account}`)), certified: true });
@@ -272,8 +274,8 @@ test('a ballot from another tab is this device’s own, and raises no alarm', as
 });
 
 test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', async (where) => {
-  media.sharing = where === 'a shared screen';
-  await enter('gach-ten', media.sharing ? undefined : { asked: false, onopened() {} });
+  media.publisher.sharing = where === 'a shared screen';
+  await enter('gach-ten', media.publisher.sharing ? undefined : { asked: false, onopened() {} });
   await vi.advanceTimersByTimeAsync(100);
   await storage.readAll('receipts');
   await vi.advanceTimersByTimeAsync(100);

@@ -37,7 +37,7 @@
   );
 
   $effect(() => {
-    if (!console && voter.due && !media?.sharing && !pause.elsewhere) voter.mark();
+    if (!console && voter.due && !media?.publisher.sharing && !pause.elsewhere) voter.mark();
   });
   $effect(() => {
     if (!console?.asked || !voter.atHand) return;

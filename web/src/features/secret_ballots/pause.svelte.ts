@@ -34,11 +34,11 @@ export function pauseForSlip(voter: Voter, room: () => MediaRoom | null) {
     const own = media;
     if (!paused || !own) return;
     let current = true;
-    void untrack(() => own.hold(true)).then(() => current && (held = own));
+    void untrack(() => own.publisher.hold(true)).then(() => current && (held = own));
     return () => {
       current = false;
       held = null;
-      void untrack(() => own.hold(false));
+      void untrack(() => own.publisher.hold(false));
     };
   });
 

@@ -7,17 +7,17 @@ import type { LiveSession } from './protocol/live.svelte';
 export function syncMedia(live: LiveSession, current: () => MediaRoom | null) {
   $effect(() => {
     const [media, open] = [current(), live.link === 'open'];
-    untrack(() => media?.signalled(open));
+    untrack(() => media?.connection.signalled(open));
   });
   $effect(() => {
     const [media, view] = [current(), live.view];
-    if (view) untrack(() => (media?.obey(view), media?.follow(view)));
+    if (view) untrack(() => (media?.publisher.obey(view), media?.follow(view)));
   });
   // The connection as media sees it; without media, the socket's own state.
   $effect(() => {
     const media = current();
     const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
-    const shown = media?.sent ?? { microphone: false, camera: false };
+    const shown = media?.publisher.sent ?? { microphone: false, camera: false };
     untrack(() => live.report({ line, ...shown }));
   });
 }

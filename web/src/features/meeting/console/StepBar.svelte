@@ -37,9 +37,9 @@
   const remedies = $derived.by((): Choice[] => {
     if (blocked?.code === 'roster_changed')
       return [{ button: t('step.prepare'), href: `/phien/${controller.view.id}` }];
-    const silent = media && ['on', 'lost'].includes(media.state) && !media.microphone;
+    const silent = media && ['on', 'lost'].includes(media.state) && !media.publisher.microphone;
     if (controller.chairs && silent && /recorde|voice/.test(blocked?.code ?? ''))
-      return [{ button: t('step.sound'), press: () => void media?.setMicrophone(true) }];
+      return [{ button: t('step.sound'), press: () => void media?.publisher.setMicrophone(true) }];
     return [];
   });
   const alternatives = $derived.by((): Choice[] => {

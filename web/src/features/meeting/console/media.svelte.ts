@@ -38,7 +38,7 @@ export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null 
   });
   syncMedia(live, () => media);
   $effect(() => {
-    if (media) keepChoices(session, joining, media.wanted);
+    if (media) keepChoices(session, joining, media.publisher.wanted);
   });
 
   return {

@@ -169,17 +169,20 @@
       {@const room = media}
       <footer>
         <button
-          onclick={() => void room.setMicrophone(!room.microphone)}
-          aria-pressed={room.microphone}
+          onclick={() => void room.publisher.setMicrophone(!room.publisher.microphone)}
+          aria-pressed={room.publisher.microphone}
         >
-          {#if room.microphone}<Mic size={24} />{:else}<MicOff size={24} />{/if}
-          {t('sound')} <span>{room.microphone ? t('on') : t('off')}</span>
+          {#if room.publisher.microphone}<Mic size={24} />{:else}<MicOff size={24} />{/if}
+          {t('sound')} <span>{room.publisher.microphone ? t('on') : t('off')}</span>
         </button>
-        <button onclick={() => void room.setCamera(!room.camera)} aria-pressed={room.camera}>
-          {#if room.camera}<Video size={24} />{:else}<VideoOff size={24} />{/if}
-          {t('picture')} <span>{room.camera ? t('on') : t('off')}</span>
+        <button
+          onclick={() => void room.publisher.setCamera(!room.publisher.camera)}
+          aria-pressed={room.publisher.camera}
+        >
+          {#if room.publisher.camera}<Video size={24} />{:else}<VideoOff size={24} />{/if}
+          {t('picture')} <span>{room.publisher.camera ? t('on') : t('off')}</span>
         </button>
-        <DeviceChoice onchoose={(kind, id) => void room.use(kind, id)}>
+        <DeviceChoice onchoose={(kind, id) => void room.publisher.use(kind, id)}>
           {#snippet button(open)}<button onclick={open}>{d('open')}</button>{/snippet}
         </DeviceChoice>
       </footer>

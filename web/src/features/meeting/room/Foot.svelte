@@ -98,11 +98,11 @@
           status: t(media?.cutOff ? 'cutOff' : 'yourFloor'),
           tone: media?.cutOff ? 'warn' : 'ok',
           primary: true,
-          ...(media?.state === 'on' && !media.microphone
+          ...(media?.state === 'on' && !media.publisher.microphone
             ? {
                 button: t('turnOnMicrophone'),
                 icon: 'mic' as const,
-                press: () => media.setMicrophone(true),
+                press: () => media.publisher.setMicrophone(true),
               }
             : { button: t('finishSpeaking'), press: () => ongive('leave-floor') }),
         };

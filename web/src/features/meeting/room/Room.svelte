@@ -99,7 +99,7 @@
 
   syncMedia(live, () => media);
   $effect(() => {
-    if (media && joining) keepChoices(id, joining, media.wanted);
+    if (media && joining) keepChoices(id, joining, media.publisher.wanted);
   });
 
   $effect(() => {
@@ -210,7 +210,10 @@
 {/snippet}
 
 {#if live.refused || media?.state === 'removed'}
-  <Lazy of={() => import('./Removed.svelte')} given={{ why: live.refused || media?.trouble }} />
+  <Lazy
+    of={() => import('./Removed.svelte')}
+    given={{ why: live.refused || media?.connection.trouble }}
+  />
 {:else if view && now?.kind === 'over'}
   <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />
 {:else if view && now}

@@ -50,7 +50,7 @@
   let spoke = false;
   $effect(() => {
     const speaks = !!view.me && view.floor?.person === view.me && !live.outbox.has('leave-floor');
-    if (spoke && !speaks) void media?.setMicrophone(false);
+    if (spoke && !speaks) void media?.publisher.setMicrophone(false);
     spoke = speaks;
   });
 

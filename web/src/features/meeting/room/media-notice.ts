@@ -46,22 +46,22 @@ export function mediaNotice(media: MediaRoom, down = false): Notice | null {
   if (media.state === 'elsewhere') {
     return noticeOf('elsewhere', 'warn', {
       act: t('elsewhereAct'),
-      press: () => void media.here(),
+      press: () => void media.connection.here(),
     });
   }
-  if (media.missing) return absent(media, down);
+  if (media.connection.missing) return absent(media.connection, down);
   if (media.silent) {
     const press = () => void media.sound();
     return { title: t('silentTitle'), text: '', icon: 'warn', act: t('silentAct'), press };
   }
-  if (media.silenced) {
+  if (media.publisher.silenced) {
     const hall = media.seats.some((seat) => seat.own && seat.room);
     return hall ? noticeOf('hallSilenced') : noticeOf('silenced', '', { quiet: true });
   }
-  if (media.unheard) return noticeOf('unheard');
-  if (media.paused) return noticeOf('weak', 'weak');
-  if (media.covered) return noticeOf('covered');
-  if (media.refusedDevice) return noticeOf(media.refusedDevice);
+  if (media.publisher.unheard) return noticeOf('unheard');
+  if (media.publisher.paused) return noticeOf('weak', 'weak');
+  if (media.publisher.covered) return noticeOf('covered');
+  if (media.publisher.refusedDevice) return noticeOf(media.publisher.refusedDevice);
   if (media.doubled) return noticeOf('doubled');
   return blur.state === 'failed' ? noticeOf('unblurred', 'warn', { minor: true }) : null;
 }
@@ -73,7 +73,7 @@ export function stageNotice(media: MediaRoom, down = false): Notice | null {
   return mediaNotice(media, down) ?? minor;
 }
 
-function absent({ missing, state }: MediaRoom, down: boolean): Notice {
+function absent({ missing, state }: MediaRoom['connection'], down: boolean): Notice {
   if (missing === 'offline') return noticeOf('offline', 'offline');
   if (missing === 'refused' || (down && missing === 'blocked')) return noticeOf('server');
   if (missing === 'blocked') return noticeOf('blocked', 'offline');

@@ -33,7 +33,7 @@
 <Dialog title={t('title')} {onclose}>
   <div><ControlList {controls} onpress={onclose} /></div>
   <p>
-    {#if media.wanted.camera && media.mode === 'full'}{t('cameraOff')}{/if}
+    {#if media.publisher.wanted.camera && media.mode === 'full'}{t('cameraOff')}{/if}
     {t('extra')}
     {t('votes')}
   </p>

@@ -268,7 +268,7 @@
     />{/if}
 </section>
 <Shortcuts controls={[...controls, ...sides, ...shortcuts]} bind:open={helping} />
-{#if media}<BlurFailure oncamera={() => void media.setCamera(true)} />{/if}
+{#if media}<BlurFailure oncamera={() => void media.publisher.setCamera(true)} />{/if}
 {#if floating === 'open'}
   <Floating
     {view}
@@ -281,7 +281,7 @@
 {#if changingMode && media}<DataModeDialog {media} onclose={() => (changingMode = false)} />{/if}
 {#if choosing}
   <DeviceChoice
-    onchoose={(kind, id) => void media?.use(kind, id)}
+    onchoose={(kind, id) => void media?.publisher.use(kind, id)}
     onclose={() => (choosing = false)}
   />
 {/if}

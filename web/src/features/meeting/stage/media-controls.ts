@@ -13,15 +13,19 @@ import type { Control } from './controls';
 const t = texts(roomStage);
 
 export function captureControls(media: MediaRoom | null): Control[] {
-  const { camera = false, state = 'off' } = media ?? {};
+  const state = media?.state ?? 'off';
+  const camera = !!media?.publisher.camera;
   // Without a connection the switch still decides whether the device keeps its owner's speech.
-  const microphone = !!(state === 'lost' ? media?.microphoneOpen : media?.microphone);
+  const microphone = !!(state === 'lost'
+    ? media?.publisher.microphoneOpen
+    : media?.publisher.microphone);
   const none = state === 'elsewhere' || state === 'unable';
   const said = (on: boolean) =>
     t(state === 'on' ? (on ? 'on' : 'off') : none ? 'noneState' : 'waitState');
-  const paused = state === 'on' && !camera && media?.paused && media.wanted.camera;
-  const staysOff = state === 'lost' && !media?.wanted.camera;
-  const blurring = blur.state === 'loading' && !!media?.wanted.camera;
+  const paused =
+    state === 'on' && !camera && media?.publisher.paused && media.publisher.wanted.camera;
+  const staysOff = state === 'lost' && !media?.publisher.wanted.camera;
+  const blurring = blur.state === 'loading' && !!media?.publisher.wanted.camera;
   return [
     {
       id: 'microphone',
@@ -30,7 +34,7 @@ export function captureControls(media: MediaRoom | null): Control[] {
       icon: microphone ? Mic : MicOff,
       pressed: microphone,
       letter: 'A',
-      press: () => void media?.setMicrophone(!microphone),
+      press: () => void media?.publisher.setMicrophone(!microphone),
     },
     {
       id: 'camera',
@@ -45,7 +49,8 @@ export function captureControls(media: MediaRoom | null): Control[] {
       icon: camera ? Video : VideoOff,
       pressed: camera,
       letter: 'V',
-      press: () => void media?.setCamera(state === 'lost' ? staysOff : !camera && !blurring),
+      press: () =>
+        void media?.publisher.setCamera(state === 'lost' ? staysOff : !camera && !blurring),
     },
   ];
 }
@@ -53,7 +58,7 @@ export function captureControls(media: MediaRoom | null): Control[] {
 /** None where the browser cannot share a screen, as on phones. */
 export function shareControls(media: MediaRoom | null): Control[] {
   if (media?.state !== 'on' || !navigator.mediaDevices?.getDisplayMedia) return [];
-  const { sharing } = media;
+  const { sharing } = media.publisher;
   return [
     {
       id: 'share',
@@ -62,7 +67,7 @@ export function shareControls(media: MediaRoom | null): Control[] {
       icon: MonitorUp,
       pressed: sharing,
       letter: 'S',
-      press: () => void media.share(!sharing),
+      press: () => void media.publisher.share(!sharing),
     },
   ];
 }

@@ -41,19 +41,19 @@
   });
 
   function closeMicrophone() {
-    if (!media.wanted.microphone) return;
+    if (!media.publisher.wanted.microphone) return;
     mutedAt = moment();
-    void media.setMicrophone(false);
+    void media.publisher.setMicrophone(false);
   }
 
   function reopenMicrophone() {
-    if (mutedAt === moment()) void media.setMicrophone(true);
+    if (mutedAt === moment()) void media.publisher.setMicrophone(true);
     mutedAt = '';
   }
 
   $effect(() => untrack(listening ? closeMicrophone : reopenMicrophone));
   $effect(() => {
-    if (media.wanted.microphone) listening = false;
+    if (media.publisher.wanted.microphone) listening = false;
   });
 </script>
 

@@ -50,14 +50,14 @@ export function keep(
       capture.renew();
       if (capture.ended) source = null;
     }
-    const track = media.microphoneTrack;
+    const track = media.publisher.microphoneTrack;
     if (track && track !== source) {
       source = track;
       // The library ends its track with a lost room; a clone lives on.
       void capture.read(track.clone());
     } else if (!source && media.state === 'lost') {
       source = 'own';
-      media.openMicrophone().then(
+      media.publisher.openMicrophone().then(
         (stream) => capture.read(stream.getAudioTracks()[0]!),
         () => {}, // the room says why when it asks for the microphone itself
       );

@@ -18,7 +18,7 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   const speaks = $derived(
     holdsFloor(view) && !live.outbox.has('leave-floor') && !live.outbox.has('leave'),
   );
-  const open = $derived(speaks && media.microphoneOpen);
+  const open = $derived(speaks && media.publisher.microphoneOpen);
   const turn = $derived(view.floor?.since);
   const mutes = $derived(view.my_mutes?.microphone ?? 0);
   // Once the chair has muted a speaker, the server refuses the rest of that turn.
@@ -51,7 +51,7 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
     if (!open) return;
     let [count, changed] = [0, Date.now()];
     const timer = setInterval(async () => {
-      const received = await media.receivedBySender();
+      const received = await media.publisher.receivedBySender();
       // Without statistics, as while the microphone opens, nothing is claimed.
       if (received !== count || !received) [count, changed] = [received, Date.now()];
       const silence = Date.now() - changed;
