@@ -1,7 +1,6 @@
 /** A fictional member's home page, tasks and record. Development and tests only. */
 import type { MemberHome } from '../src/features/session/current-action.ts';
-import type { MemberRecord } from '../src/features/notebook/record/types.ts';
-import type { Task } from '../src/features/notebook/tasks/types.ts';
+import type { MemberRecord, Task } from '../src/lib/api/types.ts';
 import { calendar } from './course.ts';
 
 const evening = (day: string) => `${day}T19:30:00+07:00`;

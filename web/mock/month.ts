@@ -1,5 +1,5 @@
 /** A fictional secretary's month, for looking at the screens without a server. Development and tests only. */
-import type { Absences, MonthTask, MonthView } from '../src/features/notebook/checklist/types.ts';
+import type { Absences, MonthTask, MonthView } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 
 const PAGE = '/phien/da-trieu-tap';

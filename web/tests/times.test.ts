@@ -2,7 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { clock, day, weekday } from '../src/lib/i18n/format';
 import { deviceClock } from '../src/lib/i18n/written';
-import { dayInWords, inWords, localTime, toIso, retitled } from '../src/features/session/agenda';
+import { dayInWords, inWords, localTime, toIso } from '../src/lib/ui/date-input';
+import { retitled } from '../src/features/session/agenda';
 
 const EVENING = '2026-12-03T23:30:00+07:00';
 const before = process.env.TZ;

@@ -15,7 +15,7 @@
   import { archive } from '$texts/vi/archive';
   import RetentionStatus from '$features/recordings/retention/RetentionStatus.svelte';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
-  import { startDownload } from '$lib/api/download';
+  import { startDownload } from '$lib/api/files';
 
   interface Props {
     base: SessionUrl | DossierUrl;

@@ -7,7 +7,7 @@
   import { t } from '$texts/vi/home';
   import { t as work } from '$texts/vi/work';
   import Progress from '$features/notebook/tasks/Progress.svelte';
-  import type { Task } from '$features/notebook/tasks/types';
+  import type { Task } from '$lib/api/types';
   import { markOf, type OtherAction } from '$features/session/current-action';
   import { markFollowed } from './followed.svelte';
   import TopCard from './TopCard.svelte';

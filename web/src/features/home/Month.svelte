@@ -20,7 +20,7 @@
   import Attention from '$features/notebook/checklist/Attention.svelte';
   import SessionCard from '$features/notebook/checklist/SessionCard.svelte';
   import TaskList from '$features/notebook/checklist/TaskList.svelte';
-  import type { MonthTask } from '$features/notebook/checklist/types';
+  import type { MonthTask } from '$lib/api/types';
 
   const t = texts(month);
   const loaded = resource(() => get(`/api/cells/${cell.id}/month`));

@@ -2,8 +2,7 @@
  * A draft and its agenda: pure editing functions, validation, and conversion to the request body.
  */
 import type { AgendaItemBody, Authorisation, SessionBody, SessionDetail } from '$lib/api/types';
-import { clock, day, OFFSET, weekday } from '$lib/i18n/format';
-import { moment } from '$lib/ui/date-input';
+import { localTime, moment, toIso } from '$lib/ui/date-input';
 
 export interface DraftItem {
   /** Only this page's: keeps the line's fields together while lines move. */
@@ -187,25 +186,6 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
     contents: line.content ? [line.content] : [],
   })),
 });
-
-/** `2026-12-03T19:30`, the time of Việt Nam, for a `When` field. */
-export const localTime = (when: Date): string =>
-  new Date(when.getTime() + OFFSET * 3600_000).toISOString().slice(0, 16);
-
-/** The moment that a `When` field tells, in ISO 8601. */
-export const toIso = (local: string): string => moment(local).toISOString();
-
-/** What a `When` field holds, in words. */
-export const inWords = (local: string): string =>
-  Number.isNaN(Date.parse(local))
-    ? ''
-    : `${clock(moment(local))}, ${weekday(moment(local))} ${day(moment(local))}`;
-
-/** The same of a day. */
-export const dayInWords = (date: string): string =>
-  Number.isNaN(Date.parse(date))
-    ? ''
-    : `${weekday(moment(`${date}T12:00`))} ${day(moment(`${date}T12:00`))}`;
 
 /** Whether the committee's leave to meet online still runs today. */
 export const isValidToday = (permit: Authorisation): boolean =>

@@ -27,6 +27,10 @@ function download<T>(url: string, body: (response: Response) => Promise<T>): Pro
 export const getText = (url: string) => download(url, (response) => response.text());
 export const getFile = (url: string) => download(url, (response) => response.blob());
 
+/** Begins a download, once it is known that the server will give it. */
+export const startDownload = (href: string) =>
+  Object.assign(document.createElement('a'), { href, download: '' }).click();
+
 /** Rejects with the server's reason, which a plain link could not show. */
 export async function saveFile(url: string, name: string) {
   const link = document.createElement('a');

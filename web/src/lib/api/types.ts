@@ -181,3 +181,14 @@ export type DossierDocument = S['DossierDocument'];
 export type ListCounts = S['ListCounts'];
 export type ListFinding = S['ListFinding'];
 export type InvitationProgress = S['InvitationProgress'];
+
+export type MemberRecord = S['MemberRecord'];
+export type Task = S['TaskShown'];
+
+export type MonthView = S['MonthView'];
+export type MonthTask = S['MonthTask'];
+export type MonthSession = S['MonthSession'];
+export type MonthNote = S['MonthNote'];
+export type ReplyCounts = S['ReplyCounts'];
+export type Absences = S['Absences'];
+export type AbsenceRequest = S['AbsenceRequest'];

@@ -28,20 +28,12 @@ export function interpolate(sentence: string, params: Record<string, Value> = {}
   });
 }
 
-const translations = new Map<Catalogue, Catalogue>();
-
-/** Puts another language over a catalogue; sentences it lacks stay Vietnamese. */
-export function translate<C extends Catalogue>(from: C, to: Partial<Record<keyof C, string>>) {
-  translations.set(from, to as Catalogue);
-}
-
 export function texts<const C extends Catalogue>(catalogue: C): Texts<C> {
-  return (key, ...params) =>
-    interpolate(translations.get(catalogue)?.[key] ?? catalogue[key] ?? key, params[0]);
+  return (key, ...params) => interpolate(catalogue[key] ?? key, params[0]);
 }
 
 /** For codes that come from the server and may be newer than this page. */
 export function lookUp(catalogue: Catalogue, key: string, params?: Record<string, Value>) {
-  const sentence = translations.get(catalogue)?.[key] ?? catalogue[key];
+  const sentence = catalogue[key];
   return sentence === undefined ? undefined : interpolate(sentence, params);
 }

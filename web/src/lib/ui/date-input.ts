@@ -1,5 +1,5 @@
 /** Parses and formats dates between Vietnamese notation and `2026-12-03T19:30`. */
-import { OFFSET } from '../i18n/format';
+import { clock, day, OFFSET, weekday } from '../i18n/format';
 import { foldText } from '../i18n/search';
 
 const KEPT = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d))?$/;
@@ -60,3 +60,22 @@ export function formatDate(value: string): string {
 
 /** The moment that a field's `2026-12-03T19:30` means: it is Vietnamese time on every device. */
 export const moment = (local: string): Date => new Date(`${local}+0${OFFSET}:00`);
+
+/** `2026-12-03T19:30`, the time of Việt Nam, for a `When` field. */
+export const localTime = (when: Date): string =>
+  new Date(when.getTime() + OFFSET * 3600_000).toISOString().slice(0, 16);
+
+/** The moment that a `When` field tells, in ISO 8601. */
+export const toIso = (local: string): string => moment(local).toISOString();
+
+/** What a `When` field holds, in words. */
+export const inWords = (local: string): string =>
+  Number.isNaN(Date.parse(local))
+    ? ''
+    : `${clock(moment(local))}, ${weekday(moment(local))} ${day(moment(local))}`;
+
+/** The same of a day. */
+export const dayInWords = (date: string): string =>
+  Number.isNaN(Date.parse(date))
+    ? ''
+    : `${weekday(moment(`${date}T12:00`))} ${day(moment(`${date}T12:00`))}`;

@@ -27,7 +27,7 @@
   import { convene } from '$texts/vi/convene';
   import { t as roster } from '$texts/vi/roster';
   import StepUp from '../identity/StepUp.svelte';
-  import { dayInWords, localTime } from '$features/session/agenda';
+  import { dayInWords, localTime } from '$lib/ui/date-input';
   import CardDialog from './CardDialog.svelte';
   import InvitationLink from './InvitationLink.svelte';
   import MemberEffects from './MemberEffects.svelte';

@@ -6,7 +6,7 @@ import type { Change } from '$lib/state/merge';
 import { convene } from '$texts/vi/convene';
 import { fieldValue } from '$texts/vi/edit';
 import { t as roster } from '$texts/vi/roster';
-import { dayInWords } from '$features/session/agenda';
+import { dayInWords } from '$lib/ui/date-input';
 import { CIRCUMSTANCES } from './circumstances';
 
 const t = texts(convene);

@@ -23,7 +23,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import { admin } from '$texts/vi/admin';
   import { t as inTree } from '$texts/vi/rulings';
-  import { dayInWords } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import StepUp from '../identity/StepUp.svelte';
   import { enterRuling, withdrawRuling } from './ruling-routes';
   import { barSettings, liftedBy } from './secret-ruling';

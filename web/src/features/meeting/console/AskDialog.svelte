@@ -10,7 +10,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import { t as box } from '$texts/vi/box';
   import { t } from '$texts/vi/chair';
-  import { inWords, toIso } from '$features/session/agenda';
+  import { inWords, toIso } from '$lib/ui/date-input';
   import DecisionSelect from './DecisionSelect.svelte';
   import type { Asking, ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';

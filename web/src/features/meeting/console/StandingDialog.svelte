@@ -8,7 +8,7 @@
   import Select from '$lib/ui/Select.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/chair';
-  import { dayInWords } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import type { Asking, ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';
 

@@ -4,7 +4,8 @@
   import { t } from '$texts/vi/chair';
   import InConsole from '../followup/InConsole.svelte';
   import ScorePanel from '$features/notebook/score/ScorePanel.svelte';
-  import NamesSheet from '../hall/NamesSheet.svelte';
+  import HandsSheet from '../hall/HandsSheet.svelte';
+  import RollSheet from '../hall/RollSheet.svelte';
   import PaperPanel from '$features/secret_ballots/paper/PaperPanel.svelte';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import Agenda from './panels/Agenda.svelte';
@@ -35,7 +36,13 @@
       <RollCall {controller} />
     {:else if work === 'names'}
       {#if motion?.state === 'open'}<h2>{motion.text}</h2>{/if}
-      <div><NamesSheet {controller} /></div>
+      <div>
+        {#if motion?.state === 'open'}
+          {#key motion.id}<HandsSheet {controller} {motion} />{/key}
+        {:else}
+          <RollSheet {controller} />
+        {/if}
+      </div>
     {:else if work === 'agenda'}
       <Agenda {controller} />
       <InConsole {controller} />

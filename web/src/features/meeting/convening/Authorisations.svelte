@@ -15,7 +15,8 @@
   import Rows from '$lib/ui/Rows.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
-  import { dayInWords, isValidToday } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
+  import { isValidToday } from '$features/session/agenda';
 
   interface Props {
     cell: string;

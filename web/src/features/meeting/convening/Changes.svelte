@@ -18,7 +18,7 @@
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import { convene } from '$texts/vi/convene';
   import { fieldValue } from '$texts/vi/edit';
-  import { inWords, localTime, toIso } from '$features/session/agenda';
+  import { inWords, localTime, toIso } from '$lib/ui/date-input';
   import CopyDialog from './CopyDialog.svelte';
   import ReasonDialog from './ReasonDialog.svelte';
 

@@ -9,7 +9,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
-  import { inWords, localTime, toIso } from '$features/session/agenda';
+  import { inWords, localTime, toIso } from '$lib/ui/date-input';
 
   interface Props {
     session: Pick<SessionDetail, 'id' | 'starts_at'>;

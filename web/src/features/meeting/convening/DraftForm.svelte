@@ -21,13 +21,11 @@
   import { convene } from '$texts/vi/convene';
   import DecisionSelect from '../console/DecisionSelect.svelte';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
+  import { inWords, localTime, toIso } from '$lib/ui/date-input';
   import {
     bodyOf,
     draftOf,
-    inWords,
     itemsOf,
-    localTime,
-    toIso,
     missing,
     moved,
     newItem,

@@ -9,7 +9,8 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import { convene } from '$texts/vi/convene';
   import ForLeaders from '$lib/ui/ForLeaders.svelte';
-  import { localTime, usualAgenda, type Draft } from '$features/session/agenda';
+  import { localTime } from '$lib/ui/date-input';
+  import { usualAgenda, type Draft } from '$features/session/agenda';
   import DraftForm from './DraftForm.svelte';
 
   const cell = own.id;

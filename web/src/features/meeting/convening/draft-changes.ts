@@ -4,7 +4,8 @@ import type { Change } from '$lib/state/merge';
 import { convene } from '$texts/vi/convene';
 import { fieldValue, t as edit } from '$texts/vi/edit';
 import { t as kinds } from '$texts/vi/kinds';
-import { inWords, type Draft, type DraftItem } from '$features/session/agenda';
+import { inWords } from '$lib/ui/date-input';
+import { type Draft, type DraftItem } from '$features/session/agenda';
 
 const t = texts(convene);
 const changed = (label: string) => edit('field', { label, value: edit('changed') });

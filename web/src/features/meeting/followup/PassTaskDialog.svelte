@@ -5,7 +5,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { t } from '$texts/vi/course';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import { dayInWords } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import PersonSelect from '$features/session/console/PersonSelect.svelte';
   import type { Reviewed } from '$features/session/types';
 

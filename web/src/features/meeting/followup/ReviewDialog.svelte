@@ -8,7 +8,7 @@
   import { t } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import { dayInWords } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import ActDialog from '$features/session/console/ActDialog.svelte';
   import type { Reviewed } from '$features/session/types';
 

@@ -7,7 +7,7 @@
   import Select from '$lib/ui/Select.svelte';
   import ToolButton from '$lib/ui/ToolButton.svelte';
   import { t } from '$texts/vi/draft-editor';
-  import { dayInWords } from '$features/session/agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import { MOST, newId, type EditedTask } from '$features/session/draft/editing';
   import GrowingText from './GrowingText.svelte';
 

@@ -15,7 +15,7 @@
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { month } from '$texts/vi/month';
   import PhonedRequest from './PhonedRequest.svelte';
-  import type { AbsenceRequest, Absences } from './types';
+  import type { AbsenceRequest, Absences } from '$lib/api/types';
 
   let { id }: { id: string } = $props();
   const t = texts(month);

@@ -5,7 +5,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { month } from '$texts/vi/month';
-  import type { MonthNote } from './types';
+  import type { MonthNote } from '$lib/api/types';
 
   const FIRST = 5;
   let { notes }: { notes: MonthNote[] } = $props();

@@ -7,7 +7,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { month } from '$texts/vi/month';
-  import type { Absences } from './types';
+  import type { Absences } from '$lib/api/types';
 
   interface Props {
     session: string;

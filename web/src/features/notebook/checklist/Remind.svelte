@@ -8,7 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { month } from '$texts/vi/month';
-  import type { ReplyCounts } from './types';
+  import type { ReplyCounts } from '$lib/api/types';
 
   interface Props {
     session: string;

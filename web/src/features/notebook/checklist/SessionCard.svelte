@@ -6,7 +6,7 @@
   import { t as kinds } from '$texts/vi/kinds';
   import { month } from '$texts/vi/month';
   import Remind from './Remind.svelte';
-  import type { MonthSession } from './types';
+  import type { MonthSession } from '$lib/api/types';
 
   let { session, onchange }: { session: MonthSession; onchange: () => unknown } = $props();
   const t = texts(month);

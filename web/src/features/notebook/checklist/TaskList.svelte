@@ -8,7 +8,7 @@
   import { texts } from '$lib/i18n';
   import { month } from '$texts/vi/month';
   import ShareSummons from './ShareSummons.svelte';
-  import type { MonthTask, MonthView } from './types';
+  import type { MonthTask, MonthView } from '$lib/api/types';
 
   let { view, onact }: { view: MonthView; onact: (task: MonthTask) => void } = $props();
   const t = texts(month);

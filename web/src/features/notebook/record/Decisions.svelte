@@ -9,7 +9,7 @@
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/record';
-  import type { MemberRecord } from './types';
+  import type { MemberRecord } from '$lib/api/types';
 
   let { record, onchange }: { record: MemberRecord; onchange: () => Promise<unknown> } = $props();
   const KINDS = ['commendation', 'discipline'] as const;

@@ -9,7 +9,7 @@
   import Decisions from './Decisions.svelte';
   import Requests from './Requests.svelte';
   import Standing from './Standing.svelte';
-  import type { MemberRecord } from './types';
+  import type { MemberRecord } from '$lib/api/types';
 
   interface Props {
     record: MemberRecord;

@@ -8,7 +8,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { t } from '$texts/vi/record';
-  import type { MemberRecord } from './types';
+  import type { MemberRecord } from '$lib/api/types';
 
   interface Props {
     record: MemberRecord;

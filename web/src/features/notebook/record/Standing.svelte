@@ -4,7 +4,7 @@
   import { phone } from '$lib/i18n/phone';
   import Card from '$lib/ui/Card.svelte';
   import { t } from '$texts/vi/record';
-  import type { MemberRecord } from './types';
+  import type { MemberRecord } from '$lib/api/types';
 
   let { standing: one }: { standing: MemberRecord['standing'] } = $props();
   const kind = $derived(

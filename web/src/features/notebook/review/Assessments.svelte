@@ -13,7 +13,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/review';
-  import { localTime } from '$features/session/agenda';
+  import { localTime } from '$lib/ui/date-input';
   import AssessmentText from './AssessmentText.svelte';
   import type { ReviewUrl, YearReview } from './review';
 

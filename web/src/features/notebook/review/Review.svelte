@@ -7,7 +7,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/review';
   import ForLeaders from '$lib/ui/ForLeaders.svelte';
-  import { localTime } from '$features/session/agenda';
+  import { localTime } from '$lib/ui/date-input';
   import Assessments from './Assessments.svelte';
   import ReviewSession from './ReviewSession.svelte';
   import Summary from './Summary.svelte';

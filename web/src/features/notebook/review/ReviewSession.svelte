@@ -11,7 +11,8 @@
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/review';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
-  import { bodyOf, localTime, usualAgenda, type Draft } from '$features/session/agenda';
+  import { localTime } from '$lib/ui/date-input';
+  import { bodyOf, usualAgenda, type Draft } from '$features/session/agenda';
   import { reviewModes, type YearReview } from './review';
 
   const AFTER_DEADLINE_MS = 3 * 24 * 3600_000;

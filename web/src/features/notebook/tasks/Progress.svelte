@@ -2,7 +2,7 @@
 <script lang="ts">
   import { day } from '$lib/i18n/format';
   import { t } from '$texts/vi/work';
-  import type { Task } from './types';
+  import type { Task } from '$lib/api/types';
 
   let { task }: { task: Task } = $props();
 </script>

@@ -5,7 +5,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/work';
-  import type { Task } from './types';
+  import type { Task } from '$lib/api/types';
 
   interface Props {
     task: Task;

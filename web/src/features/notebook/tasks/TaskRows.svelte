@@ -8,7 +8,7 @@
   import { t as calendar } from '$texts/vi/calendar';
   import { t } from '$texts/vi/work';
   import Progress from './Progress.svelte';
-  import type { Task } from './types';
+  import type { Task } from '$lib/api/types';
 
   interface Props {
     tasks: Task[];

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
   import { del, get, post } from '$lib/api/client';
-  import { checkFile } from '$lib/api/files';
+  import { checkFile, startDownload } from '$lib/api/files';
   import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
   import { bytes } from '$lib/i18n/written';
@@ -10,7 +10,6 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { film as words } from '$texts/vi/film';
-  import { startDownload } from '$lib/api/download';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
 
   let { base, onplay }: { base: SessionUrl | DossierUrl; onplay: () => void } = $props();

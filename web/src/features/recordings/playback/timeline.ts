@@ -22,12 +22,6 @@ export function segmentAt(track: TrackListed, ms: number): Placed | null {
   return null;
 }
 
-/** When a track next has something, at or after `ms`. */
-export function nextStart(track: TrackListed, ms: number): number | null {
-  const next = track.segments.find((segment) => segment.start_ms + segment.duration_ms > ms);
-  return next ? Math.max(ms, next.start_ms) : null;
-}
-
 export function covers(mark: TimelineMark, ms: number): boolean {
   return mark.at_ms <= ms && ms < (mark.end_ms ?? Number.POSITIVE_INFINITY);
 }

@@ -6,7 +6,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/course';
   import type { ConsoleController } from './controller.svelte';
-  import { dayInWords } from '../agenda';
+  import { dayInWords } from '$lib/ui/date-input';
   import ActDialog from './ActDialog.svelte';
   import PersonSelect from './PersonSelect.svelte';
   import { isSecret } from '../types';
