@@ -23,8 +23,9 @@ export const cells: Cell[] = [
   },
 ];
 
+/** Partial, so that a new field of a member needs no fictional value. */
 export function members(): Member[] {
-  return people().map((person, index) => ({
+  return people().map((person, index): Partial<Member> => ({
     id: `tv${index + 1}`,
     cell_id: 'c1',
     account_id: `tk${index + 1}`,
@@ -50,7 +51,7 @@ export function members(): Member[] {
     control: 'manages',
     account_waits: false,
     roles_waiting: [],
-  }));
+  })) as Member[];
 }
 
 export function eligibility(): EligibilityView {

@@ -39,26 +39,28 @@ const home = (): MemberHome => ({
   resolutions: [{ id: 'da-be-mac', title: title(11), starts_at: evening('2026-11-03') }],
 });
 
+const standing: Partial<MemberRecord['standing']> = {
+  id: 'm4',
+  name: 'Lường Thị Sen',
+  cell_name: 'Chi bộ bản Nà Lúa',
+  phone: '0900000104',
+  email: '',
+  kind: 'official',
+  offices: [],
+  exempt: false,
+  suspended: false,
+  detained: false,
+  temporary: 'none',
+  admitted_on: '1984-02-03',
+  official_on: '1985-02-03',
+  probation_ends: null,
+  left_at: null,
+  left_reason: 'unknown',
+  transferred_to: '',
+};
+
 const record = (): MemberRecord => ({
-  standing: {
-    id: 'm4',
-    name: 'Lường Thị Sen',
-    cell_name: 'Chi bộ bản Nà Lúa',
-    phone: '0900000104',
-    email: '',
-    kind: 'official',
-    offices: [],
-    exempt: false,
-    suspended: false,
-    detained: false,
-    temporary: 'none',
-    admitted_on: '1984-02-03',
-    official_on: '1985-02-03',
-    probation_ends: null,
-    left_at: null,
-    left_reason: 'unknown',
-    transferred_to: '',
-  },
+  standing: standing as MemberRecord['standing'],
   attendance: [12, 11, 10].map((month) => ({
     title: title(month),
     starts_at: evening(`2026-${month}-03`),

@@ -20,8 +20,6 @@ export const record = {
   detained: 'đang bị tạm giam',
   elsewhere: 'đang sinh hoạt tạm thời nơi khác',
   here: 'sinh hoạt tạm thời tại chi bộ',
-  admitted: 'Ngày vào Đảng',
-  official: 'Ngày chính thức',
   probation: 'Hết dự bị',
   'left.transferred': 'Chuyển sinh hoạt',
   'left.died': 'Từ trần',

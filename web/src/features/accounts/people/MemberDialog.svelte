@@ -10,28 +10,22 @@
   import type { Card, Invitation, Member } from '$lib/api/types';
   import { Edit } from '$lib/state/edit.svelte';
   import { texts } from '$lib/i18n';
-  import { isGeneratedNumber } from '$lib/i18n/phone';
   import { self } from '$lib/state/me.svelte';
   import { go } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
-  import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
-  import Select from '$lib/ui/Select.svelte';
-  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
-  import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
   import { t as roster } from '$texts/vi/roster';
   import StepUp from '../identity/StepUp.svelte';
-  import { dayInWords, localTime } from '$lib/ui/date-input';
   import CardDialog from './CardDialog.svelte';
   import InvitationLink from './InvitationLink.svelte';
   import MemberEffects from './MemberEffects.svelte';
-  import { CHOICES, describeChange, memberBody, memberForm } from './member-form';
+  import MemberFields, { describeChange, memberBody, memberForm } from './MemberFields.svelte';
   import { permissionsOver } from './permissions';
 
   interface Props {
@@ -63,21 +57,13 @@
   let number = $state(first?.phone ?? '');
   const dirty = $derived(edit.dirty);
   let unsaved = $state<Unsaved>();
+  let fields = $state<MemberFields>();
   let effects = $state<MemberEffects>();
   let deleting = $state(false);
 
-  const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
-  /** A date that cannot be read would be saved as none. */
-  const unreadable = $state({ admitted: false, official: false, left: false });
-  const leavesLater = $derived(form.left_at > localTime(new Date()));
-
   /** Saves and amends the summonses, unless a warning must be read first. */
   async function saved(): Promise<boolean> {
-    if (
-      unreadable.admitted ||
-      unreadable.left ||
-      (unreadable.official && form.kind === 'official')
-    ) {
+    if (fields?.hasUnreadableDate()) {
       action.error = roster('unreadable');
       return false;
     }
@@ -162,85 +148,7 @@
     onclose={() => unsaved?.before(onclose)}
     onsubmit={save}
   >
-    <div class="grid">
-      <Field label={t('member.name')} bind:value={form.name} autocomplete="off" required />
-      <CharacterNotice text={form.name} />
-      <Field
-        label={t('member.phone')}
-        hint={isGeneratedNumber(first?.phone ?? '')
-          ? t('member.phone.made', { number: first?.phone ?? '' })
-          : t('member.phone.hint')}
-        type="tel"
-        bind:value={form.phone}
-        autocomplete="off"
-      />
-      <Field
-        label={t('member.email')}
-        hint={t('member.email.hint')}
-        type="email"
-        bind:value={form.email}
-        autocomplete="off"
-      />
-      <Select label={t('member.kind')} bind:value={form.kind} options={CHOICES.kind} />
-      {#if leads}
-        <DateField
-          label={roster('admitted_on')}
-          bind:value={form.admitted_on}
-          bind:unreadable={unreadable.admitted}
-        />
-        {#if form.kind === 'official'}
-          <DateField
-            label={roster('official_on')}
-            bind:value={form.official_on}
-            bind:unreadable={unreadable.official}
-          />
-        {/if}
-      {/if}
-      <Select
-        label={t('member.temporary')}
-        bind:value={form.temporary}
-        options={CHOICES.temporary}
-      />
-      <Select
-        label={t('member.circumstance')}
-        bind:value={form.circumstance}
-        options={CHOICES.circumstance}
-      />
-      <!-- Two lines: a decoration's name is longer than a phone is wide. -->
-      <Field
-        label={t('member.honour')}
-        rows={2}
-        bind:value={form.honour}
-        placeholder={t('member.honour.hint')}
-      />
-      <DateField
-        label={t('member.left_at')}
-        hint={form.left_at ? dayInWords(form.left_at) : t('member.left_at.hint')}
-        bind:value={form.left_at}
-        bind:unreadable={unreadable.left}
-        error={leavesLater ? t('member.left_at.later') : ''}
-      />
-      {#if form.left_at}
-        <Select
-          label={t('member.left_reason')}
-          options={CHOICES.left_reason}
-          bind:value={form.left_reason}
-        />
-        {#if leads && form.left_reason === 'transferred'}
-          <Field
-            label={roster('transferred_to')}
-            hint={roster('transferred_to.hint')}
-            bind:value={form.transferred_to}
-            maxlength={160}
-          />
-        {/if}
-      {/if}
-      <Checkboxes
-        label={t('member.standing')}
-        options={CHOICES.standing}
-        bind:chosen={form.standing}
-      />
-    </div>
+    <MemberFields bind:this={fields} {cell} member={first} {edit} />
     {#if member && !member.left_at}
       <div class="services">
         {#if member.account_waits || member.control === 'shares'}
@@ -304,12 +212,6 @@
 <StepUp {action} />
 
 <style>
-  .grid {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
-    align-items: start;
-    gap: 16px;
-  }
   .services {
     display: flex;
     flex-wrap: wrap;

@@ -4,6 +4,7 @@
   import { phone } from '$lib/i18n/phone';
   import Card from '$lib/ui/Card.svelte';
   import { t } from '$texts/vi/record';
+  import { t as roster } from '$texts/vi/roster';
   import type { MemberRecord } from '$lib/api/types';
 
   let { standing: one }: { standing: MemberRecord['standing'] } = $props();
@@ -21,9 +22,9 @@
   const facts = $derived(
     [
       [t('kind'), kind],
-      [t('admitted'), dated(one.admitted_on)],
+      [roster('admitted_on'), dated(one.admitted_on)],
       one.kind === 'official'
-        ? [t('official'), dated(one.official_on)]
+        ? [roster('official_on'), dated(one.official_on)]
         : [t('probation'), dated(one.probation_ends)],
       [t(`left.${one.left_reason}`), one.left_at && day(one.left_at)],
       [t('destination'), one.left_at && one.transferred_to],

@@ -9,7 +9,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/roster';
-  import { memberBody, memberForm } from '$features/accounts/people/member-form';
+  import { memberBody, memberForm } from '$features/accounts/people/MemberFields.svelte';
   import MemberEffects from '$features/accounts/people/MemberEffects.svelte';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import DocumentFields from './DocumentFields.svelte';
