@@ -13,22 +13,20 @@ import {
 } from './admin.ts';
 import { treeAnswers } from './bodies.ts';
 import { invitationProgress, latestList } from './onboarding.ts';
-import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
+import { cells, detail, listed, members } from './convene.ts';
 import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
 import * as told from './notices.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
-import { duesReading, duesYear, preparedScore } from './dues.ts';
-import { issued, resolutions } from './issued.ts';
-import { library } from './library.ts';
-import { archive, checks, films } from './archive.ts';
+import { duesYear } from './dues.ts';
+import { issued, library, resolutions } from './issued.ts';
+import { archive, checks, films, keeping } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
 import * as monthly from './monthly.ts';
 import * as register from './register.ts';
 import { rosterAnswers } from './roster.ts';
-import { keeping, keepings } from './retention.ts';
 import { boxStatus } from './box-console.ts';
 import { board, copy, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
@@ -124,9 +122,6 @@ const rejected = (view: SessionView): SessionView => {
   return { ...view, may: ['ask-floor', 'leave'], motion, motions: motion ? [motion] : [] };
 };
 
-/** The chair came in as members do. */
-const presiding = (view: SessionView): SessionView => ({ ...view, me: 'p01', my_roles: ['chair'] });
-
 /** By the session's id in the address. */
 export const scenes: Record<string, () => SessionView> = {
   'cho-khai-mac': waitingView,
@@ -172,7 +167,6 @@ export const scenes: Record<string, () => SessionView> = {
   }),
   'dang-vien-phieu-du-thao': () => member(draftVoteView()),
   'dang-vien-du-thao-khac': () => member(draftVoteView('Nghị quyết khác')),
-  'chu-tri-vao-phong': () => presiding(member(waitingView())),
   'dang-vien-viec-dai': () => longMotion(member(votingView())),
   'dang-vien-chu-tri-vang': awayView,
   'dang-vien-xong': () => member(closedView()),
@@ -194,7 +188,6 @@ const plain: Record<string, () => unknown> = {
   '/api/cells': () => ({ cells }),
   '/api/decision-kind': () => ({ decision: null, words: '' }),
   '/api/rules': rules,
-  '/api/admin/rulings': rules,
   '/api/admin/alarms': alarms,
   '/api/admin/jobs': jobs,
   '/api/admin/audit': audit,
@@ -215,7 +208,6 @@ const plain: Record<string, () => unknown> = {
   '/api/confirmations/open': linkedStatement,
   '/api/admin/archive': checks,
   '/api/admin/readings': readings,
-  '/api/admin/recordings': keepings,
 };
 
 const stages: Record<string, Stage> = { 'soan-thao': 'draft', 'da-be-mac': 'closed' };
@@ -251,12 +243,10 @@ const bySession: Record<string, (id: string) => unknown> = {
   keeping,
   space: () => ({ warning: '' }),
   issued,
-  dues: duesReading,
-  score: preparedScore,
   resolutions,
   papers: (id) => ({ papers: id === 'da-chieu' ? [{ ...listedPaper, state: 'here' }] : [] }),
   [`papers/${listedPaper.sha256}/text`]: () => paperText(),
-  'documents/d1/text': (id) => paperText(id === 'ban-chup' ? 'ocr' : 'document'),
+  'documents/d1/text': () => paperText(),
   'documents/d1/read': () => ({ done: true }),
   'tally-sheets': () => ({ sheets: [] }),
   purpose: () => ({ done: true }),
@@ -280,13 +270,9 @@ const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
   ...rosterAnswers,
   'members/effects': () => ({ sessions: [] }),
-  eligibility,
   'dues/now': duesYear,
-  dispatches: desk.threads,
   calendar,
-  authorisations: permits,
   month,
-  sessions: listed,
 };
 
 /** The answer; `null` to who is not signed in, `undefined` where there is none. */

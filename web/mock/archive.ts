@@ -1,5 +1,5 @@
 /** What is made of a session to be taken away and kept. */
-import type { Archived, Films, StoreChecked } from '../src/lib/api/types.ts';
+import type { Archived, Films, Keeping, StoreChecked } from '../src/lib/api/types.ts';
 
 export function films(): Films {
   const made = {
@@ -49,3 +49,16 @@ export function checks(): StoreChecked {
     disposals: [],
   };
 }
+
+const rule = 'Bản ghi được lưu ít nhất 60 tháng, và đến khi cấp trên chấp nhận báo cáo.';
+
+export const keeping = (): Keeping => ({
+  session_id: 's1',
+  title: 'Sinh hoạt thường kỳ',
+  cell_name: 'Chi bộ bản Thử',
+  ended_at: '2026-03-03T14:00:00Z',
+  kept_until: '2031-03-03',
+  state: 'kept',
+  sentences: [rule],
+  acts: ['hold'],
+});

@@ -1,6 +1,5 @@
 /** A fictional province with its staff. Development and tests only. */
 import type { BodyDetail, ManagedBodies, ManagedBody, Staff } from '../src/lib/api/types.ts';
-import { rules } from './officer.ts';
 
 const body = (id: string, name: string, more: Partial<ManagedBody> = {}): ManagedBody => ({
   id,
@@ -60,8 +59,5 @@ export const treeAnswers = {
   '/api/admin/bodies': bodies,
   '/api/admin/bodies/tinh': (): BodyDetail => ({ cells: [], history: [] }),
   '/api/admin/bodies/xa1': commune,
-  '/api/admin/bodies/tinh/rules': rules,
-  '/api/admin/bodies/xa1/rules': rules,
-  '/api/admin/unmatched-bodies': () => ({ bodies: [] }),
   '/api/admin/staff': staff,
 };

@@ -1,12 +1,5 @@
 /** Fictional cell as its leaders prepare a session, for looking at the screens without a server. Development and tests only. */
-import type {
-  Authorisations,
-  Cell,
-  EligibilityView,
-  Member,
-  SessionDetail,
-  Sessions,
-} from '../src/lib/api/types.ts';
+import type { Cell, Member, SessionDetail, Sessions } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 import { items, people } from './people.ts';
 
@@ -52,29 +45,6 @@ export function members(): Member[] {
     account_waits: false,
     roles_waiting: [],
   })) as Member[];
-}
-
-export function eligibility(): EligibilityView {
-  const rows = members().map((member) => ({
-    member_id: member.id,
-    name: member.name,
-    counted: !member.exempt,
-    cannot_meet: member.circumstance !== 'none',
-    circumstance: member.circumstance,
-    excluded_why: member.exempt ? ('exempt' as const) : null,
-  }));
-  return {
-    eligible: true,
-    members: 22,
-    exempt: 1,
-    suspended: 0,
-    denominator: 21,
-    cannot_meet: 14,
-    needed: 11,
-    sentence: '14/21 đảng viên không họp tập trung được (cần ít nhất 11): đủ điều kiện.',
-    rows,
-    rule_version: '2026-07',
-  };
 }
 
 export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
@@ -143,20 +113,6 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     i_lead: true,
   };
 }
-
-export const permits = (): Authorisations => ({
-  authorisations: [
-    {
-      id: 'vb1',
-      cell_id: 'c1',
-      issuer: 'Đảng ủy xã Mường Tha',
-      number: '15-CV/ĐU',
-      date: '2026-01-10',
-      valid_until: '2026-12-31',
-      revoked_at: null,
-    },
-  ],
-});
 
 export function listed(): Sessions {
   const one = {

@@ -85,7 +85,6 @@ export const answers = {
     tasks: [{ ...session, kind: 'answered', starts_at: at, count: 1 }],
   }),
   '/api/officer/exchange': () => ({ root: 'root', referrals: [], received: [], undelivered: [] }),
-  '/api/admin/peers/health': () => ({ installations: [] }),
   '/api/admin/searches': () => ({ lines: [], intact: true }),
   '/api/search': (): SearchHits => ({
     hits: [

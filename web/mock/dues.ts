@@ -1,7 +1,6 @@
-/** A year of dues, and a score that starts from the last session's. */
+/** A year of dues. */
 import type { components } from '../src/lib/api/schema.ts';
 import { members } from './convene.ts';
-import { scoringView } from './course.ts';
 
 type S = components['schemas'];
 
@@ -23,22 +22,4 @@ export const duesYear = (): S['DuesYear'] => ({
       exempt_before: n === 4,
     };
   }),
-});
-
-export const duesReading = (): S['DuesReading'] => ({
-  sentence: 'Đảng phí tháng 12/2026: 16/21 đồng chí đã đóng, 1 đồng chí được miễn.',
-});
-
-export const preparedScore = (): S['PreparedScore'] => ({
-  title: 'Sinh hoạt thường kỳ tháng 12',
-  source: 'last_session',
-  ended: false,
-  revision: 'r1',
-  lines: scoringView().work.sheet.map(({ key, label, most }) => ({
-    key,
-    label,
-    most,
-    how: key.includes('.') ? 'judged' : /papers|tasks/.test(key) ? 'measured_if_any' : 'measured',
-    points: key.includes('.') ? most - Math.floor(most / 10) : null,
-  })),
 });

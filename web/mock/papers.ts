@@ -12,8 +12,8 @@ function block(kind: TextBlock['kind'], label: string, text: string, more = {}):
 const row = (...texts: string[]) =>
   texts.map((text) => ({ text, columns: 1, rows: 1, bold: false }));
 
-export const paperText = (source: PaperText['source'] = 'document'): PaperText => ({
-  source,
+export const paperText = (): PaperText => ({
+  source: 'document',
   blocks: [
     block('paragraph', '', 'CHI BỘ BẢN NÀ LÚA', { aside: true }),
     block('heading', '', 'Báo cáo kết quả tháng 11'),

@@ -1,4 +1,4 @@
-/** The fictional cell's proposed changes, handover and party groups. */
+/** The fictional cell's proposed changes and handover. */
 import type { components } from '../src/lib/api/schema.ts';
 import { at } from './clock.ts';
 import { members } from './convene.ts';
@@ -64,13 +64,4 @@ const handover = (): S['SecretaryHandover'] => ({
   waiting: null,
 });
 
-const groups = (): S['PartyGroups'] => ({
-  groups: [0, 9].map((first, n) => {
-    const [head_id = '', ...member_ids] = members()
-      .slice(first, first + 9)
-      .map((one) => one.id);
-    return { id: `to${n + 1}`, name: `Tổ ${n + 1}`, head_id, member_ids, revision: '1' };
-  }),
-});
-
-export const rosterAnswers = { 'roster-changes': changes, handover, groups };
+export const rosterAnswers = { 'roster-changes': changes, handover };
