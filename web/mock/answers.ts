@@ -123,7 +123,7 @@ const rejected = (view: SessionView): SessionView => {
 };
 
 /** By the session's id in the address. */
-export const scenes: Record<string, () => SessionView> = {
+const scenes: Record<string, () => SessionView> = {
   'cho-khai-mac': waitingView,
   'diem-danh': rollCallView,
   'thao-luan': baseView,

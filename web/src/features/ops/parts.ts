@@ -1,6 +1,6 @@
 /** The parts of the administrator's page, by the place of the navigation that holds them. */
 
-export const PLACES = {
+const PLACES = {
   '/quan-tri': ['cells', 'staff', 'list', 'invitations', 'resets'],
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],

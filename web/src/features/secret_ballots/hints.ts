@@ -2,7 +2,7 @@
 import { kindOf, type Finding, type Slip } from './protocol/marks';
 import { t } from '$texts/vi/slip';
 
-export interface Hint {
+interface Hint {
   title: string;
   text: string;
   warn: boolean;

@@ -1,7 +1,7 @@
 /** The server's readiness check, `/readyz`, whose body the schema does not describe. */
 import { request } from './client';
 
-export interface Readiness {
+interface Readiness {
   status: string;
   checks: Record<string, string>;
   sign_in?: string;

@@ -1,7 +1,7 @@
 /** Types that bind a URL to its route in the generated schema, and so to its request and response. */
 import type { paths } from './schema';
 
-export type Method = 'get' | 'post' | 'put' | 'delete';
+type Method = 'get' | 'post' | 'put' | 'delete';
 
 /** `/api/cells/{id}` becomes `/api/cells/${string}`. */
 type Pattern<Route> = Route extends `${infer Head}{${string}}${infer Rest}`

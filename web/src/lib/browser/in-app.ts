@@ -1,6 +1,6 @@
 /** Recognises browsers inside other apps, where cameras often fail, and the way out of them. */
 
-export interface InApp {
+interface InApp {
   app: string;
   system: 'android' | 'ios' | 'other';
 }

@@ -1,7 +1,7 @@
 /** A small history router: a literal table of paths, each loaded when first shown. */
 import type { Component } from 'svelte';
 
-export type Params = Record<string, string>;
+type Params = Record<string, string>;
 
 /** A place of the navigation (frame/roles.ts). `any`: framed, with no place marked. */
 export type Place =
@@ -22,7 +22,7 @@ export interface Page {
   guide?: string;
 }
 
-export interface Match {
+interface Match {
   page: Page;
   params: Params;
 }

@@ -10,7 +10,7 @@ const KEPT = new RegExp(
   'u',
 );
 
-export interface CharacterChanges {
+interface CharacterChanges {
   /** The signs that Word's symbol characters will become. */
   converted: string[];
   /** The words before the first symbol character that cannot be read; null if there is none. */

@@ -5,13 +5,13 @@ type ParamsOf<S extends string> = S extends `${string}{${infer P}}${infer Rest}`
   : never;
 
 export type Value = string | number;
-export type Catalogue = Readonly<Record<string, string>>;
+type Catalogue = Readonly<Record<string, string>>;
 
 type Arguments<S extends string> = [ParamsOf<S>] extends [never]
   ? []
   : [params: Record<ParamsOf<S>, Value>];
 
-export type Texts<C extends Catalogue> = <K extends keyof C & string>(
+type Texts<C extends Catalogue> = <K extends keyof C & string>(
   key: K,
   ...params: Arguments<C[K]>
 ) => string;

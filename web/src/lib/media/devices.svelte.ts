@@ -16,10 +16,7 @@ const PLACE = 'devices';
 const ALIASES = ['', 'default', 'communications'];
 
 /** The chosen device if it is plugged in. */
-export function findDevice(
-  list: readonly Device[],
-  chosen: Chosen | undefined,
-): Device | undefined {
+function findDevice(list: readonly Device[], chosen: Chosen | undefined): Device | undefined {
   if (!chosen) return undefined;
   return (
     list.find((one) => one.deviceId === chosen.id) ??

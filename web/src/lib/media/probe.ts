@@ -4,7 +4,7 @@ import bold from '../../fonts/latin-700.woff2?url';
 import medium from '../../fonts/latin-500.woff2?url';
 import plain from '../../fonts/vietnamese-500.woff2?url';
 
-export interface Probe {
+interface Probe {
   /** Milliseconds. */
   rtt: number;
   /** Kilobits in a second, downwards. */

@@ -3,7 +3,7 @@ import type { Me } from '../api/types';
 import { self } from './me.svelte';
 import { Remembered } from './remembered.svelte';
 
-export interface OwnCell {
+interface OwnCell {
   id: string;
   name: string;
   role: 'secretary' | 'deputy' | 'member';

@@ -1,5 +1,5 @@
 /** Splits a text into single digits, each drawn in a cell, and the runs between them. */
-export interface Cell {
+interface Cell {
   text: string;
   digit: boolean;
 }

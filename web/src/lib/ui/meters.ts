@@ -9,9 +9,9 @@ export interface Tick {
   label: string;
 }
 
-export type Vote = 'approve' | 'disapprove' | 'abstain' | 'none';
+type Vote = 'approve' | 'disapprove' | 'abstain' | 'none';
 
-export interface Run {
+interface Run {
   kind: Vote;
   count: number;
 }

@@ -1,7 +1,7 @@
 /** A draft resolution as people read it, with its changes. */
 import { texts } from '$lib/i18n';
 
-export const draftText = {
+const draftText = {
   deleted: '(bỏ:',
   deletedEnd: ', hết phần bỏ)',
   inserted: '(thêm:',

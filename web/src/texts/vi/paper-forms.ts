@@ -1,7 +1,7 @@
 /** The printed ballot paper and counting form. */
 import { texts } from '$lib/i18n';
 
-export const paperForms = {
+const paperForms = {
   party: 'ĐẢNG CỘNG SẢN VIỆT NAM',
   stamp: '(Đóng dấu)',
   'title.election': 'PHIẾU BẦU CỬ',

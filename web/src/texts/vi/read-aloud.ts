@@ -1,7 +1,7 @@
 /** Listening to a paper. */
 import { texts } from '$lib/i18n';
 
-export const readAloud = {
+const readAloud = {
   listen: 'Nghe đọc',
   resume: 'Nghe tiếp',
   pause: 'Tạm dừng',

@@ -4,7 +4,7 @@ import { existing, subtree } from './tree';
 import { day } from '$lib/i18n/format';
 import { parseDate } from '$lib/ui/date-input';
 
-export type Level = ManagedBody['level'];
+type Level = ManagedBody['level'];
 export type Kind = 'merge' | 'split' | 'move' | 'end' | 'delete';
 export interface Decision {
   day: string;

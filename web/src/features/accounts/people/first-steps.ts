@@ -15,14 +15,14 @@ import { isValidToday } from '$features/session/agenda';
 
 const t = texts(firstSteps);
 
-export interface Begun {
+interface Begun {
   /** The first of them, if there is any, and its people. */
   cell: Cell | undefined;
   members: readonly Member[];
   peers: readonly Peer[];
 }
 
-export interface Acts {
+interface Acts {
   add: () => void;
   give: (cell: Cell) => void;
   invite: (member: Member) => void;

@@ -1,7 +1,7 @@
 /** What the user may do to a member's account; mirrors the server, so that no button is refused. */
 import type { Me, Member } from '$lib/api/types';
 
-export interface Permissions {
+interface Permissions {
   leads: boolean;
   invite: boolean;
   card: boolean;

@@ -3,7 +3,7 @@ import { get } from '$lib/api/client';
 import type { RuleListed, RulesInForce } from '$lib/api/types';
 import { Resource } from '$lib/state/resource.svelte';
 
-export interface Decision {
+interface Decision {
   kind: string;
   /** `more_than_half`, `at_least_two_thirds` */
   threshold: string;

@@ -1,7 +1,7 @@
 /** What the documents that the upper committee waits for still need, as the reader sees it. */
 import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
 
-export interface SigningStep {
+interface SigningStep {
   kind: 'sign' | 'write' | 'others' | 'signed';
   titles: string;
   /** The name of the first of those documents, and who signs it next. */

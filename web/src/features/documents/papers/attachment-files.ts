@@ -1,6 +1,6 @@
 /** Validates chosen files before they are uploaded. */
 
-export const MAX_BYTES = 50 * 1024 * 1024; // bytes; the server takes no more either
+const MAX_BYTES = 50 * 1024 * 1024; // bytes; the server takes no more either
 /** For a file chooser. */
 export const ACCEPTED =
   'application/pdf,.pdf,.doc,.docx,.xls,.xlsx,.ppt,.pptx,.odt,.ods,.odp,.rtf,image/*,.heic,.heif';

@@ -1,7 +1,7 @@
 /** A paper's blocks as they are drawn: lists, heading levels and the words that a search found. */
 import type { TextBlock } from './paper';
 
-export interface Group {
+interface Group {
   kind: 'list' | 'aside' | 'single' | 'picture';
   /** The blocks' indexes; of a picture, its page. */
   members: number[];
@@ -66,7 +66,7 @@ export const countFound = (blocks: TextBlock[], query: string): number =>
     ])
     .reduce((sum, text) => sum + rangesOf(text, query).length, 0);
 
-export interface Piece {
+interface Piece {
   text: string;
   bold: boolean;
   found: boolean;

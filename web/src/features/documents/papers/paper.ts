@@ -7,7 +7,7 @@ type S = components['schemas'];
 export type PaperText = S['PaperText'];
 export type TextBlock = S['TextBlock'];
 export type Place = Omit<S['ShownPlace'], 'document'>;
-export type PaperUrl = `/api/sessions/${string}/documents/${string}`;
+type PaperUrl = `/api/sessions/${string}/documents/${string}`;
 
 interface Named {
   name: string;

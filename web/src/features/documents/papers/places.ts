@@ -9,7 +9,7 @@ const textOf = (block: TextBlock): string =>
     : block.runs.map((run) => run.text).join('');
 
 /** The log's `mark`: FNV-1a of the first letters and digits, folded to 16 bits. */
-export function markOf(block: TextBlock): string {
+function markOf(block: TextBlock): string {
   const letters = textOf(block)
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '');

@@ -1,7 +1,7 @@
 /** The delivery steps of a closed session's dossier, and the time left. */
 import type { SessionView } from '$lib/api/types';
 
-export interface Step {
+interface Step {
   key: 'closed' | 'drafted' | 'sent' | 'received';
   state: 'done' | 'now' | 'ahead' | 'failed';
   at: string | null;
@@ -32,7 +32,7 @@ export function deliverySteps(view: SessionView): Step[] {
   }));
 }
 
-export interface Left {
+interface Left {
   over: boolean;
   days: number;
   hours: number;

@@ -3,7 +3,7 @@ import type { Act, SessionView } from '$lib/api/types';
 import { isSecret } from '$features/session/types';
 import { tooFewToOpen } from '$features/secret_ballots/box';
 
-export interface Bar {
+interface Bar {
   main: Act | null;
   blocked: SessionView['next']['blocked'];
   others: Act[];

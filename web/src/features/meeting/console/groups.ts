@@ -8,7 +8,7 @@ export type GroupKey =
 /** Of these nobody knows yet whether they take part. */
 export const UNKNOWN: readonly GroupKey[] = ['dropped', 'to_check', 'expected'];
 
-export interface Group {
+interface Group {
   key: GroupKey;
   people: Person[];
   /** Present people in it who do not vote (probationary, exempt, guests). */

@@ -10,7 +10,7 @@ import { spent } from '$features/session/console/clock';
 import type { ConsoleController, Pressed } from '$features/session/console/controller.svelte';
 import { t as course } from '$texts/vi/course';
 
-export interface ActLabels {
+interface ActLabels {
   button: string;
   head: string;
   line: string;

@@ -10,7 +10,7 @@ export interface Read {
   text: EditedText;
 }
 
-export interface Unsaved {
+interface Unsaved {
   item: string;
   /** The version that the typing changes. */
   read: Read;

@@ -13,7 +13,7 @@ export type Moment =
   | { kind: 'lead' }
   | { kind: 'over' };
 
-export type Wait =
+type Wait =
   | 'waitOpen'
   | 'waitRollCall'
   | 'waitOthers'

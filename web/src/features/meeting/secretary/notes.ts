@@ -1,7 +1,7 @@
 /** Groups turns at the floor and their notes by agenda item. */
 import type { Note, SessionView } from '$lib/api/types';
 
-export interface Turn {
+interface Turn {
   key: string;
   person: string;
   began: string;
@@ -9,7 +9,7 @@ export interface Turn {
   notes: Note[];
 }
 
-export interface Section {
+interface Section {
   turns: Turn[];
   /** Notes on the item that belong to no turn. */
   notes: Note[];

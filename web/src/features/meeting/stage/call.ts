@@ -2,7 +2,7 @@
 import type { SessionView } from '$lib/api/types';
 import { moment } from '../room/moment';
 
-export type Call = 'callVote' | 'callRoll' | 'callChair' | 'callFloor';
+type Call = 'callVote' | 'callRoll' | 'callChair' | 'callFloor';
 
 export function callOf(view: SessionView): Call | null {
   const { kind } = moment(view);

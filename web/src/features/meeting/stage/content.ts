@@ -9,7 +9,7 @@ export interface ContentProps {
   passive?: boolean;
 }
 
-export interface Content {
+interface Content {
   /** Another key mounts the component again and ends a viewer's own choice of faces or content. */
   key: string;
   load: () => Promise<{ default: Component<ContentProps> }>;
@@ -21,7 +21,7 @@ export interface Content {
  * Members speak in turn, and not merely one who presents a report or had the floor before the last
  * vote. The pause between two of them counts too, so that the stage does not change back and forth.
  */
-export function discussing(view: SessionView): boolean {
+function discussing(view: SessionView): boolean {
   if (!view.floor && !view.queue.length) return false;
   const state = view.items.find((one) => one.item.id === view.current_item);
   const voted = view.motion?.opened_at;

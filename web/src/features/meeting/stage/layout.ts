@@ -14,7 +14,7 @@ export interface Spot {
   screen: boolean;
 }
 
-export interface Layout {
+interface Layout {
   large: Spot | null;
   strip: Spot[];
   /** How many more the gallery shows. */
@@ -152,7 +152,7 @@ export function columns(pictures: number, width: number, height: number): number
   return best;
 }
 
-export type Standing = 'voted' | 'notVoted' | 'droppedNow';
+type Standing = 'voted' | 'notVoted' | 'droppedNow';
 
 /** What a small picture says beside the name; never how somebody voted. */
 export function standing(view: SessionView, { person }: Spot): Standing | '' {

@@ -4,7 +4,7 @@ interface InstallPrompt extends Event {
   prompt(): Promise<unknown>;
 }
 
-export const isInstalled = () => matchMedia('(display-mode: standalone)').matches;
+const isInstalled = () => matchMedia('(display-mode: standalone)').matches;
 
 class Installation {
   /** The browser's own dialog, where it has one. */

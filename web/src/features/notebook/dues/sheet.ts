@@ -1,7 +1,6 @@
 /** What the unsaved marks on the sheet of dues would change, over one month or several. */
 import type { components } from '$lib/api/schema';
 
-export type DuesYear = components['schemas']['DuesYear'];
 export type Line = components['schemas']['DuesLine'];
 export type State = Line['months'][number];
 /** Unsaved states, by member id and month (1 to 12). */

@@ -8,7 +8,7 @@ import {
   type Device,
 } from '$features/oversight/enrolment/device';
 
-export type Own = components['schemas']['CommitteeOpinions'];
+type Own = components['schemas']['CommitteeOpinions'];
 /** A link's token, or a device. */
 export type Caller = string | Device;
 

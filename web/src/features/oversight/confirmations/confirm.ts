@@ -9,7 +9,7 @@ export interface Asked extends OwnStatement {
   device: Device | null;
 }
 
-export interface Opened {
+interface Opened {
   committee: string;
   asked: Asked[];
   enrolled: boolean;

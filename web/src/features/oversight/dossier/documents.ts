@@ -1,7 +1,7 @@
 /** Groups a report's files into documents, each with its formats. */
 import type { DossierDocument } from '$lib/api/types';
 
-export interface ReportDocument {
+interface ReportDocument {
   kind: string;
   /** Số 05-BB/CB; empty if it bears none. */
   number: string;

@@ -11,7 +11,7 @@ import { makeKey, saveKey, sign, storedKey, type DeviceKey } from '$features/ses
 import { requestPersistence } from '$features/session/protocol/persistence';
 import * as storage from '$features/session/protocol/storage';
 
-export type DeviceProof = components['schemas']['DeviceProof'];
+type DeviceProof = components['schemas']['DeviceProof'];
 
 /** `silent`: it proves without a press. Otherwise call `prove` in a press, for Safari's sake. */
 export type Device = { memberId: string } & (

@@ -9,7 +9,7 @@ export type EnrolmentCards = S['EnrolmentCards'];
 export type Enrolments = Resource<S['CellEnrolments']>;
 export type CellUrl = `/api/officer/cells/${string}/${string}`;
 
-export const inForce = (member: MemberEnrolment): EnrolledDevice[] =>
+const inForce = (member: MemberEnrolment): EnrolledDevice[] =>
   member.devices.filter((one) => !one.revoked_at);
 
 export function stateOf(member: MemberEnrolment) {

@@ -7,8 +7,8 @@ import { t } from '$texts/vi/monthly';
 
 type S = components['schemas'];
 export type BodyMonth = S['BodyMonth'];
-export type Counts = S['MonthCounts'];
-export type Trend = S['MonthTrend'];
+type Counts = S['MonthCounts'];
+type Trend = S['MonthTrend'];
 export type ShownCell = S['ShownCell'];
 export type CountedSession = S['CountedSession'];
 export type SummaryDraft = S['SummaryDraft'];
@@ -54,7 +54,7 @@ export const draftPage = (body: string, month: string) =>
 export const met = (of: Counts | Trend) =>
   of.cells ? t('of', { part: number(of.met), whole: number(of.cells) }) : '';
 /** Cut and never rounded up, as in documents. */
-export const attendance = (of: Counts | Trend) =>
+const attendance = (of: Counts | Trend) =>
   of.expected ? `${number(Math.floor((of.attended * 1000) / of.expected) / 10, 1)}%` : '';
 export const score = (of: Counts | Trend) => (of.scored ? number(of.score_sum / of.scored, 1) : '');
 

@@ -26,7 +26,7 @@ export interface Choices {
   discarded: Span[];
 }
 
-export interface Plan {
+interface Plan {
   /** Speech that the recording lacks, and about which the member has not decided. */
   offered: Span[];
   due: Span[];

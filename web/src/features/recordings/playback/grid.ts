@@ -7,7 +7,7 @@ const LOWEST = 84;
 const FEWEST = 5;
 const MOST = 15;
 
-export interface Grid {
+interface Grid {
   columns: number;
   /** Pictures on a page. */
   each: number;

@@ -18,7 +18,7 @@ import {
   trackKey,
 } from './timeline';
 
-export const SPEEDS = [1, 1.25, 1.5, 2] as const;
+const SPEEDS = [1, 1.25, 1.5, 2] as const;
 
 /** Waiting for a file shorter than this is not shown as loading. */
 const PATIENCE_MS = 300;

@@ -1,7 +1,7 @@
 /** Queries on a recording: which segment plays at a moment, who speaks, what the scale shows. */
 import type { Recording, SegmentListed, TimelineMark, TrackListed } from '$lib/api/types';
 
-export interface Placed {
+interface Placed {
   segment: SegmentListed;
   index: number;
   /** Seconds into the file. */
@@ -31,7 +31,7 @@ export const speaking = (recording: Recording): 'speech' | 'floor' =>
   recording.marks.some((mark) => mark.kind === 'speech') ? 'speech' : 'floor';
 
 /** A person's pseudonym, or the name of a place. */
-export const keyOf = (one: { person: string | null }, name: string): string =>
+const keyOf = (one: { person: string | null }, name: string): string =>
   one.person ?? `place:${name}`;
 
 /** Who speaks at `ms`: whoever has the floor, as in the room, whatever another open microphone
@@ -79,7 +79,7 @@ export function seenAt(recording: Recording, ms: number): string[] {
   return [...new Set(pictures.filter((track) => segmentAt(track, ms)).map(trackKey))].sort();
 }
 
-export interface Row {
+interface Row {
   person: string | null;
   name: string;
   speaking: TimelineMark[];

@@ -5,7 +5,7 @@
 import type { TrackListed } from '$lib/api/types';
 import { correction, jumps, segmentAt } from './timeline';
 
-export type TrackState = 'playing' | 'loading' | 'gap' | 'failed';
+type TrackState = 'playing' | 'loading' | 'gap' | 'failed';
 
 type Pair = readonly [HTMLMediaElement, HTMLMediaElement];
 

@@ -4,7 +4,6 @@ import type { components } from '$lib/api/schema';
 type S = components['schemas'];
 
 export type Advice = S['Advice'];
-export type MissedWords = S['MissedWords'];
 export type SessionWords = S['SessionWords'];
 export type SpeechHits = S['SpeechHits'];
 export type SpokenLine = S['SpokenLine'];

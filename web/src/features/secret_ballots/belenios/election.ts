@@ -17,7 +17,7 @@ export interface Election {
   uuid: string;
 }
 
-export interface Board {
+interface Board {
   threshold: number;
   certs: Signed[];
   coefexps: Signed[];
@@ -26,7 +26,7 @@ export interface Board {
 }
 
 /** The cell's server, the committee's server and the counting board. */
-export type Trustees = [['Single', TrusteeKey], ['Single', TrusteeKey], ['Pedersen', Board]];
+type Trustees = [['Single', TrusteeKey], ['Single', TrusteeKey], ['Pedersen', Board]];
 
 /** What the log says of a box before it has a key. */
 export interface Terms {

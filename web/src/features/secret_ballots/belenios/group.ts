@@ -10,7 +10,7 @@ export type Random = (length: number) => Uint8Array;
 export const GROUP = 'Ed25519';
 export const G: Point = ed25519.Point.BASE;
 export const IDENTITY: Point = ed25519.Point.ZERO;
-export const Q = ed25519.Point.Fn.ORDER;
+const Q = ed25519.Point.Fn.ORDER;
 
 /** Something received is not what the protocol demands. The message never holds a value. */
 export class Invalid extends Error {}

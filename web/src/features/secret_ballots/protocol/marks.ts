@@ -3,7 +3,7 @@ import { hasSurplus, type Marks, type Slip } from './slip';
 
 export type { Marks, Slip };
 
-export type Kind = 'question' | 'strike' | 'agree' | 'classes';
+type Kind = 'question' | 'strike' | 'agree' | 'classes';
 
 /** In the order of `Slip.columns` in voting/paper.py. */
 export const COLUMNS = {

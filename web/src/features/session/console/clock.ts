@@ -22,7 +22,7 @@ export function inOrder(items: readonly ItemState[]): ItemState[] {
   );
 }
 
-export interface Finish {
+interface Finish {
   at: Date;
   /** Positive: later than planned. */
   lateMinutes: number;

@@ -7,7 +7,7 @@ import { reactiveNow } from '$lib/state/clock.svelte';
 import { plainBody, promptFor, type PromptKind } from './acts';
 
 /** The part of the live session that a console needs. */
-export interface Source {
+interface Source {
   readonly view: SessionView | null;
   /** The server's clock in milliseconds. */
   now(): number;
@@ -19,7 +19,7 @@ export type Pressed = Pick<Act, 'code' | 'command' | 'body'> & Partial<Act>;
 export type PanelName = 'agenda' | 'people' | 'queue' | 'papers' | 'tasks' | 'chat';
 
 /** A step that the work on the stage puts into the bar, before the server's. */
-export interface Offer {
+interface Offer {
   head: string;
   line: string;
   button: string;

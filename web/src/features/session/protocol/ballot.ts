@@ -6,7 +6,7 @@ import { sign, type DeviceKey } from './keys';
 import { statementHash, type Json } from '$lib/api/canonical';
 import type { Seen } from './chain';
 
-export interface Signed<S> {
+interface Signed<S> {
   statement: S;
   signature: string;
   /** Hash of the statement: for a ballot, its receipt. */

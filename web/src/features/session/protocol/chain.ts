@@ -15,7 +15,7 @@ export interface Fault {
   why: 'changed' | 'unlinked' | 'hash' | 'key' | 'signature' | 'answer' | 'witness';
 }
 
-export type ChainResult = { intact: true; seen: Seen } | Fault;
+type ChainResult = { intact: true; seen: Seen } | Fault;
 
 /** `hash` covers these fields in canonical JSON. */
 async function recomputed(session: string, header: EventHeader): Promise<string> {

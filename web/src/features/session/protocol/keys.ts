@@ -76,7 +76,7 @@ export async function sign(key: DeviceKey, statement: Json): Promise<string> {
 }
 
 /** "Chrome trên Android", for the member's own list of devices. */
-export function deviceLabel(agent: string): string {
+function deviceLabel(agent: string): string {
   const browser = /Edg\//.test(agent)
     ? 'Edge'
     : /Firefox\//.test(agent)

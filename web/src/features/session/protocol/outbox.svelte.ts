@@ -19,7 +19,7 @@ export interface Item {
   kept: number;
 }
 
-export interface Transport {
+interface Transport {
   send(item: Item): Promise<Ack>;
 }
 

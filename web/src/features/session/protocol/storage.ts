@@ -9,7 +9,7 @@ import { errors } from '$texts/vi/errors';
 
 const t = texts(errors);
 const STORES = ['keys', 'outbox', 'receipts', 'heads', 'pins'] as const;
-export type Store = (typeof STORES)[number];
+type Store = (typeof STORES)[number];
 
 /** A browser that neither opens nor refuses, as some do after sleep, is asked again. */
 const GIVE_UP_MS = 5000;
