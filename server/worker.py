@@ -55,7 +55,7 @@ log = structlog.get_logger()
 
 
 def run(config: Config) -> None:
-    """Works until SIGTERM or SIGINT, then finishes within seconds."""
+    """Runs the background worker until SIGTERM or SIGINT, then stops within seconds."""
     with redirect_temporary_files(config.data_dir):
         asyncio.run(_until_signal(config))
 

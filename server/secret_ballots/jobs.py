@@ -123,7 +123,7 @@ class BoxJob:
         except PeerUnavailable:
             self._retries[row.id] = None, self.services.clock() + AFTER_FAILED_VOID
             return
-        except BoxRefused as refusal:  # it erases its part by age
+        except BoxRefused as refusal:  # the committee's key part expires anyway
             log.warning("box_not_voided_above", box=row.id, reason=refusal.code)
         await database.write(cell_boxes.remove, row.id)
 

@@ -41,7 +41,7 @@ class BoxSecretRow:
 box_secret = table("box_secret", BoxSecretRow)
 
 
-# Holds nothing secret: the key part is in `box_secret`.
+# The committee's record of a ballot box. Its secret key part is in `box_secret`.
 @dataclass(frozen=True, slots=True)
 class CommitteeBox:
     id: Key

@@ -1,1 +1,1 @@
-"""The database and the blob store. No other package imports SQLAlchemy."""
+"""The database, the blob store, and the tables and queries that several features share."""

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 # Names are ours (`document/<id>`), never a person's text.
 NAME = re.compile(r"[a-z0-9_-]+(/[A-Za-z0-9_-][A-Za-z0-9._-]*)+")
-CHUNK = 256 * 1024  # bytes; of a file that is passed on, no more than this is in memory
+CHUNK = 256 * 1024  # bytes held in memory while streaming a file
 PROBE = "probe/written"
 MAX_SILENCE = 20.0  # seconds without an answer after which a bucket counts as unreachable
 SLOWEST_UPLOAD = 8_000  # bytes a second: 64 kbit/s

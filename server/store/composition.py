@@ -1,7 +1,6 @@
 """Builds the services that the application and the worker share from one Config.
 
-This is separate from the application so that a worker restarts without loading what
-only handlers need.
+It is separate from the application so that a worker starts without importing the handlers.
 """
 
 from collections.abc import Callable

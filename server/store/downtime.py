@@ -1,7 +1,7 @@
-"""When this installation's application was not running, by its own clock.
+"""Records the periods in which this installation's application was not running.
 
-The application's monitor notes that it runs, in a transaction that it makes anyway. A start long
-after the last such note is stored as a time in which the application was off.
+The monitor writes a heartbeat, in a transaction that it makes anyway. A start long after the last
+heartbeat is stored as downtime.
 """
 
 from dataclasses import dataclass

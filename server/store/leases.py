@@ -27,11 +27,10 @@ _HOLDERS = select(job_lease.c.name, job_lease.c.holder).where(
 
 
 def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:
-    """Acquires or renews a lease. False while another process holds it.
+    """Acquires or renews a lease. Returns False while another process holds it.
 
-    `seat` is a supervisor's slot id. At most one live process has it, because a successor
-    starts only after its predecessor died. So a holder `<seat>/…` is this process or a dead
-    one.
+    `seat` is a supervisor's slot id. A successor starts only after its predecessor died, so a
+    holder `<seat>/…` is this process or a dead one.
     """
     now = database_now(conn)
     expires_at = now + timedelta(seconds=seconds)

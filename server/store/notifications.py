@@ -74,7 +74,7 @@ async def _listen(
     ListenFailed when a firewall dropped it silently, or behind a pooler that gives each
     transaction another connection (PgBouncer's transaction mode accepts LISTEN and forgets it).
     """
-    import psycopg  # a sixth of what a process on SQLite would import at its start
+    import psycopg  # imported late: it would be a sixth of the start-up imports on SQLite
 
     _, options = database.engine.dialect.create_connect_args(database.engine.url)
     options = {**options, **REMOTE, "autocommit": True, "prepare_threshold": None}

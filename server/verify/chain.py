@@ -84,7 +84,7 @@ def _verify_entry(
             record = json.loads(body)
         except (ValueError, RecursionError):
             return "nội dung không đọc được", None
-        # Without data it would pass for destroyed.
+        # An entry without data would be mistaken for a destroyed one.
         if shape_mismatch(record, PAYLOAD) is not None:
             return "nội dung không đúng mẫu", None
         data = record["data"]

@@ -24,9 +24,9 @@ STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
 
 
 def verify(path: Path, judge: Judge | None = None) -> Findings:
-    """Every check of the evidence at that path: a folder, a ZIP file, or a bare log.
+    """Runs every check on the evidence at a path: a folder, a ZIP file or a bare log.
 
-    `judge` is asked as well once the chain holds; this package itself knows no session law.
+    `judge` also runs once the hash chain is valid, as this package does not know the session law.
     """
     findings, evidence = Findings(), None
     try:

@@ -39,8 +39,8 @@ class Findings:
     """The findings of one verification, in the order of the checks."""
 
     found: list[Finding] = field(default_factory=list)
-    unsigned: bool = False  # a log alone: it agrees with itself, as anybody's would
-    gaps: list[str] = field(default_factory=list)  # those sentences that describe one
+    unsigned: bool = False  # a bare log, whose consistency proves nothing about its origin
+    gaps: list[str] = field(default_factory=list)  # the findings about declared missing parts
     caveats: list[str] = field(default_factory=list)  # what only the dossier's maker asserts
     answers: Answers | None = None  # set by `verify` once all is found
 

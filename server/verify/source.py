@@ -14,7 +14,7 @@ from server.verify.schema import FILES, Shape, shape_mismatch
 LOG = "log.jsonl"
 MAX_READ_BYTES = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
 MAX_COMPRESSION_RATIO = 100  # times; hashes and media, of which evidence is made, hardly shrink
-DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # as a ZIP file shows it
+DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # raised for a damaged ZIP
 _BLOCK = 1024 * 1024
 
 

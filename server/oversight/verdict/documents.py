@@ -69,7 +69,7 @@ def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
             yield Finding("broken", _finding_text("read_otherwise", text=quoted(words), line=seq))
 
 
-@lru_cache(maxsize=4)  # an officer who has files checked asks again and again
+@lru_cache(maxsize=4)  # an officer's file check repeats the request many times
 def _render_from_log(log: bytes, wording: int) -> tuple[dict[str, Any], dict[str, bytes]]:
     entries = parse_log_entries(log)
     with in_wording(wording):

@@ -133,7 +133,7 @@ async def cast_ballot(call: Call[models.BoxBallotBody]) -> Ack:
     def store(conn: Connection, _state: State) -> None:
         ballots.add(conn, session_id, box.id, digest, body.ballot, call.now)
 
-    if decided(current.state, call.now):  # the law refuses before the proofs cost anything
+    if decided(current.state, call.now):  # run the cheap checks before the proofs
         if not await services.database.read(secrets.has, box.id, PART):
             raise Conflict("box_key_lost")
         try:

@@ -106,7 +106,7 @@ class CommitteeTrustee:
         )
 
     async def void(self) -> None:
-        """Has the committee erase its key part. A count that it has made stays."""
+        """Asks the committee to erase its key part. A finished count is kept."""
         try:
             await self._post("void", protocol.BoxRequest(session_id=self.session), Done)
         except PeerRefused as refusal:

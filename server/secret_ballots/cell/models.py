@@ -30,7 +30,7 @@ class BoxStatus(Model):
     entries: list[WholeEntry]
     round: Literal["cert", "polynomial", "verification_key", "signature", "done"]
     waiting: list[str]  # trustees who owe their part of this round, or their share
-    problem: str | None  # why the key or the count does not get on
+    problem: str | None  # why key generation or the count is stalled
     certs: list[str]  # in the board's order, once all are there; for the board only
     polynomials: list[str]  # likewise
     election: str | None  # from the round `signature` on

@@ -14,7 +14,7 @@ from voting import belenios
 from voting.errors import BoxInvalid
 
 ROUNDS: tuple[KeyRound, ...] = get_args(KeyRound)
-# Names of what is stored beside the board's messages.
+# Names of the values that are stored alongside the counting board's messages.
 PART, CELL_KEY, COMMITTEE_KEY = "part", "key/cell", "key/committee"
 ELECTION, TRUSTEES = "election", "trustees"
 
@@ -91,5 +91,5 @@ class KeyRounds:
 
 
 def is_same_phone(cert: str, other: str) -> bool:
-    """Whether two checked certificates hold the same keys; each signature is made anew."""
+    """Whether two verified certificates have the same keys, ignoring their random signatures."""
     return bool(json.loads(cert)["message"] == json.loads(other)["message"])

@@ -34,7 +34,7 @@ from voting.signing import PublicKey
 
 PART = COMMITTEE_TRUSTEE  # also the name of our key part among a box's secrets
 MAX_BOXES = 300  # in one session
-UNWITNESSED_BALLOTS = 600  # that may arrive ahead of their log entries
+UNWITNESSED_BALLOTS = 600  # ballots accepted before their log entries are countersigned
 MALFORMED = (AttributeError, LookupError, TypeError, ValueError, RecursionError, VotingError)
 logger = structlog.get_logger()
 P = ParamSpec("P")

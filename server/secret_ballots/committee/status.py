@@ -1,4 +1,4 @@
-"""What the committee tells a cell about secret votes between sessions, and ballots sent again."""
+"""Committee handlers that report secret ballot status to a cell and accept resent ballots."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta

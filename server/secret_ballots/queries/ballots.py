@@ -14,7 +14,7 @@ c = box_ballot.c
 
 
 def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now: datetime) -> None:
-    """Stores a ballot, unless the box has it."""
+    """Stores an encrypted ballot, unless its ballot box already has it."""
     row = {"session_id": session_id, "box": box, "hash": digest, "text": text}
     insert_if_absent(conn, box_ballot, {**row, "received_at": now, "counted": False})
 

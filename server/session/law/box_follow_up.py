@@ -17,7 +17,7 @@ from server.session.log.decided import board_of
 from server.session.log.stages import Stage
 from server.session.log.state import Motion, MotionStage, RecorderStage, State
 
-ORDER_HOLDS = timedelta(minutes=2)  # later an opening would take everybody by surprise
+ORDER_HOLDS = timedelta(minutes=2)  # a later automatic opening would surprise the members
 
 
 def follow_up_events(state: State, now: datetime) -> Events:

@@ -61,7 +61,7 @@ class ExternalFacts:
     code_good: bool = False  # the rotating code of the meeting room
     recorder: RecorderFacts | None = None
     switched_on: frozenset[tuple[str, str]] = frozenset()  # (person, camera|microphone) publishing
-    changed: tuple[str, ...] = ()  # names: the roster counts them otherwise than the convening
+    changed: tuple[str, ...] = ()  # names of members whose status changed since the convening
     permit_revoked: bool = False  # the one that the summons cites
     excuses: Mapping[str, str] = field(default_factory=dict)  # answers to the summons: not coming
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
@@ -73,7 +73,7 @@ class CommandContext:
     """One command with everything that the law needs to decide it."""
 
     state: State
-    body: Any  # what `Law.carries` names
+    body: Any  # the request, of the type `Law.carries`
     actor: str
     now: datetime
     facts: ExternalFacts = field(default_factory=ExternalFacts)
@@ -86,7 +86,7 @@ class Lookup(Enum):
     """Data from outside the log that is loaded only for commands whose law needs it."""
 
     RECORDING = auto()  # the recorder's last statement
-    ROSTER = auto()  # who is counted otherwise than when convened, and a revoked permit
+    ROSTER = auto()  # status changes since the convening, and a revoked permit
     EXCUSES = auto()  # the answers to the summons
     KEY_PARTS = auto()  # which of a counting board are on a device without their part
 
@@ -109,8 +109,8 @@ class Law:
     )
     asks: frozenset[Lookup] = frozenset()
     makes: type[Event] | None = None  # its last event, if that contains all of its arguments
-    vital: bool = False  # accepted even from a device that sends too much
-    most_bytes: int = 64 * 1024  # of what it carries
+    vital: bool = False  # exempt from the device's rate limit
+    most_bytes: int = 64 * 1024  # size limit of the request
 
 
 Laws = Mapping[str, Law]

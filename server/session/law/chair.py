@@ -15,10 +15,9 @@ from voting.errors import RuleMissing
 
 
 def chair_away_since(state: State) -> datetime | None:
-    """Since when the chair's connection is lost; None while connected.
+    """Returns since when the chair has been disconnected, or None while connected.
 
-    Before the chair has come at all it counts from the summoned hour, or the first arrival if
-    that is later.
+    A chair who never came counts from the start time, or from the first arrival if that is later.
     """
     if state.members[state.chair].connected:
         return None
@@ -28,7 +27,7 @@ def chair_away_since(state: State) -> datetime | None:
 
 
 def answer_due(state: State) -> datetime | None:
-    """When a chair who was asked and does nothing counts as gone; None while nothing is asked.
+    """Returns the deadline for the chair to confirm their presence, or None if not asked.
 
     A device on the table keeps its connection for hours after its owner has left.
     """

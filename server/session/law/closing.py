@@ -48,7 +48,7 @@ def conclude(case: CommandContext) -> Events:
 
 
 def ready_to_read_minutes(case: CommandContext) -> None:
-    # What came after the agreement and belongs in the minutes is read, and agreed, once more.
+    # If the minutes changed after their approval, they must be read and approved again.
     if case.state.minutes_agreed and not case.state.minutes_stale:
         raise Unlawful("minutes_already_agreed")
     secretary = case.state.secretary

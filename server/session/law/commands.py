@@ -564,7 +564,7 @@ def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> li
     for command in commands:
         law = LAWS[command]
         if law.role not in roles or case.state.stage not in law.stages:
-            continue  # most of them, for every view of every member: cheaper than a refusal
+            continue  # the common case, and cheaper than raising a refusal
         try:
             check_preconditions(law, case)
         except Unlawful:

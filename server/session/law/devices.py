@@ -13,7 +13,6 @@ MAX_DEVICE_KEYS = 60  # a private window makes a new one at each reload
 
 
 def require_not_revoked(certificate: Certificate | None) -> None:
-    """Raises Unlawful when that key was revoked."""
     if certificate is not None and certificate.revoked_at is not None:
         raise Unlawful("device_key_revoked")
 

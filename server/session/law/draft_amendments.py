@@ -20,7 +20,7 @@ from server.session.log.fold_drafts import proposed_amendment
 from server.session.log.state import State
 
 MAX_OPEN = 5  # of one member, to one draft
-MAX_PROPOSED = 20  # the same, whatever became of them
+MAX_PROPOSED = 20  # likewise, including those no longer open
 MAX_IN_SESSION = 200  # the minutes quote each
 
 

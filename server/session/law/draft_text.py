@@ -16,11 +16,11 @@ from server.session.log.state import State
 from voting.matter import ON_PAPER
 from voting.wording import Reading, read
 
-QUOTED = 60  # characters by which a refusal names a row
+QUOTED = 60  # characters of a row that an error message quotes
 
 
 def require_fit_text(text: ResolutionText) -> None:
-    """Raises Unlawful with the first limit that the text does not keep."""
+    """Raises Unlawful for the first limit that a draft resolution's text violates."""
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
     for count, limit, code in (
@@ -70,10 +70,10 @@ def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> 
 
 
 def wording_warning(state: State, text: ResolutionText) -> Unlawful | None:
-    """A warning if a passage sanctions, elects or admits somebody: that needs another vote.
+    """Returns a warning if a passage sanctions, elects or admits somebody, needing another vote.
 
-    A resolution also plans such things and reports on them. So a passage counts only if it names a
-    person or begins with the words. To name a member without such words is no cause.
+    A resolution may also plan or report such things, so a passage counts only if it has the
+    keywords and either names a person or begins with them.
     """
     if not state.rules.flag("vote.wording_checked"):
         return None

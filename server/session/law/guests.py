@@ -13,7 +13,7 @@ from server.session.log.events import GuestAnswered, GuestAsked, GuestLeft
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 
-GUEST = "guest"  # how their identities in the media room begin
+GUEST = "guest"  # prefix of guests' identities in the media room
 MAX_ADMISSION_REQUESTS = 20  # in one session: each one interrupts its chair
 WAITING_TIMEOUT = timedelta(minutes=2)  # a hidden browser tab may poll only once a minute
 

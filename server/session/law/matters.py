@@ -127,7 +127,7 @@ def _round(state: State, matter: Matter | None) -> int:
 
 
 def name_count_limits(purpose: Purpose) -> tuple[int, int]:
-    """The fewest and the most people that such a matter names."""
+    """Returns the minimum and maximum number of people that this kind of motion may name."""
     if purpose in _NOBODY:
         return 0, 0
     fewest = CONFIRMATIONS if purpose is Purpose.BOARD else 1
@@ -172,7 +172,7 @@ def _board_may_be_afar(state: State) -> bool:
 
 
 def _require_undecided(state: State, matter: Matter) -> None:
-    """One case has one outcome; another case of the same member is another item."""
+    """Raises Unlawful if this agenda item has already decided such a case about these people."""
     rivals = SANCTIONS if matter.purpose in SANCTIONS else (matter.purpose,)
     for motion, old in standing_matters(state, *rivals):
         passed = motion.result and motion.result.passed
@@ -201,7 +201,7 @@ def require_in_order(state: State, matter: Matter) -> None:
     """Raises Unlawful unless this kind of matter can be decided now, whomever it names."""
     purpose = matter.purpose
     require_votable(state, KINDS[purpose])
-    # Who cannot elect a counting board cannot vote in secret.
+    # A session that cannot elect a counting board cannot vote in secret.
     require_competent(state, KINDS[Purpose.BOARD if purpose is Purpose.SECRET else purpose])
     item = state.items.get(state.current or "")
     if item and item.line.secret and KINDS[purpose] in ON_PAPER:
@@ -310,7 +310,7 @@ def _overtaken(state: State, matter: Matter | None) -> bool:
 
 
 def nameable_members(state: State, matter: Matter) -> list[str]:
-    """Whom such a matter may name, in the order of the roster."""
+    """Returns the members whom this kind of motion may name, in roster order."""
     members = state.members
     own = [p for p, m in members.items() if m.line.temporary != "here"]
     about = state.motions[matter.of].matter if matter.of else None

@@ -32,7 +32,7 @@ from voting.electorate import not_expected
 from voting.errors import RuleMissing
 from voting.signing import PublicKey
 
-MAX_NAMED = 4  # more names than this are a list, which the people column has
+MAX_NAMED = 4  # names per message; the people column has the full list
 
 
 def waiting_opens_at(state: State) -> datetime:
@@ -52,7 +52,7 @@ def may_open_at(state: State) -> datetime:
 
 
 def ready_to_open(case: CommandContext) -> None:
-    # First what needs an amended summons: nobody should gather for nothing.
+    # First check what would need an amended summons, so that nobody gathers in vain.
     if names := case.facts.changed:
         raise Unlawful("roster_changed", count=len(names), names=abbreviate_names(list(names)))
     if case.facts.permit_revoked and not case.state.convened.one_room:
@@ -295,7 +295,7 @@ def ready_to_finish_roll_call(case: CommandContext) -> None:
 
 
 def abbreviate_names(names: list[str]) -> str:
-    """The names in one sentence; of many only the first few, and how many more."""
+    """Joins names for a sentence, shortening a long list to the first few and a count."""
     if len(names) <= MAX_NAMED:
         return ", ".join(names)
     first = names[: MAX_NAMED - 1]

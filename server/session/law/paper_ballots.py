@@ -19,7 +19,7 @@ from voting.matter import Purpose
 from voting.paper import CONFIRMATIONS, Sheet, Slip, mismatches
 from voting.signing import PublicKey
 
-MAX_PHOTO_BYTES = 300_000  # bytes; screens make it so small, and a page stays legible
+MAX_PHOTO_BYTES = 300_000  # the web client compresses to this size, at which a page is legible
 MAX_PHOTOS = 60  # in a session: its report must still be deliverable
 MAX_PHOTO_TAKES = 5  # of one sheet
 SIDES = range(200, 4001)  # pixels
@@ -146,7 +146,7 @@ def _picture(text: str) -> bytes:
         with Image.open(io.BytesIO(data), formats=["JPEG"]) as picture:
             if len(data) > MAX_PHOTO_BYTES or any(side not in SIDES for side in picture.size):
                 raise unfit
-            picture.draft("L", (1, 1))  # an eighth of each side shows as well that it is whole
+            picture.draft("L", (1, 1))  # decoding at 1/8 scale is enough to detect damage
             picture.load()
     except (ValueError, OSError, Image.DecompressionBombError):
         raise unfit from None

@@ -141,7 +141,7 @@ def recorder_timeout_events(state: State, heard: datetime | None, now: datetime)
 
 
 def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: datetime) -> str:
-    """Why nothing is recorded although the log, which may not be writable, says that it is."""
+    """Returns the reason for a recording outage that the log, perhaps unwritable, lacks."""
     if state.recorder.stage is not RecorderStage.RECORDING:
         return ""
     if recorder_timeout_events(state, status.at if status else None, now):

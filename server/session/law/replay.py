@@ -50,7 +50,7 @@ _ODD = (
     IllegalTransition,
 )
 _ROOM_FOR_ANYTHING = 1 << 50  # bytes
-# By leaders and devices, each by a route of its own; the verifier has rules for them.
+# Events that come from their own routes instead of commands. The verifier checks them.
 _NO_COMMAND = (
     log_events.DeviceCertified,
     log_events.Rescheduled,
@@ -72,7 +72,7 @@ class Breach:
     why: str
 
 
-@lru_cache(maxsize=4)  # an officer who has files checked asks again and again
+@lru_cache(maxsize=4)  # an officer's file check repeats the request many times
 def replay_findings(log: bytes) -> tuple[Finding, ...]:
     """Replays a JSONL log and reports its unlawful entries; nothing if content was destroyed."""
     return tuple(replace(finding, topic="lawful", code=LAW_REPLAYED) for finding in _findings(log))
@@ -190,7 +190,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     except (ValidationError, ValueError, KeyError):
         return say("session.replay.malformed")
     if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
-        text = first_version_minutes(state)  # unless the server was renewed before they were read
+        text = first_version_minutes(state)  # unless the server was upgraded before the reading
         expected = [log_events.MinutesRead(text, text_hash(text))]
     if list(map(_comparable, expected)) != list(map(_comparable, events)):
         return say("session.replay.differs")

@@ -194,7 +194,7 @@ class Say(Command):
 
 class ReserveOpinion(Command):
     text: Paragraphs = Field(min_length=1, max_length=1000)
-    item: str | None = None  # one that was begun; else the one at hand
+    item: str | None = None  # a started agenda item; by default the current one
 
 
 class Reason(Command):

@@ -13,7 +13,7 @@ from server.session.log.events import AgendaLine
 from server.session.log.state import State
 
 _WORDS = ("text", "conclusion", "result")  # of matters that name people, see matters.py
-# Rights that a secret takes from nobody: the log shows that they were used, without the words.
+# Commands that members keep under a secret item. They are logged without their text.
 _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 
 

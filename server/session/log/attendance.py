@@ -172,5 +172,5 @@ def _figures(members: Sequence[Member]) -> AttendanceFigures:
 
 
 def seconds_present(member: Member, until: datetime) -> int:
-    """How long a member was present, whole seconds."""
+    """Returns the whole seconds for which a member was present."""
     return sum(int(((i.end or until) - i.start).total_seconds()) for i in member.intervals)

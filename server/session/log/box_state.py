@@ -49,7 +49,7 @@ class Box:
     trustees: str = ""
     keyed_seq: int = 0
     marking: frozenset[str] = frozenset()  # who have the slip on their screen now
-    paused: frozenset[str] = frozenset()  # who ever had
+    paused: frozenset[str] = frozenset()  # who has opened the slip at any time
     ballots: Mapping[str, CastInBox] = field(default_factory=dict)  # by person, in log order
     credentials: Mapping[str, str] = field(default_factory=dict)  # to person; superseded ones too
     shares: Mapping[str, BoxShare] = field(default_factory=dict)  # by trustee, in log order

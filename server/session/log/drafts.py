@@ -43,7 +43,7 @@ class DraftAmendment:
     person: str
     entered_by: str
     at: datetime
-    version: int  # that it was proposed to
+    version: int  # the draft version that it amends
     action: AmendmentAction
     part: str  # the id of `old` and `new`
     after: str | None  # the part that an added one follows

@@ -9,7 +9,7 @@ CheckInHow = Literal["device", "code", "secretary", "vouch"]
 
 @dataclass(frozen=True, slots=True)
 class SingleSignOn:
-    """An OpenID provider stood in for the password. `factor`: who checked the second factor."""
+    """A sign-in through an OpenID provider. `factor` says who checked the second factor."""
 
     issuer: str
     factor: Literal["local", "provider"]
@@ -23,7 +23,7 @@ class Connected:
 
 @dataclass(frozen=True, slots=True)
 class Disconnected:
-    """The lease of the person's last device ran out."""
+    """A member disconnected: the presence lease of their last device expired."""
 
     TYPE: ClassVar[str] = "disconnected"
     person: str
@@ -84,7 +84,7 @@ class CheckInStruck:
 
 @dataclass(frozen=True, slots=True)
 class Vouched:
-    """The actor has seen and heard the person. Two such, chair and secretary, make a check-in."""
+    """The actor vouched for a member's presence. Chair and secretary together check them in."""
 
     TYPE: ClassVar[str] = "vouched"
     person: str

@@ -71,7 +71,7 @@ class RecordingFinished:
 
 @dataclass(frozen=True, slots=True)
 class TranscriptMade:
-    """A machine has turned the recording into text. That text is evidence of nothing."""
+    """An automatic transcript of the recording was finished. It is not evidence."""
 
     TYPE: ClassVar[str] = "transcript-made"
     sha256: str

@@ -23,7 +23,7 @@ class MotionProposed:
     attempt: int
     repeats: str | None
     matter: Matter | None = None
-    why_ordinary: str = ""  # though its words speak of another kind of decision
+    why_ordinary: str = ""  # the chair's reason for overriding a wording warning
     draft: DraftQuestion | None = None  # `hash` then covers the hash of that version too
 
 
@@ -42,9 +42,9 @@ class VoteOpened:
     closes_at: str
     if_voting: tuple[str, ...] = ()
     slip: Slip | None = None  # of a secret vote
-    board: tuple[str, ...] = ()  # who count it
+    board: tuple[str, ...] = ()  # the counting board
     why_ordinary: str = ""
-    why_unheard: str = ""  # though members still waited for the floor
+    why_unheard: str = ""  # the chair's reason for opening while speakers were waiting
     box: str | None = None  # the secret vote is an encrypted ballot with that key, not on paper
 
 

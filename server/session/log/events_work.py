@@ -58,7 +58,7 @@ class TaskReviewed:
     task: str
     outcome: TaskOutcome
     result: str
-    due: str | None  # a new deadline of one that goes on
+    due: str | None  # the new deadline of a continuing task
 
 
 @dataclass(frozen=True, slots=True)

@@ -35,7 +35,7 @@ class BrokenLog(Exception):
 
 
 def fold(session: str, log: Iterable[LoggedEvent]) -> State | None:
-    """The state after these events; None for an empty log."""
+    """Computes a session's state from its events; None for an empty log."""
     state: State | None = None
     for logged in log:
         state = initial_state(session, logged) if state is None else apply(state, logged)

@@ -67,7 +67,7 @@ def text_hash(text: ResolutionText) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """Which section, point or paragraph a part is, and the numeral of the section that holds it."""
+    """A draft part's section, point or paragraph number, and its section's numeral."""
 
     kind: PartKind
     number: str

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from server.session.log.events import RosterLine
 
-# What of a member's roster row decides who counts and votes.
+# The fields of a roster row that determine whether a member counts and votes.
 COUNTED_FIELDS = ("official", "exempt", "suspended", "prosecuted", "temporary")
 
 

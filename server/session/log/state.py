@@ -182,7 +182,7 @@ class Item:
     stage: ItemStage = ItemStage.WAITING
     started_at: datetime | None = None
     ended_at: datetime | None = None
-    spans: tuple[Interval, ...] = ()  # when it was at hand: more than one if it was put off
+    spans: tuple[Interval, ...] = ()  # when it was the current item; several if postponed
     conclusion: str = ""
     postponed_why: str = ""
 
@@ -228,8 +228,8 @@ class Motion:
     result: Tally | PaperResult | None = None  # once announced
     repeated_by: str | None = None
     matter: Matter | None = None
-    slip: Slip | None = None  # it is voted in secret
-    box: Box | None = None  # on devices, and not on paper
+    slip: Slip | None = None  # set for a secret vote
+    box: Box | None = None  # set for a secret vote on devices
     boxes_requested: int = 0
     counting: PaperCountProgress = field(default_factory=PaperCountProgress)
     why_ordinary: str = ""
@@ -321,7 +321,7 @@ class Recorder:
     gaps: tuple[Gap, ...] = ()
     gaps_told: int = 0  # number of the last gap that the recorder itself reported
     checkpoint_at: datetime | None = None
-    nonce: str = ""  # the recorder is to answer it: set when a vote opens and closes
+    nonce: str = ""  # a challenge for the recorder, renewed when a vote opens or closes
     nonce_answered: bool = True
 
 
@@ -363,7 +363,7 @@ class AttachmentWithdrawal:
 
 @dataclass(frozen=True, slots=True)
 class Showing:
-    """A time during which everybody was shown one place of an attachment."""
+    """A period in which one page or passage of an attachment was shown to everybody."""
 
     place: PaperShown
     start: datetime
@@ -398,7 +398,7 @@ class State:
     starts_at: datetime
     place: str
     authorisation: Authorisation
-    eligibility: EligibilitySum  # as last reckoned
+    eligibility: EligibilitySum  # as last calculated
     members: Mapping[str, Member]
     items: Mapping[str, Item]  # in the order of the agenda
     ledger: LogLedger
@@ -444,7 +444,7 @@ class State:
     conclusion: str = ""
     minutes_text: str = ""  # as last read out
     minutes_hash: str = ""
-    minutes_stale: bool = False  # something that belongs in them came after the reading
+    minutes_stale: bool = False  # the minutes' content changed after they were read out
     minutes_agreed: bool = False
     end_reason: str = ""
     leaderless_since: str = ""  # it ended because nobody entitled to the chair was there
@@ -453,7 +453,7 @@ class State:
     witnessed_seq: int = 0
     witnessed: HeadWitnessed | None = None
     witnessed_at: datetime | None = None
-    unwitnessed: bool = True  # something other than a countersignature stands at the end
+    unwitnessed: bool = True  # the last log entry is not a countersignature
     recording_finished: bool = False
     transcript: str = ""  # SHA-256
     report_sealed: str = ""  # SHA-256

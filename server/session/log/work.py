@@ -20,7 +20,7 @@ class Work:
     tasks: Mapping[str, TaskGiven] = field(default_factory=dict)  # not withdrawn
     petitions: Mapping[str, PetitionMade] = field(default_factory=dict)
     reviews: Mapping[str, TaskReviewed] = field(default_factory=dict)
-    # Also those taken back, so that no id is given twice.
+    # Including withdrawn ones, so that no id is reused.
     tasks_given: int = 0
     petitions_made: int = 0
     notes_struck: int = 0

@@ -63,8 +63,8 @@ class StepFacts:
 @dataclass(frozen=True, slots=True)
 class CourseFacts:
     kind: str
-    quorum: str  # the share of those summoned that this kind asks to attend
-    cell_members: int  # of whom a committee or a group is a part
+    quorum: str  # the share of the summoned who must attend this kind of session
+    cell_members: int  # the size of the whole cell, if only a committee or group meets
     secret_items: tuple[int, ...]  # their numbers
     steps: tuple[StepFacts, ...]
     reviewed: tuple[ReviewFacts, ...]

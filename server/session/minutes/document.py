@@ -32,7 +32,7 @@ class Heading:
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """Columns are as wide as their `weights` say; all cells are text."""
+    """A document's table of text cells. `weights` are the relative column widths."""
 
     weights: tuple[int, ...]
     head: tuple[str, ...]
@@ -41,7 +41,7 @@ class Table:
 
 @dataclass(frozen=True, slots=True)
 class Aside:
-    """Paragraphs in a frame, whose heading stands again on each page."""
+    """Framed paragraphs whose heading is repeated on each page."""
 
     heading: str
     paragraphs: tuple[Paragraph, ...]

@@ -41,7 +41,7 @@ class AmendmentFacts:
     text: str  # the proposed words, or those to be deleted
     fate: Fate
     taken_in: int | None
-    changed_again: bool  # taken in, and the last version has that part otherwise
+    changed_again: bool  # accepted, but the part was changed again later
 
 
 @dataclass(frozen=True, slots=True)

@@ -332,7 +332,7 @@ def session_facts(
 
 
 def _before(state: State, holders: Sequence[str], current: str | None) -> tuple[str, ...]:
-    """Names of those who had an office during the session, without who has it at the end."""
+    """Returns the names of an office's earlier holders in the session, without the final one."""
     return tuple(dict.fromkeys(state.name(p) for p in holders if p != current))
 
 

@@ -98,7 +98,7 @@ def footer(facts: SessionFacts) -> str:
 
 
 def group_hex_digits(digits: str) -> str:
-    """Hex digits in groups of four, as people read them to each other."""
+    """Splits hex digits into groups of four, for reading aloud."""
     return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4)).upper()
 
 

@@ -41,8 +41,10 @@ def term_began(rules: RuleSet, at: datetime) -> int:
 
 
 def register_years(rules: RuleSet, at: datetime) -> range:
-    """The years so far of the register that runs at that time: it begins with the committee's
-    term, or with the year where a body has ruled so."""
+    """Returns the years so far of the document register that is current at that time.
+
+    A register begins with the committee's term, or with the year if a Party body has ruled so.
+    """
     local = at.astimezone(VIETNAM)
     if not rules.flag("numbers.by_term"):
         return range(local.year, local.year + 1)

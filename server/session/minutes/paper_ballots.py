@@ -43,7 +43,7 @@ class PaperFacts:
     returned: int
     valid: int
     invalid: int
-    columns: tuple[str, ...]  # their heads
+    columns: tuple[str, ...]  # column headings
     rows: tuple[RowFacts, ...]
     sentence: str
     effect: str

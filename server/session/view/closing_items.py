@@ -1,7 +1,6 @@
 """Finds the agenda items under which the session is scored and the minutes are read.
 
-They are known by their titles, which leaders type freely. Only the order of the chair's steps
-depends on this, never what is lawful.
+They are recognised by their free-text titles, which affects only the order of the chair's steps.
 """
 
 import re

@@ -59,7 +59,7 @@ class ViewContext:
     certified: frozenset[tuple[str, str]] = frozenset()  # sign-ins and their device keys
     reminded: Mapping[str, datetime] = field(default_factory=dict)  # to vote, by person
     excuses: Mapping[str, str] = field(default_factory=dict)  # answers to the summons: not coming
-    changed: tuple[str, ...] = ()  # names: the roster counts them otherwise than the convening
+    changed: tuple[str, ...] = ()  # names of members whose status changed since the convening
     permit_revoked: bool = False  # the one that the summons cites
     switched_on: frozenset[tuple[str, str]] = frozenset()  # (person, camera|microphone)
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say

@@ -21,7 +21,7 @@ from server.session.view.signed import header_of
 from server.session.view.view import view_of
 
 EntryReader = Callable[[int, int], list[Entry]]  # log entries after the first up to the second
-_CLOCK = "now"  # it comes with every message, and is no news by itself
+_CLOCK = "now"  # sent with every message, but triggers no update by itself
 
 
 class ViewVersion:

@@ -282,7 +282,7 @@ class SessionView(Model):
     queue: list[str]  # persons who asked for the floor, in order
     spoke_on_item: int
     contributions: list[Contribution] = Field(default_factory=list)  # oldest first
-    motion: Motion | None  # the one that matters now
+    motion: Motion | None  # under vote, or else the current item's latest
     motions: list[Motion]
     drafts: list[DraftShown] = Field(default_factory=list)
     recorder: RecorderState

@@ -16,9 +16,9 @@ from voting.paper import needed_on
 class MotionVisibility(Enum):
     """How much of a motion somebody may see."""
 
-    TEXT = auto()  # and how many have voted
-    COUNTS = auto()  # and how
-    NAMES = auto()  # and who
+    TEXT = auto()  # the text and the turnout
+    COUNTS = auto()  # also the count of each choice
+    NAMES = auto()  # also each voter's choice
 
 
 def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisibility:

@@ -22,7 +22,7 @@ class PaperVote(Model):
     form: Form
     names: list[str]  # persons, one a row; none for a question
     seats: int
-    columns: list[str]  # their heads
+    columns: list[str]  # column headings
     voters: list[str]  # who are given a ballot
     without: list[str]  # in the base, and not in the room
     board: list[str]  # those of `elected_board` who count this vote
@@ -33,7 +33,7 @@ class PaperVote(Model):
     confirmations: int  # needed
     sheet: CountSheet | None
     photo: str  # SHA-256
-    rows: list[PaperRow]  # what the figures come to
+    rows: list[PaperRow]  # the results calculated from the counts
     effect: str  # of a result that was announced
     replaced: bool  # another motion has taken its place
 

@@ -9,7 +9,7 @@ from typing import Any
 
 Patch = Any  # JSON
 UNCHANGED = object()  # `diff` of equal values
-WHOLE, GONE = "=", "-"  # in a patch: the new value itself; fields that are no more
+WHOLE, GONE = "=", "-"  # patch keys for a replacement value and for removed fields
 BY_PLACE, BY_ITSELF = "#", ""  # how a list without named elements is addressed
 NAMES = ("id", "person")  # fields by which the elements of our lists are known
 _LINES = "\n"

@@ -1,4 +1,4 @@
-"""What a projector in the meeting room may show."""
+"""The session view for the meeting room's projector."""
 
 from server.base.model import Model
 from server.session.view.models import SessionView

@@ -257,7 +257,7 @@ def _delivery(state: State, context: ViewContext) -> models.Delivery:
             sha256=event.sha256,
             key_id=event.key_id,
         )
-    # One called off before it was opened has nothing to report.
+    # A session that was cancelled before its opening has no report.
     reported = state.stage in ENDED and state.opened_at is not None
     due = None
     if reported and state.ended_at is not None:

@@ -20,7 +20,7 @@ Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
 # The events that exclude a person from a session; of the second kind, the latest counts.
 REMOVED, STANDING = "removed", "standing-noted"
 
-_STAYS = member.c.left_at.is_(None)  # it is never set ahead
+_STAYS = member.c.left_at.is_(None)  # `left_at` is never in the future
 # Of those who left, only a member in good standing who transferred may still sign.
 MAY_SIGN = _STAYS | and_(
     member.c.left_reason == "transferred", ~member.c.suspended, ~member.c.detained

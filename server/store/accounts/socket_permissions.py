@@ -18,8 +18,7 @@ def permission_snapshots(
 ) -> dict[str, PermissionSnapshot]:
     """Returns a snapshot of each active sign-in: token, factor times, roles and memberships.
 
-    Two equal snapshots mean that nothing was granted or revoked between them. A revoked,
-    expired or disabled sign-in has none.
+    Equal snapshots mean unchanged permissions. A revoked, expired or disabled sign-in has none.
     """
     ids, snapshots = sorted(sign_in_ids), dict[str, PermissionSnapshot]()
     for start in range(0, len(ids), BATCH_SIZE):

@@ -34,7 +34,7 @@ def forget(conn: Connection, name: str) -> None:
 
 
 def forget_folder(conn: Connection, folder: str) -> None:
-    # Not LIKE, which on SQLite takes capital and small letters for the same.
+    # Not LIKE, which is case-insensitive on SQLite.
     conn.execute(
         delete(stored_file).where(func.substr(_f.name, 1, len(folder) + 1) == f"{folder}/")
     )

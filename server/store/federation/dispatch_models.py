@@ -11,7 +11,7 @@ from server.base.user_text import OneLine, Paragraphs
 OnDossier = Literal["finding", "conclusion", "petition_answer"]
 ToCells = Literal["reminder", "permit", "paper", "notice"]
 OnNotice = Literal["notice_reminder", "notice_withdrawal"]  # about a notice to members
-# What goes up. An explanation is about its session, and a petition comes from a lower committee.
+# The kinds sent upwards. An explanation is about a session; a petition is from a lower committee.
 Reply = Literal["receipt", "answer", "explanation", "petition"]
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
@@ -47,7 +47,7 @@ class Dispatch(Model):
     receiver: str
     cell_id: Ident
     issuer: OneLine  # the body, by name
-    by: OneLine  # the person; nobody writes a receipt
+    by: OneLine  # the author's name; empty for a receipt
     at: AwareDatetime
     session_id: Ident = ""
     # The dispatch replied to, the petition, the guest, or the revoked permit. In a notice to

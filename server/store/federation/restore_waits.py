@@ -9,9 +9,9 @@ from server.base.errors import Conflict
 from server.store import key_values
 from server.store.federation import peers
 
-AWAITED = "revocations_awaited/"  # and the id of a peer that has not answered
+AWAITED = "revocations_awaited/"  # key prefix; the id of the awaited peer follows
 FIRST_ANSWER = "revocations_answered"
-ROSTERS_WAIT = "rosters_wait/"  # and a committee's id
+ROSTERS_WAIT = "rosters_wait/"  # key prefix; a committee's id follows
 # Longer than the outbox's backoff and poll together: a peer that is still silent is off.
 PATIENCE = timedelta(minutes=10)
 

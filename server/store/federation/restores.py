@@ -19,8 +19,8 @@ from server.store.tables.recordings import kept_recording, recording
 # Keys of `key_values`, which a backup of every release has.
 RESTORES = "restores"  # each as [the backup's time, the restore's time]
 UNSETTLED = "restore_unsettled"  # a cell has not yet fetched what the committee holds
-NUMBERS_WAIT = "numbers_wait"  # and takes no document number
-ANSWER = "restore_answer/"  # and a committee's id
+NUMBERS_WAIT = "numbers_wait"  # document numbering is blocked meanwhile
+ANSWER = "restore_answer/"  # key prefix; a committee's id follows
 SETTLING = timedelta(minutes=10)  # after its close, a session's log and recording still grow
 
 

@@ -95,7 +95,7 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
 
 
 def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
-    """Records rehearsals' active sources. Drops deleted ones' leases, which would fail all."""
+    """Records rehearsals' active sources, and drops deleted ones' leases to protect the batch."""
     ids = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
     existing = rehearsals.existing(conn, ids) if ids else set()
     sending = {

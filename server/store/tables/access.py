@@ -7,7 +7,7 @@ from typing import Annotated
 from server.store.columns import Id, Key, Sql, ref, table
 
 
-# A cell that has none is followed by every officer of its body.
+# An officer's assignment to a cell. A cell without any is open to all officers of its Party body.
 @dataclass(frozen=True, slots=True)
 class CellOfficerRow:
     peer_id: Key
@@ -20,7 +20,7 @@ class CellOfficerRow:
 cell_officer = table("cell_officer", CellOfficerRow)
 
 
-# What an officer who does not follow a cell asked to see; never removed.
+# An unassigned officer's request for access to a cell, and the decision. Never deleted.
 @dataclass(frozen=True, slots=True)
 class ReadingGrantRow:
     id: Key
@@ -33,7 +33,7 @@ class ReadingGrantRow:
     decided_by: Annotated[str | None, ref("account")]
     decided_at: dt.datetime | None
     until: dt.date | None  # the last day; null when decided: refused
-    ended_at: dt.datetime | None  # before its last day was over
+    ended_at: dt.datetime | None  # set if revoked early
 
 
 reading_grant = table("reading_grant", ReadingGrantRow)

@@ -55,7 +55,7 @@ account = table("account", AccountRow)
 class FactorRow:
     id: Key
     account_id: Annotated[str, ref("account")]
-    kind: Annotated[FactorKind, Sql(20)]  # totp, card, recovery, passkey
+    kind: Annotated[FactorKind, Sql(20)]
     secret: bytes  # Encrypted under the key kept outside; empty for a passkey.
     counter: Annotated[int, Sql(default="-1")]  # last one used
     label: str
@@ -93,7 +93,7 @@ class SignInRow:
     challenge: Annotated[str | None, Sql(60)]  # what a passkey is to sign next
     challenge_until: dt.datetime | None
     sso_issuer: str  # the OpenID provider that stood in for the password
-    provider_factor: Flag  # and gave `factor_at`
+    provider_factor: Flag  # that provider also checked the second factor
 
 
 sign_in = table("sign_in", SignInRow)
@@ -140,7 +140,7 @@ class OutsideIdentityRow:
 outside_identity = table("outside_identity", OutsideIdentityRow)
 
 
-# Outlasts the expiry of its sign-in, but not its end.
+# A device with push or offline reading. It survives its sign-in's expiry, but not its revocation.
 @dataclass(frozen=True, slots=True)
 class AppDeviceRow:
     id: Annotated[str, Sql(64, primary_key=True)]  # hash of the key that the browser keeps
@@ -154,12 +154,12 @@ class AppDeviceRow:
 app_device = table("app_device", AppDeviceRow)
 
 
-# Never removed.
+# A request for a second person's approval. Never deleted.
 @dataclass(frozen=True, slots=True)
 class ApprovalRow:
     id: Key
     kind: Annotated[ApprovalKind, Sql(20)]
-    account_id: Annotated[str, Sql(40, index=True)]  # who would gain
+    account_id: Annotated[str, Sql(40, index=True)]  # the account that would gain access
     cell_id: Id  # whose leaders decide; empty: nobody's
     change: dict[str, Any]
     subject: str  # what is asked, as the second person reads it

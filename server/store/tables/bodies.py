@@ -9,7 +9,7 @@ from sqlalchemy import false
 from server.store.columns import Id, Key, Sql, ref, table
 
 
-# Never deleted once it has a history.
+# A Party body. Never deleted once it has a history.
 @dataclass(frozen=True, slots=True)
 class BodyRow:
     id: Key
@@ -52,7 +52,7 @@ cell_body = table("cell_body", CellPeriod)
 class TreeChangeRow:
     n: Annotated[int, Sql(primary_key=True, autoincrement=True)]
     kind: Annotated[str, Sql(20)]
-    day: dt.date  # from which it holds
+    day: dt.date  # the effective date
     document: str
     body_id: Annotated[str, Sql(40, index=True)]
     other_id: Annotated[str, Sql(40, index=True)]  # a second body, or empty
@@ -97,7 +97,7 @@ class RulingWithdrawalRow:
 ruling_withdrawal = table("ruling_withdrawal", RulingWithdrawalRow)
 
 
-# What one of our bodies is at the committee.
+# Links one of our Party bodies to its counterpart at the committee.
 @dataclass(frozen=True, slots=True)
 class BodyLinkRow:
     body_id: Key
@@ -110,7 +110,7 @@ class BodyLinkRow:
 body_link = table("body_link", BodyLinkRow)
 
 
-# One row for each cell that the committee has answered for.
+# The Party body in which the committee has placed one of our cells.
 @dataclass(frozen=True, slots=True)
 class ReceivedPlacementRow:
     peer_id: Key

@@ -24,7 +24,7 @@ class ReportRow:
 report = table("report", ReportRow)
 
 
-# Each version; its file only grows, by signatures and time stamps.
+# One version of an issued document. Its file only grows, by signatures and time stamps.
 @dataclass(frozen=True, slots=True)
 class IssuedDocumentRow:
     peer_id: Key  # who sent it; empty: issued here
@@ -45,7 +45,7 @@ issued_document = table(
 )
 
 
-# Upper committee, for its board; follows from logs and findings.
+# The signed documents that a session owes, for the committee's board. Derived from logs and checks.
 @dataclass(frozen=True, slots=True)
 class SignaturesOwedRow:
     session_id: Key

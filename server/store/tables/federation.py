@@ -33,7 +33,7 @@ class PeerRow:
     key_id: Id
     enrolled_at: dt.datetime
     confirmed_at: dt.datetime | None
-    removed_at: dt.datetime | None  # and then not confirmed any more
+    removed_at: dt.datetime | None  # a removed peer is no longer confirmed
     told_key_id: Id | None  # our latest key that it has acknowledged
     contact: str  # whom to phone when it is late
     phone: str
@@ -72,7 +72,7 @@ class ProposedKeyRow:
 proposed_key = table("proposed_key", ProposedKeyRow)
 
 
-# Of signed requests in the last minutes, so that none counts twice.
+# The nonces of recent signed requests, for replay protection.
 @dataclass(frozen=True, slots=True)
 class PeerNonceRow:
     peer_id: Key
@@ -135,7 +135,7 @@ class PeerBackoffRow:
 peer_backoff = table("peer_backoff", PeerBackoffRow)
 
 
-# Sent down or replied, the same on both sides; never changed.
+# A signed dispatch or reply, identical on both installations. Never changed.
 @dataclass(frozen=True, slots=True)
 class DispatchRow:
     id: Key
@@ -170,7 +170,7 @@ class ReferralRow:
     cell_name: str
     text: str
     steps: list[dict[str, Any]]  # who passed it on, in order
-    body_id: Id  # that has it; empty: the higher peer
+    body_id: Id  # where it is pending; empty: at the higher committee's installation
     passed_at: dt.datetime
     answer: str = ""
     answered_by: str = ""
@@ -192,7 +192,7 @@ class ToldCellRow:
 told_cell = table("told_cell", ToldCellRow)
 
 
-# Changed here, and not yet compared with that peer.
+# A replication subject that changed here and has not yet been compared with the peer.
 @dataclass(frozen=True, slots=True)
 class ChangedSubjectRow:
     peer_id: Key
@@ -241,7 +241,7 @@ class RecoveredSessionRow:
 recovered_session = table("recovered_session", RecoveredSessionRow)
 
 
-# This installation's own; never changed.
+# A revocation of access made on this installation. Never changed.
 @dataclass(frozen=True, slots=True)
 class RevocationRow:
     # Peers compare their revocations month by month.
@@ -256,7 +256,7 @@ class RevocationRow:
 revocation = table("revocation", RevocationRow)
 
 
-# A peer's, which only that peer can decrypt.
+# A revocation stored for a peer, which alone can decrypt it.
 @dataclass(frozen=True, slots=True)
 class HeldRevocationRow:
     peer_id: Key

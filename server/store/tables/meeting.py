@@ -72,7 +72,7 @@ class DocumentRow:
     uploaded_by: Id
     late_reason: str | None
     contents: Annotated[list[Declared], Sql(default="[]")]
-    stays: Flag  # predates uploading
+    stays: Flag  # kept at the cell: added before attachments were sent to the committee
 
 
 document = table("document", DocumentRow)
@@ -89,7 +89,7 @@ class ReadMarkRow:
 read_mark = table("read_mark", ReadMarkRow)
 
 
-# Until the session is convened; then its versions are in the log.
+# A draft resolution before the convening. Later versions are in the log.
 @dataclass(frozen=True, slots=True)
 class ResolutionDraftRow:
     session_id: Annotated[str, ref("session", index=False, primary_key=True)]
@@ -124,7 +124,7 @@ class SummonsRow:
     seen_at: dt.datetime | None
     reply: Annotated[str, Sql(10, default="none")]
     reason: str
-    # A leader's, to an absence request: none, accepted, refused.
+    # A leader's answer to an absence request: none, accepted, refused.
     answer: Annotated[str, Sql(10, default="none")]
     entered_by: str  # the name of the leader who entered the reply for the member
     reminded_at: dt.datetime | None
@@ -133,7 +133,7 @@ class SummonsRow:
 summons = table("summons", SummonsRow)
 
 
-# A proposal; the score that counts is in the session's log.
+# A score prepared in advance. The score that counts is in the session's log.
 @dataclass(frozen=True, slots=True)
 class PreparedScoreRow:
     session_id: Annotated[str, ref("session", primary_key=True)]
@@ -169,7 +169,7 @@ class EventPayloadRow:
 event_payload = table("event_payload", EventPayloadRow)
 
 
-# A lease: expired in database time means gone.
+# A connected device's lease, which expires by the database's clock.
 @dataclass(frozen=True, slots=True)
 class PresenceRow:
     session_id: Annotated[str, ref("session", index=False, primary_key=True)]
@@ -185,7 +185,7 @@ class PresenceRow:
 presence = table("presence", PresenceRow)
 
 
-# To vote: screens show it until the ballot is there.
+# A reminder to vote, shown until the member has voted.
 @dataclass(frozen=True, slots=True)
 class ReminderRow:
     session_id: Annotated[str, ref("session", index=False, primary_key=True)]

@@ -64,7 +64,7 @@ stored_file = table("stored_file", StoredFileRow)
 class DisposalRow:
     session_id: Key
     kind: Annotated[DisposalKind, Sql(40, primary_key=True)]
-    # Each of these three: who, when and why.
+    # The hold, request and approval each record who, when and why.
     hold: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
     asked: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
     approved: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]

@@ -84,7 +84,7 @@ class InboxFormerRow:
 inbox_former = table("inbox_former", InboxFormerRow)
 
 
-# One for each ended session, held here or reported to us. Derived from the logs; can be rebuilt.
+# The figures of an ended session, local or reported. They can be rebuilt from the logs.
 @dataclass(frozen=True, slots=True)
 class SummaryRow:
     session_id: Key
@@ -94,7 +94,7 @@ class SummaryRow:
     title: str
     starts_at: dt.datetime
     version: int  # the report's receipt, or our own corrections
-    reckoning: int  # of the program that made it
+    reckoning: int  # the INDEX_VERSION that computed it
     # Null: its log cannot be read.
     figures: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
 
@@ -107,7 +107,7 @@ summary = table(
 )
 
 
-# Upper committee: what cells ask of it in their reports.
+# Upper committee: the petitions in cells' reports.
 @dataclass(frozen=True, slots=True)
 class PetitionRow:
     session_id: Key

@@ -53,7 +53,7 @@ class MemberRow:
 
     @property
     def named_account(self) -> str:
-        """The account that the entry has or waits for. Never grant access by it."""
+        """The member's linked or pending account id. Never use it to grant access."""
         return self.account_id or self.waiting_account_id or ""
 
 

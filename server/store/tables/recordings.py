@@ -70,11 +70,11 @@ received_file = table("received_file", ReceivedFileRow)
 class HandedFileRow:
     peer_id: Key
     session_id: Key
-    # Its last part in the manifest, or the manifest.
+    # A segment's base name, or the manifest's name.
     name: Annotated[str, Sql(200, primary_key=True)]
     sha256: Annotated[str, Sql(64)]  # for the manifest: its final head, as the cell reported it
     bytes: int
-    turn: int  # the lowest is wanted first
+    turn: int  # transfer priority, lowest first
     kept_at: dt.datetime | None  # null: it is not here
     refused_at: dt.datetime | None  # the cell gave another one, or had none
     damaged_at: dt.datetime | None  # it had come intact, and our copy no longer is
@@ -92,7 +92,7 @@ class KeptRecordingRow:
     deposited_for: str  # committee: the cell's and its own public key at the last deposit
     uploaded: Annotated[int, Sql(default="0")]  # lines of the manifest
     moved_at: dt.datetime | None  # since when its segments are only in the blob store
-    # Each of these three: who, when and why.
+    # The hold, request and approval each record who, when and why.
     hold: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
     asked: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]
     approved: Annotated[dict[str, Any] | None, Sql(type=JSON(none_as_null=True))]

@@ -31,7 +31,7 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
     missing = [name for name in missing if name not in names]
     if missing:
         return [f"Báo cáo thiếu tệp {name}." for name in missing]
-    faults: dict[int, str] = {}  # by log entry: one document is enough to ask
+    faults: dict[int, str] = {}  # by log entry, so that each is reported once
     if READ in names and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
         faults[0] = "Biên bản đã đọc kèm theo báo cáo không phải bản ghi trong nhật ký."
     for kind, title in KINDS.items():

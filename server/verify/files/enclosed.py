@@ -43,7 +43,7 @@ _NOT_INDEPENDENT = (
     "thể tự tạo ra. Khi cần chắc chắn, mời đồng chí hỏi lại người ký."
 )
 
-# Of a record, its PDF, the log. Once all have signed, a note names one that is not independent.
+# Takes a record, its PDF and the log. Once all have signed, notes any non-independent signature.
 SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
 
 
@@ -121,7 +121,7 @@ class EnclosureChecker:
         self._there = set(self.data.names())
         self._left = {name for name in self._there if not name.startswith(EVIDENCE + FOLDER)}
         self._left -= {EVIDENCE + name for name in (*COVERED, *ballot_files(self.log))}
-        self.whole_log = b""  # what the documents were held against
+        self.whole_log = b""  # the log against which the documents were checked
 
     def check(self, signatures: SignatureVerifier) -> None:
         self._metadata()

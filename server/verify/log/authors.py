@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-SYSTEM, RECORDER, UPPER = "system", "recorder", "upper"  # what the log calls those who are nobody
+SYSTEM, RECORDER, UPPER = "system", "recorder", "upper"  # the actors that are not people
 ITSELF = (SYSTEM, RECORDER, UPPER)
 LEADERLESS = "leaderless"
 CONVENER = "convener"  # a leader of the cell who is not of the party group that meets

@@ -52,7 +52,7 @@ class LoggedBox:
 
     @property
     def trustees(self) -> list[str]:
-        """In the order of Belenios's owners, which count from 1."""
+        """The box's trustees, in the order of Belenios's owner ids, which start at 1."""
         return [CELL, COMMITTEE, *self.board]
 
     @property

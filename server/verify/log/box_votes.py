@@ -1,7 +1,7 @@
 """The verifier's independent check of what a log says of a secret vote on devices.
 
 It covers the order of steps, the board's signatures, whose ballots count, and the announced
-result. `boxes` checks the cryptography, for which it needs more than the log.
+result. `box_proofs` checks the cryptography, for which it needs more than the log.
 """
 
 from collections.abc import Collection, Mapping

@@ -53,7 +53,7 @@ _VOTE = {
     "count-announced": "announced",
     "vote-voided": "void",
 }
-# What the rules below follow; without the content of one of them they would judge wrongly.
+# The entries that the checks below depend on. If one was erased, they would misjudge later ones.
 _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened

@@ -229,7 +229,7 @@ def _changed_places(old: Data, new: Data) -> list[str]:
 
 
 def _places(text: Data) -> Iterator[tuple[Data, str]]:
-    """Points and paragraphs are counted anew in each section."""
+    """Yields each part of a draft with its reference in words, numbered within its section."""
     sections, counts = 0, Counter[str]()
     for row in text["parts"]:
         if row["kind"] == "section":

@@ -22,7 +22,7 @@ from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
-# Their content decides nothing that is recomputed here.
+# Entry types whose content affects nothing that is recomputed here.
 UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES).union(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
@@ -106,7 +106,7 @@ class SessionChecker:
         self.corrections = 0
         self.recording = False
         self.erased: list[int] = []  # entries that count, and whose content was destroyed
-        self.faults_before: dict[int, int] = {}  # how many of each list are no doing of theirs
+        self.faults_before: dict[int, int] = {}  # each fault list's length at the first erasure
 
     def read(self, line: VerifiedEntry) -> None:
         data = line.data or {}
@@ -396,7 +396,7 @@ def check_witness(
 
 
 def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
-    """What the upper committee signed, if this entry holds a signature of it."""
+    """Returns the statement that the committee signed, if this entry holds its signature."""
     names = {
         "head-witnessed": ("countersignature", ("seq", "head", "received_at")),
         "report-reviewed": ("report-review", ("sha256", "state", "note", "reviewed_at")),

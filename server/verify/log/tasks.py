@@ -35,7 +35,7 @@ class WorkChecker:
         self.standing: set[str] = set()  # tasks, petitions and notes that may be taken back
         self.passed: set[str] = set()
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
-        self.speakers: dict[str, str] = {}  # by themselves for the floor, else by a note's id
+        self.speakers: dict[str, str] = {}  # keyed by person for a turn, else by note id
         self.worked, self.since = timedelta(), vacancy.starts_at
         self.total: int | None = None
 

@@ -26,9 +26,9 @@ class ChairVacancyChecker:
         self.chair, self.convened, self.deputy = first["chair"], first["chair"], first["deputy"]
         self.starts_at = parse_log_time(first["starts_at"])
         self.waiting_at: datetime | None = None
-        self.passed_at: datetime | None = None  # the chair, to another
-        self.asked_at: datetime | None = None  # the chair, who has done nothing since
-        self.heard: set[str] = set()  # who else has
+        self.passed_at: datetime | None = None  # when the chair last changed hands
+        self.asked_at: datetime | None = None  # when the still inactive chair was asked
+        self.heard: set[str] = set()  # the others who have acted since
 
     def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
@@ -58,7 +58,7 @@ class ChairVacancyChecker:
         self.convened, self.deputy = data["chair"], data["deputy"]
 
     def _unanswered(self, stage: str) -> datetime | None:
-        """From when on a chair who was asked and does nothing counts as gone."""
+        """Returns the time from which a chair who was asked and stays inactive counts as absent."""
         pause = "recess_" if stage == "recess" else ""
         if self.asked_at is None:
             return None

@@ -14,7 +14,7 @@ from voting.tally import Origin, Tally, Vote, tally
 from voting.threshold import Threshold
 
 TITLE_LENGTH = 80
-JUST_BEFORE = timedelta(minutes=5)  # a vote opens
+JUST_BEFORE = timedelta(minutes=5)  # before a vote opens
 Data = Mapping[str, Any]
 
 

@@ -25,7 +25,7 @@ from server.verify.recording.manifest import decrypted_name, person_of
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody
-LONG = 60  # of picture or sound: no farewell, and no device that was left on for a moment
+LONG = 60  # seconds of media: more than a farewell or a device briefly left on
 OVERLAP = 2  # seconds by which two segments of one track may touch unremarked
 STILL = 2000  # bytes a second; silence takes a quarter of it
 SEAL = 400  # bytes that encryption adds to a small file, at most

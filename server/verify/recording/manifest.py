@@ -62,7 +62,7 @@ def person_of(record: Mapping[str, Any]) -> str:
 
 
 def decrypted_name(record: Mapping[str, Any]) -> str:
-    """What an encrypted segment is called once decrypted; empty if no hash of that was recorded."""
+    """Returns a segment's name after decryption; empty if no plaintext hash was recorded."""
     name: str = record["file"]
     return name.removesuffix(".age") if name.endswith(".age") and "clear_sha256" in record else ""
 
@@ -162,7 +162,7 @@ def check_recording(
 def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings) -> None:
     """Reports files in an export's recording folder that the manifest does not list."""
     if manifest is None:
-        return  # what is wrong has been named
+        return  # the fault is already reported
     files = [*manifest.segments, *_supplement_in(source).pieces]
     listed = {
         MANIFEST,

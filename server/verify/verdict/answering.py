@@ -1,7 +1,6 @@
-"""Computes the three answers from a log, the findings about it, and the committee's knowledge.
+"""Computes a verdict's three answers from a log, its findings and the committee's evidence.
 
-The committee's verdict, the cell's own check, `chibo verify` and the verifier page all call
-`answer`. Pure.
+Pure. The committee, the cell's own check, `chibo verify` and the verifier page all call `answer`.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

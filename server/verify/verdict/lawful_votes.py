@@ -8,9 +8,9 @@ from server.verify.answers import Ground
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 
-# So large a part of the voters put out is worth a look even if the arithmetic stands.
+# Removing this share of the voters raises a doubt even if it cannot change the result.
 LARGE_PART = 1 / 4
-RESEMBLING = 2 / 3  # of the words of two motions are in both
+RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
 HASTY = timedelta(seconds=20)  # from opening a vote to closing it
 
 
