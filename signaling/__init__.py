@@ -1,2 +1,1 @@
-"""The media engine: a LiveKit-compatible signalling server and selective forwarding unit (SFU), and
-a headless client."""
+"""The media engine: a LiveKit-compatible signalling server, SFU and headless client."""

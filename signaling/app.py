@@ -141,7 +141,6 @@ async def _read(
 
 
 async def _write(websocket: WebSocket, send_queue: SendQueue) -> None:
-    """Sends queued messages until the queue is closed, then closes the socket."""
     try:
         while (data := await send_queue.queue.get()) is not None:
             async with asyncio.timeout(SEND_TIMEOUT):

@@ -49,8 +49,8 @@ PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
 IDLE_TICK = 5.0  # the same without rooms, while a garbage collection is due
 OVERLOADED_TICK = 0.2  # the same under overload; browsers accept feedback up to 0.25 s apart
-CROWD = 60  # connections, from which those without trouble get less upkeep
-MANY_ROOMS = 5  # of such a crowd, from which large batches matter more than 10 ms of delay
+CROWD = 60  # connections from which healthy ones are serviced less often
+MANY_ROOMS = 5  # rooms from which, when crowded, large batches matter more than 10 ms of delay
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 GC_DELAY = 15.0  # seconds from a departure until a garbage collection
 

@@ -1,5 +1,4 @@
-"""Load shedding: measures how far the process lags behind its media, and decides which video is
-reduced or dropped. Pure."""
+"""Load shedding: measures the process's lag and decides which video to reduce or drop. Pure."""
 
 from __future__ import annotations
 
@@ -23,7 +22,7 @@ class ShedLevel(IntEnum):
 
     NONE = 0
     SMALL_LISTENERS = 1  # participants who do not speak are seen in the smallest layer
-    SMALL_ALL = 2  # everybody is
+    SMALL_ALL = 2  # everybody is seen in the smallest layer
     SPEAKERS_ONLY = 3  # only speakers are seen, in the smallest layer
     NO_HIGH_LAYER = 4  # cameras leave out their large layer, and are recorded in the middle one
     LOW_LAYER_ONLY = 5  # they send only the smallest
@@ -41,7 +40,7 @@ class LoadState(NamedTuple):
     shed_level: ShedLevel = ShedLevel.NONE
     late: bool = False
     overrun: bool = False
-    crowded: bool = False  # links without trouble get less upkeep
+    crowded: bool = False  # healthy links are serviced less often
 
 
 class LoadShedder:
@@ -97,8 +96,7 @@ class LoadShedder:
         return self.shed_level
 
     def _shed(self, now: float) -> None:
-        """Sheds one more level. If the last recovery failed, its backoff doubles; the other levels
-        keep theirs."""
+        """Sheds one more level. If the last recovery failed, doubles only that level's backoff."""
         self.shed_level = ShedLevel(self.shed_level + 1)
         if now - self._grew < MAX_BACKOFF:
             self._backoff[self.shed_level] = min(

@@ -83,7 +83,7 @@ class Participant:
         return self.permission.hidden
 
     def move(self, state: State) -> bool:
-        """Changes the state if the table allows it; returns whether it changed."""
+        """Changes the participant's state if the transition is valid; returns whether it did."""
         if state not in TRANSITIONS[self.info.state]:
             return False
         self.info.state = state

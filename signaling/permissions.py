@@ -12,7 +12,7 @@ from livekit.protocol.room import CreateRoomRequest
 
 from signaling.tokens import Grants
 
-MAX_KEPT = 10_000  # decisions of each kind; the oldest goes
+MAX_KEPT = 10_000  # entries of each kind; the oldest is evicted
 
 
 class Revocations:

@@ -59,6 +59,6 @@ def serve(config: MediaConfig, sockets: list[socket.socket]) -> None:
     """Serves on these sockets until SIGTERM or SIGINT."""
     raise_file_limit()
     media_server = server(config)
-    gc.freeze()  # what was imported stays; it need not be looked through again and again
+    gc.freeze()  # imported objects are permanent, so the collector can skip them
     gc.enable()
     media_server.run(sockets)

@@ -1,8 +1,6 @@
-"""A work queue for signalling: one item for each event loop iteration, so that media is forwarded
-in between.
+"""A signalling work queue that runs one item per event loop iteration, so media keeps flowing.
 
-When a hundred people join in the same minute, their offers and answers would otherwise block media
-for up to a second.
+Otherwise the offers and answers of a hundred people joining would block media for up to a second.
 """
 
 from __future__ import annotations

@@ -212,7 +212,7 @@ class Connection:
             case "leave":
                 self._leave(message.leave)
             case _:
-                return  # the protocol grows; what is not for this client is not an error
+                return  # ignore messages of newer protocol versions
 
     def _muted(self, mute: MuteTrackRequest) -> None:
         if self.publisher:

@@ -1,5 +1,4 @@
-"""The public types of the headless client: tracks, participants, the handler protocol, and the
-RTP, RTCP and Opus parsers for the packets that a handler receives."""
+"""The headless client's public types, and the RTP, RTCP and Opus parsers for its handlers."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -1,8 +1,6 @@
-"""The RTP packetiser of the headless client: turns an asset into packets that are due at given
-times.
+"""The headless client's RTP packetiser: turns an asset into timed packets. Pure.
 
-Pure: the time goes in, packets come out. Times are seconds since the client's media epoch, one for
-all its tracks, so that picture and audio stay together.
+Times are seconds since the client's media epoch, which all tracks share to stay in sync.
 """
 
 import secrets

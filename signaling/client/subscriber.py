@@ -28,7 +28,7 @@ PLI_AT_MOST_EVERY_NS = 300_000_000
 BLOCKS_PER_REPORT = 31
 OWN_SSRC = 1
 QUALITIES = (VideoQuality.LOW, VideoQuality.MEDIUM, VideoQuality.HIGH)
-MAX_DRIFT = 5000  # the two clocks differ by one part in so many at most
+MAX_DRIFT = 5000  # the two clocks drift apart by at most 1/MAX_DRIFT
 FORGET_NS = 1_000_000_000  # without a batch for so long, none is waiting
 NACK_AGAIN_NS = 110_000_000  # LiveKit ignores a repeat within 100 ms
 NACK_GIVE_UP_NS = 1_500_000_000
@@ -102,7 +102,7 @@ class StreamReceiver:
         fraction = lost_recently / recent if recent > 0 else 0.0
         self._reported = (expected, self.received)
         last, at_ns = self._report or (0, now_ns)
-        # Widened numbers begin a cycle up; reports must not, or servers take them for nonsense.
+        # Extended sequence numbers start one cycle up. Reports must not, or servers reject them.
         highest = max(0, self._highest - 0x10000)
         lost, delay = expected - self.received, (now_ns - at_ns) / 1e9
         return rtcp.report_block(self.ssrc, fraction, lost, highest, int(self._jitter), last, delay)

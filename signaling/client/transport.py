@@ -1,5 +1,4 @@
-"""The client's media transport: ICE, DTLS and SRTP over one UDP socket. Packets go straight from
-the socket through SRTP to the caller."""
+"""The client's media transport: ICE, DTLS and SRTP over one UDP socket."""
 
 import asyncio
 import contextlib
@@ -75,7 +74,7 @@ class MediaTransport:
         self._heard = False
         self._due = NEVER  # when the next or current poll is due
         self._late = 0.0  # seconds by which the last poll ended after it was due
-        self.behind = False  # more has come than was read
+        self.behind = False  # the socket has unread packets
         self._buffer = bytearray(2048)
         self._view = memoryview(self._buffer)
         port = self._socket.getsockname()[1]

@@ -13,7 +13,7 @@ DEFAULT_BITRATES = (
     500_000,
     1_700_000,
 )  # bit/s of a layer not measured yet, small to large
-HEADERS = 1.06  # of a picture's payload: what RTP, SRTP, UDP and IP add
+HEADERS = 1.06  # overhead factor of RTP, SRTP, UDP and IP on a video payload
 # Hysteresis: the current layer may exceed the budget a little, and a new one must fit with room to
 # spare. Bitrates vary from second to second, and video that keeps changing its size is worse.
 KEEP_FACTOR, UPGRADE_FACTOR = 0.9, 1.1

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from signaling.wire.rtp import unwrap
 
-KEPT = 64  # pictures left out whose place is remembered for packets that come late
+KEPT = 64  # dropped frames remembered for renumbering late packets
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,7 @@ from signaling.sfu.send_history import PacketResult
 
 QUEUE = 0.08  # seconds of standing queue that mean congestion
 EMPTY = 0.04  # seconds of queue below which a link counts as stable again
-DRAINED = 1.0  # seconds of sending less after which a queue this side of QUEUE is not ours
+DRAINED = 1.0  # seconds at a reduced rate after which a delay below QUEUE is not caused by us
 PERSIST = 0.25  # seconds a queue that is not LONG_QUEUE must stand: jitter makes shorter ones
 FILL = 0.92  # of the rate that a failed probe delivered
 LONG_QUEUE = 0.15  # seconds of queue that must run empty before any picture is sent again
@@ -74,7 +74,7 @@ class BandwidthEstimator:
         self._stable_since = 0.0
         self._raised_at = self._lowered_at = float("-inf")
         self._fast_probing = False
-        self._unknown = False  # the last probe told nothing
+        self._unknown = False  # the last probe was inconclusive
         self._useless_cuts = 0
         self._emptying = False  # after a cut, unlike after a probe, whose queue is its own
         self._queue = 0.0  # at the last check

@@ -68,14 +68,14 @@ class Downlink:
         self._counted = self._log.counter[0]
         self._need = 0.0
         self._long_route = False
-        self._settled: tuple[object, ...] | None = None  # what the choice that holds was made from
+        self._settled: tuple[object, ...] | None = None  # the inputs of the current layer selection
         self._settled_at = 0.0
         self._by_frames = False  # a preference limits the frame rate
         self.idle_until = 0.0  # before which `tick` has nothing to do
         self.unlimited = False
         self.ready = False
         self.crowded = False  # the process has many connections
-        self.late = False  # media wait for a processor
+        self.late = False  # this process is short of CPU time
         self.on_paused: Callable[[str, bool], None] = lambda track_sid, paused: None
 
     def begin(self, round_trip: float, now: float) -> None:
@@ -183,7 +183,7 @@ class Downlink:
 
     def on_rtcp(self, item: rtcp.Item, now: float) -> None:
         match item:
-            case rtcp.TransportFeedback():  # most of what comes
+            case rtcp.TransportFeedback():  # the most frequent case
                 self._on_feedback(item.body[8:], now)
             case rtcp.Report():
                 down = self._by_ssrc.get(item.ssrc)
@@ -387,7 +387,7 @@ class Downlink:
 
     def _choose_unlimited(self, now: float) -> None:
         """Gives every track the requested layer."""
-        self._need = float("inf")  # what a budget will have to suffice for is not known yet
+        self._need = float("inf")  # the required bitrate is not known yet
         self._pacer.run(now)  # before anything newer goes out
         for track_sid, entry, wanted in self._requested_layers(now):
             if entry.short_since is not None or entry.paused:

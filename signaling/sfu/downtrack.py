@@ -1,5 +1,4 @@
-"""A down track: one track as sent to one subscriber, rewritten so that simulcast layer switches
-look like one stream."""
+"""A down track: one subscriber's copy of a track, rewritten to hide simulcast layer switches."""
 
 from __future__ import annotations
 
@@ -53,7 +52,7 @@ class DownTrack:
         self.target: Layer | None = None
         self._standby_layers: list[Layer] = []
         self._awaited: Layer | None = None
-        self._overdue = False  # the target's keyframe, for a second or more
+        self._overdue = False  # the target layer's keyframe is a second or more late
         self._wanted = OFF
         self._any_layer = False
         self.compact: CompactStream | None = None

@@ -1,5 +1,4 @@
-"""Fan-out of one incoming stream to its subscribers: renumbering, header extensions,
-retransmission.
+"""Fans one incoming stream out to its subscribers: renumbering, extensions, retransmission.
 
 signaling/native/fanout.c does the same in C; the two must agree to the byte. Each packet is kept
 once, however many subscribers there are; for each subscriber only its numbers are stored.
@@ -17,10 +16,10 @@ from signaling.wire import rtp
 from signaling.wire.rtp import HEADER, Packet
 
 KEEP = 4.0  # seconds a packet can be asked for again: a few round trips of the slowest links
-MAX_PACKET = 1500  # bytes of an RTP packet; what is larger cannot leave
+MAX_PACKET = 1500  # bytes; larger RTP packets are not sent
 SEGMENTS = 8  # changes of layer across which retransmission works
 RATE_WINDOW = 1.0  # seconds over which a stream's bitrate is measured
-OFFSETS = 64  # left out packets whose place is remembered for others that come late
+OFFSETS = 64  # dropped packets remembered for renumbering late ones
 HEAD = 20  # bytes counted for the RTP header and its extensions in congestion control
 MAX_PASSED = 8  # header extensions copied per packet
 PADDING = 224  # bytes of padding in one packet, a multiple of four below 256

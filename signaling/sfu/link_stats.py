@@ -83,7 +83,7 @@ class LinkStats:
         self._batches: deque[_Batch] = deque()
         self._packets = self._lost = 0  # of all batches
         self._base: deque[tuple[int, float]] = deque()  # smallest delay of each second
-        self._least = float("inf")  # of them
+        self._least = float("inf")  # the minimum of `_base`
         self.latest: float | None = None
         self.round_trip: float | None = None
 

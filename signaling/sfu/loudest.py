@@ -28,9 +28,9 @@ class Voice:
     """The recent audio levels and speech activity of one track."""
 
     preferred: bool = False  # by the subscriber, as that of whoever has the floor
-    began: float = -math.inf  # its latest sentence
+    began: float = -math.inf  # the start of its latest sentence
     _overlap: float = 0.0
-    _speech: float = 0.0  # seconds of it in the last packet
+    _speech: float = 0.0  # seconds of speech in the last packet
     _spoke: float = -math.inf
     _power: float = 0.0
     _at: float = -math.inf

@@ -183,7 +183,7 @@ class Mux:
         return count
 
     def _drain(self, sock: socket.socket, now: float) -> int:
-        """Reads a batch at most. Returns how many datagrams there were."""
+        """Reads at most one batch of datagrams and returns their number."""
         if self._native is None:
             count = self._drain_python(sock, now)
         else:

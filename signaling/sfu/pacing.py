@@ -1,5 +1,4 @@
-"""The pacer: spreads video over time on a limited link, so that a keyframe is not lost as one
-burst. Pure."""
+"""The pacer: spreads video over time on a limited link, so that bursts are not lost. Pure."""
 
 from __future__ import annotations
 
@@ -39,7 +38,7 @@ class Pacer:
         self.run(now)
 
     def run(self, now: float) -> None:
-        """Sends what is due. To be called often: at every packet and every round of upkeep."""
+        """Sends the packets that are due. Call it at every packet and every tick."""
         if self.rate is None:
             self._credit, self._at = 0.0, None
             while self._queue:

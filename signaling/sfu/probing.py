@@ -9,7 +9,7 @@ from signaling.sfu.send_history import PacketResult
 
 DURATION = 0.2  # seconds of sending at the higher rate
 FEEDBACK_TIMEOUT = 1.0  # seconds, beyond the round trip, until the feedback must have come
-KNOWN = 0.6  # share of the packets whose fate must be known to judge
+KNOWN = 0.6  # share of a probe's packets that need feedback for a result
 MIN_PACKETS = 5
 GROWTH = 0.03  # seconds the queue may have grown by the end
 

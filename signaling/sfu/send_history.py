@@ -14,7 +14,7 @@ from signaling.wire.rtp import unwrap
 SIZE = 4096  # packets remembered, a power of two: over a second at 30 Mbit/s
 OVERHEAD = 28 + 16  # bytes of IP, UDP and the SRTP tag around each RTP packet
 # Added to a size once something is known about the packet:
-REPORTED = 1 << 29  # nothing more is to be learned
+REPORTED = 1 << 29  # its feedback is final
 MISSED = 1 << 30  # reported as lost, but may have come late
 REPEATED = 1 << 31  # asked for again, so its first copy was lost
 BYTES = REPORTED - 1  # the size alone

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from signaling.sfu.codecs import Vp8Descriptor
 
-LEVELS = 4  # what two bits can say
+LEVELS = 4  # the temporal layer id has two bits
 ALL = LEVELS - 1
 WINDOW = 2.0  # seconds over which rates are measured
 SYNC = 0x20  # the picture needs none above the lowest level (RFC 7741 §4.2, Y)

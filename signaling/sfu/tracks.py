@@ -1,5 +1,4 @@
-"""Up tracks: each simulcast layer of a published track is received once and passed to its
-subscribers."""
+"""Up tracks: receives each simulcast layer of a published track and passes it to subscribers."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""Transport-wide congestion control (TWCC) feedback: encoded for publishers, decoded from
-subscribers.
+"""Encodes and decodes transport-wide congestion control (TWCC) feedback.
 
 Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1.
 """
@@ -84,7 +83,7 @@ class Arrivals:
             and self._next is not None
             and (seq == self._highest + 1 & 0xFFFF)
         ):
-            self._highest += 1  # as nearly always
+            self._highest += 1  # the common case
             self._times[self._highest] = now
             return
         if self._highest is None:

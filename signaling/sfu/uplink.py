@@ -124,7 +124,7 @@ class Uplink:
         packet = rtp.parse(data)
         if packet is None:
             return
-        self.idle_until = 0.0  # it may show a hole
+        self.idle_until = 0.0  # this packet may reveal a loss
         extensions = packet.extensions
         if self._twcc and (number := extensions.get(self._twcc)) and len(number) == 2:
             waited = self._native.waited if self._native is not None else 0.0

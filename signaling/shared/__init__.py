@@ -1,2 +1,1 @@
-"""Code shared by the engine, the application and the recorder: the settings reader, connection
-limits, metrics authentication and overload tracking."""
+"""Code shared by the media engine, the application and the recorder."""

@@ -6,14 +6,14 @@ import hmac
 import ipaddress
 from collections.abc import Mapping
 
-# A proxy on this machine passes strangers on; one that says so in none of these needs the token.
+# Headers that reveal a local proxy. Behind a proxy that sets none of them, configure the token.
 FORWARDED = ("x-forwarded-for", "x-real-ip", "forwarded", "via")
 
 
 def may_scrape(token: str, headers: Mapping[str, str], address: str) -> bool:
-    """Whether a caller bears the token or, when it is empty, is on this machine itself.
+    """Whether a caller has the metrics token or, if none is set, is on this machine.
 
-    `headers` by names in small letters; `address` is the other end's, empty if it has none.
+    `headers` has lower-case names. `address` is the client's, or empty if it has none.
     """
     if token:
         return has_token(token, headers)

@@ -1,2 +1,1 @@
-"""Parsers and writers for RTP, RTCP and SDP. The engine and the headless client both use them; they
-import neither."""
+"""Parsers and writers for RTP, RTCP and SDP, independent of the engine and the client."""

@@ -171,7 +171,7 @@ class Unwrapper:
 
     def widen(self, value: int) -> int:
         ahead = value - self._highest & self._mask
-        if self._highest and ahead <= self._mask >> 1:  # as nearly always
+        if self._highest and ahead <= self._mask >> 1:  # the common case
             self._highest += ahead
             return self._highest
         # The first is put a cycle up, so that an earlier straggler stays positive.

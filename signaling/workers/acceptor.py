@@ -28,7 +28,7 @@ class Acceptor:
 
     def __init__(self, serve: Serve, tls: ssl.SSLContext | None) -> None:
         self._serve, self._tls = serve, tls
-        self._waiting: dict[asyncio.Task[None], None] = {}  # in the order of their coming
+        self._waiting: dict[asyncio.Task[None], None] = {}  # oldest first
         self._pumps: set[asyncio.Task[None]] = set()
 
     async def accept(self, listening: socket.socket) -> None:

@@ -151,7 +151,7 @@ class Control:
             worker.hand_over(connection, request.raw)
         except Denied as error:
             return Response(error.status, str(error).encode())
-        except OSError:  # it has just died; the client comes again
+        except OSError:  # the worker has just died; the client will retry
             return Response(503, b"the worker with this room cannot be reached")
         return None
 

@@ -1,5 +1,4 @@
-"""The control process's store of room state, from which a lost worker's rooms are restored.
-Pure."""
+"""The control process's store of room state, for restoring a lost worker's rooms. Pure."""
 
 from __future__ import annotations
 

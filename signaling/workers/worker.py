@@ -77,7 +77,7 @@ class WorkerServer(Server):
                 elif kind == channel.RESTORE:
                     self._engine.restore(RoomSnapshot.from_json(json.loads(body)))
                 elif not kind:
-                    os._exit(0)  # control is gone, and with it everybody's way to us
+                    os._exit(0)  # without the control process no client can reach us
                 else:
                     raise AssertionError(f"unknown message {kind!r}")
 

@@ -31,8 +31,8 @@ class WorkerHandle:
         self.index = index
         self.ready: channel.Ready | None = None
         self.heard = time.monotonic()
-        self.cpu = 0.0  # seconds, when last heard
-        self.overloaded: int | None = None  # so many seconds before that
+        self.cpu = 0.0  # CPU seconds at the last report
+        self.overloaded: int | None = None  # seconds since an overload, as last reported
         self._sock = sock
         self._on_ready, self._on_end = on_ready, on_end
         asyncio.get_running_loop().add_reader(sock, self._on_message)
