@@ -13,7 +13,7 @@ RESTARTING = timedelta(seconds=30)  # a process that was killed is back before t
 UNWITNESSED = timedelta(minutes=3)  # a committee that merely restarts is back before that
 WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not received
 UPLOAD_WAITS = timedelta(minutes=5)
-SCRIBE_SILENT = timedelta(minutes=1)  # the transcription service starts last
+SCRIBE_SILENT = timedelta(minutes=1)  # allows for the transcription service's slow start
 CLOCK_REMEMBERED = timedelta(hours=6)
 OVERLOAD_REMEMBERED = timedelta(hours=20)  # still shown on the afternoon after a session
 PEER_SILENT = timedelta(hours=1)  # an upgrade or a short power cut takes less

@@ -86,7 +86,7 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
 
 
 def _save_database_copy(config: Config, folder: Path) -> Path:
-    """Copy the database to the folder. The previous copy stays until this one is complete."""
+    """Copies the database to the folder. The previous copy stays until this one is complete."""
     with scratch_folder(config.data_dir) as work:
         copy = copy_database(config, work)
         schema_version_of(copy)

@@ -39,7 +39,7 @@ RELEASED_ACTS = ("opened", "played", "accepted", "returned")
 
 
 async def peer_access(call: Call) -> AccessRecord:
-    """Return the access log in the older format of `/access`, with fewer kinds of access."""
+    """Returns the access log in the older format of `/access`, with fewer kinds of access."""
     record = await peer_access_log(call)
     lines = [
         AccessLine(at=line.at, name=line.name, act=line.act)
@@ -50,7 +50,7 @@ async def peer_access(call: Call) -> AccessRecord:
 
 
 async def peer_access_log(call: Call) -> ReadingRecord:
-    """Return our access log for a session that the calling installation reported."""
+    """Returns our access log for a session that the calling installation reported."""
     read, session_id = call.services.database.read, call.path["session_id"]
     if await read(store.inbox_row, call.principal.peer_id or "", session_id) is None:
         raise NotFound
@@ -58,7 +58,7 @@ async def peer_access_log(call: Call) -> ReadingRecord:
 
 
 async def show_access(call: Call) -> SessionAccess:
-    """Show a session's members the access logs of the cell and of the upper committee.
+    """Shows a session's members the access logs of the cell and of the upper committee.
 
     The committee's log is fetched on each request. Leaders also see the progress of the
     recording's transfer.
@@ -78,7 +78,7 @@ async def show_access(call: Call) -> SessionAccess:
 
 
 async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:
-    """Fetch the committee's access log; None if it does not answer.
+    """Fetches the committee's access log; None if it does not answer.
 
     An older committee serves only a shorter log, under `/access`, which is tried second.
     """

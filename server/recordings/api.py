@@ -105,7 +105,7 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
 
 
 async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
-    """Record that the recorder has closed its files. Idempotent.
+    """Records that the recorder has closed its files. Idempotent.
 
     After a restore the recorder ends whatever the backup had of a recording. That end must not
     enter a log which comes back from the committee, so it waits for the committee's answer.

@@ -47,7 +47,7 @@ def until_muted(drops: Iterable[Span], state: State, person: str) -> list[Span]:
 
 
 def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yield a marker for each stretch of speech that its speaker sent later."""
+    """Yields a marker for each stretch of speech that its speaker sent later."""
     for track in filter(is_late_track, timeline.tracks):
         person = person_of(track.participant)
         live = merge_spans(
@@ -66,7 +66,7 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 
 
 def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yield a marker for each drop during a turn that no late speech fills."""
+    """Yields a marker for each drop during a turn that no late speech fills."""
     turns = defaultdict[str, list[Span]](list)
     for turn in state.turns:
         until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms

@@ -132,7 +132,7 @@ def showings(state: State, clock: RecordingClock) -> Iterable[PaperShowing]:
 
 
 def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
-    """Yield a marker for each stretch of speech, with or without the floor.
+    """Yields a marker for each stretch of speech, with or without the floor.
 
     The recorder logs speech in parts; those separated by only a short pause are merged.
     """

@@ -218,7 +218,7 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
 
 
 def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:
-    """Add the file at its current length: a recording may be growing while we read it."""
+    """Adds the file at its current length: a recording may be growing while we read it."""
     try:
         file = path.open("rb")
     except FileNotFoundError:

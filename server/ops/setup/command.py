@@ -181,7 +181,7 @@ def start_command(file: Path, runs: bool) -> str:
 
 
 def check(environ: Mapping[str, str], file: Path | None) -> int:
-    """Check the machine, and the installation if it runs. Returns 1 if something needs fixing."""
+    """Checks the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
     ok = True
     if file and file.is_file():

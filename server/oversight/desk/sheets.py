@@ -55,7 +55,7 @@ def _row(row: SessionSummary) -> list[Value]:
 
 
 def as_csv(rows: Rows) -> bytes:
-    """Encode as CSV with a byte order mark, by which Excel recognises UTF-8."""
+    """Encodes as CSV with a byte order mark, by which Excel recognises UTF-8."""
     out = io.StringIO()
     csv.writer(out, quoting=csv.QUOTE_NONNUMERIC).writerows(
         map(_escape_formula, row) for row in rows
@@ -64,7 +64,7 @@ def as_csv(rows: Rows) -> bytes:
 
 
 def _escape_formula(value: Value) -> Value:
-    """Escape formulas, also after semicolons, where a Vietnamese Excel splits cells."""
+    """Escapes formulas, also after semicolons, where a Vietnamese Excel splits cells."""
     if not isinstance(value, str):
         return value
     parts = value.split(";")

@@ -110,7 +110,7 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
 
 
 async def attend(call: Call[GuestBody]) -> GuestScreen:
-    """Return the guest's screen. The first poll asks the chair for admission.
+    """Returns the guest's screen. The first poll asks the chair for admission.
 
     A guest who was turned away must ask again explicitly.
     """

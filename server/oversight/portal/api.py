@@ -135,7 +135,7 @@ async def show_replica_status(call: Call) -> RecordingCopy:
 
 
 async def request_full_recording(call: Call) -> RecordingCopy:
-    """Request the files that the rules leave at the cell; they come after its next poll."""
+    """Requests the files that the rules leave at the cell; they come after its next poll."""
     await handover.request_all_files(call.services, await dossiers.access_dossier(call))
     return await show_replica_status(call)
 

@@ -51,7 +51,7 @@ async def list_stored_attachments(call: Call) -> PapersHeld:
 
 
 async def receive_attachment(call: Call) -> Done:
-    """Store an attachment whose hash is in the reported log. It is never parsed here."""
+    """Stores an attachment whose hash is in the reported log. It is never parsed here."""
     services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
     report = await services.database.read(peers.inbox_row, *key)
     if report is None:

@@ -58,7 +58,7 @@ def check_documents_against_log(
 
 
 def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
-    """Find conclusions of a closed session that were missing from the minutes read out."""
+    """Finds conclusions of a closed session that were missing from the minutes read out."""
     ending = [entry for entry in log if entry.type in ("minutes-read", "closed")]
     if len(ending) < 2 or ending[-1].type != "closed":
         return

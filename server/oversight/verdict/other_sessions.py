@@ -106,7 +106,7 @@ def _numbers(
     now: Mapping[tuple[int, str], int],
     params: Mapping[str, Any],
 ) -> Iterator[Finding]:
-    """Check that document numbers rise by one. Sessions that end together may swap theirs."""
+    """Checks that document numbers rise by one. Sessions that end together may swap theirs."""
     problems: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
     for (year, kind), number in now.items():
         last = then.get((year, kind))

@@ -68,7 +68,7 @@ class RecordingSender:
         return [replace(kind, longest_delay=LONGEST_RETRY_DELAY) for kind in kinds]
 
     async def _poll_requests(self, to: Peer) -> None:
-        """Ask whether the committee wants more of a recording, or an older one."""
+        """Asks whether the committee wants more of a recording, or an older one."""
         with _unless_unsupported():
             wanted = await self.client.get(address(to), PATH, RecordingsWanted)
         if wanted.sessions:
@@ -104,7 +104,7 @@ class RecordingSender:
             log.info("recording_handed_over", session=session_id)
 
     async def _offer_supplement(self, to: Peer, session_id: str, lines: bytes) -> RetryLater | None:
-        """Send the list of late speech, so that its files are wanted too. Returns any refusal."""
+        """Sends the list of late speech, so that its files are wanted too. Returns any refusal."""
         try:
             if lines:
                 await self.client.push(address(to), f"{SUPPLEMENT_PATH}/{session_id}", lines)
@@ -130,7 +130,7 @@ def _unless_unsupported() -> Iterator[None]:
 
 
 async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
-    """Read a file as recorded, with the manifest gzipped; empty if the file is gone."""
+    """Reads a file as recorded, with the manifest gzipped; empty if the file is gone."""
     try:
         data = await read_raw(services, session_id, name)
     except (NotFound, Conflict):

@@ -44,7 +44,7 @@ def audit_key_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 
 
 async def fetch_audit_key(services: CoreServices, client: PeerClient, committee: Peer) -> str:
-    """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
+    """Fetches, verifies and stores the committee's audit key, to which keys are then wrapped.
 
     Raises PeerUnavailable or PeerRefused.
     """
@@ -60,7 +60,7 @@ async def fetch_audit_key(services: CoreServices, client: PeerClient, committee:
 async def deposit(
     services: CoreServices, client: PeerClient, committee: Peer, session_id: str
 ) -> None:
-    """Deposit one session's key and statements, and merge in the key that comes back.
+    """Deposits one session's key and statements, and merges in the key that comes back.
 
     Raises PeerUnavailable, PeerRefused or Unavailable.
     """
@@ -112,7 +112,7 @@ async def _send(link: Link, session_id: str, _recipient: str) -> None:
 
 
 def _require_signed(committee: Peer, statement: Mapping[str, str], signature: str) -> None:
-    """Verify the committee's signature on a statement.
+    """Verifies the committee's signature on a statement.
 
     Responses are otherwise unsigned, so a man in the middle could substitute a key.
     """
@@ -121,7 +121,7 @@ def _require_signed(committee: Peer, statement: Mapping[str, str], signature: st
 
 
 def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
-    """Return the checkpoints that the log names, and the recorder's final statements.
+    """Returns the checkpoints that the log names, and the recorder's final statements.
 
     The final ones vouch for the end of the manifest.
     """

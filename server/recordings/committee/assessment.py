@@ -75,7 +75,7 @@ class RecordingEvidence:
 def trusted_manifest(
     log: Sequence[VerifiedEntry], received: RecordingEvidence
 ) -> ManifestCopy | None:
-    """Choose the copy of the manifest to trust.
+    """Chooses the copy of the manifest to trust.
 
     That is the first copy containing every hash that the log names, extended by later
     copies that continue it; failing that, the oldest copy. Records after the final hash are
@@ -102,7 +102,7 @@ def trusted_manifest(
 def segments_to_verify(
     manifest: Manifest, received: RecordingEvidence, before: datetime
 ) -> list[Record]:
-    """Return the segments to verify, in order of priority.
+    """Returns the segments to verify, in order of priority.
 
     First come those never fetched, audio ahead of video since it matters most; then those
     the cell lacked, as its disk may be back; then those last verified by `before`.
@@ -132,7 +132,7 @@ def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[
 
 
 def has_replica(received: RecordingEvidence, record: Record) -> bool:
-    """Return whether we have a replica of the segment with the recorded hash."""
+    """Returns whether we have a replica of the segment with the recorded hash."""
     replica = received.held.get(segment_basename(record))
     return replica is not None and replica[0] == record["sha256"]
 

@@ -76,7 +76,7 @@ def _encrypted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidenc
 
 
 def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:
-    """Draw a sample that is the same on every call and that the cell cannot predict."""
+    """Draws a sample that is the same on every call and that the cell cannot predict."""
     drawn = sorted(here, key=lambda row: services.keys.mac("unsealing", row["sha256"].encode()))
     voices = [row for row in drawn if row["kind"] == "audio"]
     return voices[:AUDIO_SAMPLE] + [row for row in drawn if row["kind"] != "audio"][:VIDEO_SAMPLE]

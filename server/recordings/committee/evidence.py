@@ -211,7 +211,7 @@ async def _handover_waits(
 
 
 async def last_head(services: CoreServices, row: ReceivedReport) -> tuple[str, datetime | None]:
-    """Return the manifest's final hash as the cell reported it, and when, if it has."""
+    """Returns the manifest's final hash as the cell reported it, and when, if it has."""
     key = row.peer_id, row.session_id
     followed = await services.database.read(peers.followed_row, *key)
     last = (followed.status if followed else {}).get("recorded") or {}
@@ -239,7 +239,7 @@ async def hash_segments(
     received: RecordingEvidence,
     budget: FetchBudget,
 ) -> bool:
-    """Hash segments not verified recently, from our replicas or else from the cell.
+    """Hashes segments not verified recently, from our replicas or else from the cell.
 
     Returns False if nothing new was learnt.
     """

@@ -76,7 +76,7 @@ def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> 
 async def accept_recording_file(
     services: Services, peer_id: str, session_id: str, name: str, data: bytes, now: datetime
 ) -> None:
-    """Accept a requested file; empty `data` means the cell no longer has it. Idempotent.
+    """Accepts a requested file; empty `data` means the cell no longer has it. Idempotent.
 
     Raises Conflict if the file differs from the recorded one; the verdict then reports it.
     """

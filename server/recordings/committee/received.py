@@ -170,7 +170,7 @@ async def _fetch_segment(services: CoreServices, row: ReceivedReport, record: Re
 async def fetch_decrypted_segment(
     services: CoreServices, row: ReceivedReport, record: Record
 ) -> bytes:
-    """Fetch an encrypted segment's plaintext from the cell, while we lack its key.
+    """Fetches an encrypted segment's plaintext from the cell, while we lack its key.
 
     Raises Unavailable, NotFound or Conflict.
     """

@@ -27,7 +27,7 @@ class SpeakerInterval(NamedTuple):
 
 
 def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
-    """Return who presided or had the floor when. The last intervals have no end."""
+    """Returns who presided or had the floor when. The last intervals have no end."""
     ended, since = list[SpeakerInterval](), dict[str, int]()
     for at, people in _on_stage(log):
         for person in since.keys() - people:
@@ -58,7 +58,7 @@ def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
 def select_segments(
     segments: Sequence[Record], spans: Sequence[SpeakerInterval], everything: bool
 ) -> list[Record]:
-    """Return the wanted segments in order of priority: audio, screens, then cameras."""
+    """Returns the wanted segments in order of priority: audio, screens, then cameras."""
 
     def turn(record: Record) -> tuple[int, int]:
         camera = 1 if record["source"] != "camera" else 2

@@ -47,7 +47,7 @@ async def list_films(call: Call) -> Films:
 
 
 async def request_film(call: Call) -> Films:
-    """Queue the film for rendering, or resume it from where it stopped."""
+    """Queues the film for rendering, or resumes it from where it stopped."""
     session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
     await _rows(call)
     if kind not in FILE_EXTENSIONS:

@@ -38,7 +38,7 @@ class FilmRenderJob:
         self.left_out = set[str]()
 
     async def run(self) -> None:
-        """Render the film. A failure stops it with a message and blocks no other film."""
+        """Renders the film. A failure stops it with a message and blocks no other film."""
         failed = {"state": "stopped", "why": Conflict("film_failed").message}
         try:
             with translate_os_errors(), scratch_folder(self.services.config.data_dir) as folder:
@@ -111,7 +111,7 @@ class FilmRenderJob:
         return canonical_bytes({"record": record, **signed}).decode()
 
     def _require_disk_space(self, more: int) -> None:
-        """Stop if disk space is short: sessions' recordings and reports need it more."""
+        """Stops if disk space is short: sessions' recordings and reports need it more."""
         rooms = shutil.disk_usage(self.folder).free, self.services.blobs.free_bytes()
         if any(room is not None and room < DISK_RESERVE + more for room in rooms):
             raise Unavailable("film_no_room")

@@ -150,7 +150,7 @@ async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
 
 
 async def _run(graph: Any, folder: Path) -> None:
-    """Run ffmpeg in the confined runner. Cancelling the task terminates it."""
+    """Runs ffmpeg in the confined runner. Cancelling the task terminates it."""
     try:
         finished = await run(await asyncio.to_thread(_job, graph, folder))
     except LimitExceeded as error:

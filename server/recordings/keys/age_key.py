@@ -41,7 +41,7 @@ def recipient_of_identity(identity: str) -> str:
 
 
 def rotate_archive_key(folder: Path, *also: str) -> None:
-    """Generate a new key. Former keys are kept, because backups are encrypted to them."""
+    """Generates a new key. Former keys are kept, because backups are encrypted to them."""
     former = parse_identities((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
     lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
@@ -56,7 +56,7 @@ def rotate_archive_key(folder: Path, *also: str) -> None:
 
 
 def preserve_derived_key(folder: Path) -> None:
-    """Save the key derived from `master.key` before lost key files force its replacement."""
+    """Saves the key derived from `master.key` before lost key files force its replacement."""
     with suppress(FileNotFoundError, KeysUnusable):
         master = read_master(folder / "master.key")
         rotate_archive_key(folder, _first(Keyring(PrivateKey.generate(), "", master)))

@@ -50,13 +50,13 @@ class SessionKey:
         return decrypt_with(data, self.identities)
 
     def wrap_for(self, *recipients: str) -> bytes:
-        """Return an identity file for `age -i`, encrypted to `recipients`."""
+        """Returns an identity file for `age -i`, encrypted to `recipients`."""
         lines = "".join(f"{identity}\n" for identity in self.identities).encode()
         return encryptor(*recipients)(_heading(self.session_id) + lines)
 
 
 def decrypt_with(data: bytes, identities: Sequence[str]) -> bytes:
-    """Decrypt `data`. Raises Conflict if no identity fits or the data was altered."""
+    """Decrypts `data`. Raises Conflict if no identity fits or the data was altered."""
     try:
         return decrypt(data, *identities)
     except DecryptError:
@@ -77,7 +77,7 @@ def unwrap_key(services: CoreServices, session_id: str, data: bytes) -> SessionK
 
 
 async def session_key(services: CoreServices, session_id: str) -> SessionKey:
-    """Return the session's key, creating it on first use.
+    """Returns the session's key, creating it on first use.
 
     Raises Conflict if it was destroyed or our keys cannot unwrap it, or Unavailable.
     """
@@ -95,7 +95,7 @@ async def session_key(services: CoreServices, session_id: str) -> SessionKey:
 
 
 async def recipient_for(services: CoreServices, session_id: str) -> str:
-    """Return the public key to which the recorder encrypts.
+    """Returns the public key to which the recorder encrypts.
 
     If the session's key is unavailable, recording goes on, encrypted to the archive key.
     """
@@ -120,13 +120,13 @@ async def segment_key(services: CoreServices, session_id: str) -> SessionKey | N
 
 
 async def has_key(services: CoreServices, session_id: str) -> bool:
-    """Return whether we have the session's key, or a configured key for all sessions."""
+    """Returns whether we have the session's key, or a configured key for all sessions."""
     configured = services.config.recording_identity_file.is_file()
     return configured or await segment_key(services, session_id) is not None
 
 
 async def decryption_identities(services: CoreServices, session_id: str) -> list[str]:
-    """Return every identity that may decrypt the session's segments.
+    """Returns every identity that may decrypt the session's segments.
 
     Some segments were encrypted to a key shared by all sessions.
     """
@@ -137,7 +137,7 @@ async def decryption_identities(services: CoreServices, session_id: str) -> list
 async def read_key_file(
     services: CoreServices, session_id: str, which: str = OWN_KEY_FILE
 ) -> bytes:
-    """Return the wrapped key file as stored; empty if there is none."""
+    """Returns the wrapped key file as stored; empty if there is none."""
     store, name = _place(services, session_id, which)
     with suppress(BlobMissing):
         return await store.get(name)
@@ -145,7 +145,7 @@ async def read_key_file(
 
 
 async def store_key(services: CoreServices, key: SessionKey, which: str = OWN_KEY_FILE) -> None:
-    """Wrap the key to the current recipients and replace the stored file."""
+    """Wraps the key to the current recipients and replaces the stored file."""
     store, name = _place(services, key.session_id, which)
     await store.put(name, key.wrap_for(*await _key_recipients(services, key.session_id)))
     if services.config.recording_url:  # its copy there is renewed too

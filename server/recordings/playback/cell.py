@@ -60,7 +60,7 @@ async def open_evidence(services: Services, session_id: str, file: str) -> Respo
 
 
 async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]]) -> Response:
-    """Render a thumbnail of an ended recording on each request; it is never stored."""
+    """Renders a thumbnail of an ended recording on each request; it is never stored."""
     frame = moment(reader.timeline, among) if reader.timeline.ended else None
     if frame is None:
         raise NotFound()

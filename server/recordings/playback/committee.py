@@ -40,7 +40,7 @@ PROXIED_MEDIA_TYPES = ("video/webm", "audio/webm", "image/jpeg")
 
 
 async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording:
-    """Return the recording's tracks and timeline, with file URLs on this server.
+    """Returns the recording's tracks and timeline, with file URLs on this server.
 
     It is built from our own data, and needs no cell once all files are here. While the cell
     is unreachable only local files are listed. If the cell gives no manifest, its own
@@ -82,7 +82,7 @@ async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str
 
 
 async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
-    """Probe whether the cell is reachable, without reading the response body."""
+    """Probes whether the cell is reachable, without reading the response body."""
     to, path = PeerAddress(row.peer_id, row.url), evidence_path(row.session_id, MANIFEST)
     try:
         async with (
@@ -124,7 +124,7 @@ def _only_local_files(
 
 
 def rebase_urls(recording: Recording, base: str) -> Recording:
-    """Move every URL under `base`; only the last path segment of the cell's is trusted."""
+    """Moves every URL under `base`; only the last path segment of the cell's is trusted."""
 
     def own(url: str) -> str:
         return f"{base}/{quote(url.rpartition('/')[2], safe='')}"
@@ -161,7 +161,7 @@ async def serve_recording_file(call: Call, row: ReceivedReport) -> Response:
 
 
 async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) -> Response:
-    """Stream a file from the cell, where we have no hash of its plaintext."""
+    """Streams a file from the cell, where we have no hash of its plaintext."""
     assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row.session_id}/recording/{file}"

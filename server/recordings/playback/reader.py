@@ -81,7 +81,7 @@ def is_encrypted(record: Record) -> bool:
 
 
 def verify_and_decrypt(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
-    """Check a segment's hashes and return its plaintext. Raises Conflict.
+    """Checks a segment's hashes and returns its plaintext. Raises Conflict.
 
     Anyone can encrypt to a public key, so only the hash proves the file's origin.
     """

@@ -81,7 +81,7 @@ class _Microphone:
         return loud
 
     def remember(self, sound: Samples) -> None:
-        """Buffer the latest quiet audio, since a word starts before it is loud."""
+        """Buffers the latest quiet audio, since a word starts before it is loud."""
         self._before = np.concatenate([self._before, sound])[-LEAD:]
 
     def hear(

@@ -29,7 +29,7 @@ class _Path:
 
 
 def beam_search(scores: Scores, pieces: Sequence[str], phrases: Iterable[str]) -> list[Syllable]:
-    """Decode scores into the most likely syllables.
+    """Decodes scores into the most likely syllables.
 
     A phrase wins only where the audio nearly matches it; it is never simply inserted.
     """

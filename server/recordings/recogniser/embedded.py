@@ -111,7 +111,7 @@ class RecognitionStream:
         return np.concatenate(chunks)
 
     def feed_audio(self, sound: Samples) -> list[str]:
-        """Feed audio and return the newly completed syllables, which are never revised."""
+        """Feeds audio and returns the newly completed syllables, which are never revised."""
         complete = []
         for piece in self.scores(sound).argmax(1).tolist():
             text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
@@ -123,7 +123,7 @@ class RecognitionStream:
         return [syllable.lower() for syllable in complete if syllable]
 
     def flush(self) -> list[str]:
-        """Flush the model and return the syllables still pending at the end of the audio."""
+        """Flushes the model and returns the syllables still pending at the end of the audio."""
         return self.feed_audio(np.concatenate([_QUIET, _QUIET]))
 
 

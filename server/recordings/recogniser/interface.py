@@ -34,11 +34,11 @@ class CaptionStream(Protocol):
     def seconds(self) -> float: ...
 
     def feed_audio(self, sound: Samples) -> list[str]:
-        """Feed audio and return the newly completed syllables, which are never revised."""
+        """Feeds audio and returns the newly completed syllables, which are never revised."""
         ...
 
     def flush(self) -> list[str]:
-        """Return the syllables still pending at the end of the audio."""
+        """Returns the syllables still pending at the end of the audio."""
         ...
 
 
@@ -57,13 +57,13 @@ def rms_level(sound: Samples) -> float:
 
 
 def normalise_gain(sound: Samples, usual: float) -> Samples:
-    """Scale the audio of a speaker whose RMS level is `usual` to the target speech level."""
+    """Scales the audio of a speaker whose RMS level is `usual` to the target speech level."""
     gain = min(MAX_GAIN, SPEECH_LEVEL / max(usual, 1.0))
     return np.asarray(np.clip(sound * gain, -32767, 32767), np.float32)
 
 
 def join_tokens(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
-    """Join tokens into syllables. A syllable's confidence is that of its weakest token."""
+    """Joins tokens into syllables. A syllable's confidence is that of its weakest token."""
     joined: list[tuple[str, float]] = []
     for piece, score in pieces:
         if piece.startswith(SYLLABLE_PREFIXES) or not joined:

@@ -152,7 +152,7 @@ class TranscriptionService:
 
     @contextmanager
     def _trying(self, work: str, session: str) -> Iterator[None]:
-        """Catch and count a session's failure so that it blocks no other; log it once."""
+        """Catches and counts a session's failure so that it blocks no other; logs it once."""
         try:
             yield
         except Exception as error:

@@ -55,7 +55,7 @@ def transcribe_batch(
     load: Callable[[Record], bytes],
     recogniser: Callable[[], Recogniser],
 ) -> TranscribedBatch:
-    """Transcribe one track from `place` on, loading audio and the model only if needed."""
+    """Transcribes one track from `place` on, loading audio and the model only if needed."""
     left = [segment for segment in segments if segment["index"] >= place[0]]
     wanted = [segment for segment in left if _may_contain_speech(segment, job.spans)]
     if not wanted:
@@ -163,7 +163,7 @@ class RecordingTranscriber:
         self._waiting: set[str] = set()
 
     def transcribe_next(self, job: ScribeJob) -> bool:
-        """Transcribe a batch of the track that is furthest behind; False if none is ready.
+        """Transcribes a batch of the track that is furthest behind; False if none is ready.
 
         Raises AppRequestFailed, ModelUnavailable or OSError without losing its position.
         """

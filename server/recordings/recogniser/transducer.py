@@ -71,7 +71,7 @@ class RepeatedDecoding:
         return (self._dropped + len(self._sound)) / RATE
 
     def feed_audio(self, sound: Samples) -> list[str]:
-        """Feed audio and return the syllables that have become stable."""
+        """Feeds audio and returns the syllables that have become stable."""
         self._sound = np.concatenate([self._sound, sound])
         if self.seconds < self._due:
             return []
@@ -93,7 +93,7 @@ class RepeatedDecoding:
         return [syllable.text for syllable in stable]
 
     def flush(self) -> list[str]:
-        """Return the syllables not yet shown at the end of the utterance."""
+        """Returns the syllables not yet shown at the end of the utterance."""
         return [unit.text for unit in self._unshown(np.pad(self._sound, (0, int(TAIL * RATE))))]
 
     def _unshown(self, sound: Samples) -> list[TimedSyllable]:
@@ -177,7 +177,7 @@ def read_vocabulary(folder: Path) -> str:
 
 
 def load_sherpa_safely(folder: Path) -> SherpaRecogniser:
-    """Load a sherpa-onnx model after testing it in a subprocess. Raises ModelUnavailable."""
+    """Loads a sherpa-onnx model after testing it in a subprocess. Raises ModelUnavailable."""
     folder = folder.resolve()  # a download may replace the link at any time
     if refusal := trial_error(folder):
         raise ModelUnavailable(f"sherpa-onnx does not take {folder.name}: {refusal}")

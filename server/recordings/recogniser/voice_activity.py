@@ -27,7 +27,7 @@ FADES = 0.75  # of the level one step earlier
 
 
 def detect_speech(sound: Samples) -> list[tuple[int, int]]:
-    """Return the non-overlapping sample ranges that may contain speech."""
+    """Returns the non-overlapping sample ranges that may contain speech."""
     frames = sound[: len(sound) // FRAME * FRAME].reshape(-1, FRAME)
     if len(frames) < SHORTEST:
         return []
@@ -45,7 +45,7 @@ def detect_speech(sound: Samples) -> list[tuple[int, int]]:
 
 
 def _cut(levels: Samples, start: int, end: int) -> Iterator[tuple[int, int]]:
-    """Split overlong speech at its quietest points."""
+    """Splits overlong speech at its quietest points."""
     while end - start > LONGEST:
         earliest = start + LONGEST // 3
         quietest = earliest + int(levels[earliest : start + LONGEST - PAUSE].argmin())

@@ -56,7 +56,7 @@ async def decide_destruction(call: Call[retention_models.KeepingBody]) -> retent
 
 
 async def show_disk_space(call: Call) -> retention_models.RecordingSpace:
-    """Warn if disk space is short. This blocks nothing, as there is time to free some."""
+    """Warns if disk space is short. This blocks nothing, as there is time to free some."""
     config = call.services.config
     args = bool(config.recording_url), call.now, call.path["session_id"]
     needed = await call.services.database.read(disk_space.bytes_needed, *args)

@@ -98,7 +98,7 @@ def _wants_more(
     index: RecordingIndex,
     received: RecordingEvidence,
 ) -> bool:
-    """Request the files that the rules or the sample call for; True if any is outstanding.
+    """Requests the files that the rules or the sample call for; True if any is outstanding.
 
     The sample is the same on every call, and the cell cannot predict it.
     """

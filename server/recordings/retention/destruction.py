@@ -58,7 +58,7 @@ log = structlog.get_logger()
 
 
 def sign_with_key_history(ring: Keyring, statement: Any) -> dict[str, Any]:
-    """Sign a statement and attach our key rotations, which link it to our earlier keys."""
+    """Signs a statement and attaches our key rotations, which link it to our earlier keys."""
     return {
         "spki": to_base64url(ring.seal.public.spki),
         "signature": ring.seal.sign(statement),

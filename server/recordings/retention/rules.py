@@ -54,7 +54,7 @@ class RetentionState:
         return months_after(self.since, self.term.months) if self.since else None
 
     def destruction_blocker(self, today: date) -> Conflict | None:
-        """Return why the rules forbid destruction today, or None if they allow it."""
+        """Returns why the rules forbid destruction today, or None if they allow it."""
         if self.hold:
             return Conflict("recording_held")
         if self.until and today < self.until:

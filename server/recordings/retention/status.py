@@ -50,7 +50,7 @@ def load_retention_state(
 def apply_retention_action(
     conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool
 ) -> Keeping:
-    """Apply a retention action, audit it and notify the others involved. Raises Refused."""
+    """Applies a retention action, audits it and notifies the others involved. Raises Refused."""
     load_retention_state(conn, session_id, actor.today)  # raises for an unknown session
     retention.lock_row(conn, session_id)
     now, row = load_retention_state(conn, session_id, actor.today)
@@ -76,7 +76,7 @@ def audit_and_notify(
     subject: str,
     record: ActionRecord,
 ) -> None:
-    """Write to the audit log, and notify the administrators and others who may decide."""
+    """Writes to the audit log, and notifies the administrators and others who may decide."""
     reason = record["reason"]
     actor.audit(conn, action, f"{subject}: {reason}" if reason else subject)
     others = {

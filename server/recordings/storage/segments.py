@@ -32,7 +32,7 @@ def recording_store(services: CoreServices) -> Blobs | None:
 
 
 async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
-    """Read the manifest, or a segment by its base name, without decrypting it.
+    """Reads the manifest, or a segment by its base name, without decrypting it.
 
     Raises NotFound if the file is nowhere, Conflict if it was destroyed, and Unavailable
     while the store is down, which does not mean that it is lost.
@@ -56,7 +56,7 @@ async def read_supplement_list(services: CoreServices, session_id: str) -> bytes
 
 
 async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -> bytes:
-    """Read a segment by its path in the manifest, without parsing a growing manifest."""
+    """Reads a segment by its path in the manifest, without parsing a growing manifest."""
     await require_not_destroyed(services, session_id)
     path = recording_directory(services, session_id) / "segments" / Path(file).name
     return await _read_local_or_remote(services, session_id, path)

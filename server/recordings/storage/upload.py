@@ -130,7 +130,7 @@ async def _segment(store: Blobs, session_id: str, path: Path, record: Record, en
 
 
 def _delete_local(store: Blobs, name: str, path: Path) -> None:
-    """Delete the local file, unless the store is the same folder under another name."""
+    """Deletes the local file, unless the store is the same folder under another name."""
     if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
         path.unlink()
 

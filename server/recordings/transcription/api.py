@@ -53,7 +53,7 @@ MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transc
 
 
 def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
-    """Restrict a handler to the session's current chair and secretary, by its log."""
+    """Restricts a handler to the session's current chair and secretary, by its log."""
 
     @wraps(handler)
     async def checked(call: Call[B]) -> T:

@@ -51,7 +51,7 @@ class CaptionFeed:
         self._lines: list[CaptionLine] = []
 
     async def lines(self) -> list[CaptionLine]:
-        """Return the latest captions. Calling this signals the demand that keeps them coming.
+        """Returns the latest captions. Calling this signals the demand that keeps them coming.
 
         Raises Conflict once a ruling forbids transcription.
         """
@@ -101,7 +101,7 @@ _feeds = WeakValueDictionary[
 
 
 async def receive_captions(call: Call[HeardLines]) -> Done:
-    """Replace the session's stored captions with the transcription service's latest."""
+    """Replaces the session's stored captions with the transcription service's latest."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
     body = call.body
@@ -154,7 +154,7 @@ async def _send(call: Call, socket: WebSocket) -> int:
 
 
 async def show_missed_speech(call: Call) -> MissedWords:
-    """Return what was said recently while the member was disconnected.
+    """Returns what was said recently while the member was disconnected.
 
     Outages come from the log and from the device (`?down=FROM-TO`, in ms), since the log
     has no short ones and none before the roll call.

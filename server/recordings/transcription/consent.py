@@ -12,7 +12,7 @@ RULE = "words.recognised"
 
 
 async def transcription_allowed(services: CoreServices, state: State, now: datetime) -> bool:
-    """Return whether both the summons' rules and today's rules allow transcription.
+    """Returns whether both the summons' rules and today's rules allow transcription.
 
     A new ruling stops transcription at once, but cannot start it for a session whose
     summons did not announce it.

@@ -61,7 +61,7 @@ class _NoAnswer(ModelUnavailable):
 async def request_suggestions(
     services: CoreServices, session_id: str, body: AdviceBody, now: datetime
 ) -> None:
-    """Start the request in the background and return at once.
+    """Starts the request in the background and returns at once.
 
     Raises Conflict if no model is configured or there is no material, and TooMany if too
     many requests are running.
@@ -94,7 +94,7 @@ async def request_suggestions(
 
 
 def expire_if_stale(advice: Advice, now: datetime) -> Advice:
-    """Mark a request as failed once it has timed out, in case its process died."""
+    """Marks a request as failed once it has timed out, in case its process died."""
     lost = advice.state == "waiting" and now - advice.asked_at > LLM_TIMEOUT
     return advice.model_copy(update={"state": "failed"}) if lost else advice
 
@@ -122,7 +122,7 @@ async def query_language_model(
 
 
 def build_prompts(lines: Sequence[SpokenLine], petitions: bool) -> Iterator[Prompt]:
-    """Split utterances into prompts. Speakers' names are left out; we attribute the text."""
+    """Splits utterances into prompts. Speakers' names are left out; we attribute the text."""
     parts: list[dict[int, SpokenLine]] = []
     for line in lines:
         if (

@@ -39,7 +39,7 @@ class Capitaliser:
 
 
 def apply_name_corrections(text: str, names: Mapping[str, str]) -> str | None:
-    """Apply the learnt name corrections; None if none applies."""
+    """Applies the learnt name corrections; None if none applies."""
     parts = text.split()
     keys = [normalise_syllable(part) for part in parts]
     for misheard, written in names.items():

@@ -32,7 +32,7 @@ def pick_private_address(addresses: Sequence[str]) -> str:
 async def post_first_accepted(
     server: ModelServer, route: str, patience: float, requests: Sequence[dict[str, Any]]
 ) -> Any:
-    """Try variants of a request in turn, since servers reject options that they do not know."""
+    """Tries variants of a request in turn, since servers reject options that they do not know."""
     for content in requests[:-1]:
         with suppress(RequestRejected):
             return await post_to_model_server(server, route, patience, **content)

@@ -41,7 +41,7 @@ from server.verify.recording.supplement import TRACK_PREFIX
 
 
 async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
-    """Start transcription when the recorder confirms that it is recording.
+    """Starts transcription when the recorder confirms that it is recording.
 
     A session recorded while transcription was off is never transcribed later.
     """
@@ -57,7 +57,7 @@ async def start_transcription(services: Services, session_id: str, now: datetime
 
 
 async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
-    """List the transcription jobs, and enter finished transcripts in their sessions' logs.
+    """Lists the transcription jobs, and enters finished transcripts in their sessions' logs.
 
     With `?wait=1`, an empty list is held for some seconds while the installation is idle.
     """
@@ -103,7 +103,7 @@ def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -
 
 
 async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
-    """Return a segment's plaintext, only while its session is being transcribed."""
+    """Returns a segment's plaintext, only while its session is being transcribed."""
     services, session_id = call.services, (await _require_open_job(call)).session_id
     request = call.body
     data = await segments.read_raw_by_path(services, session_id, request.file)
@@ -117,7 +117,7 @@ async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
 
 
 async def receive_track_text(call: Call[TrackText]) -> Done:
-    """Append a track's new utterances to the transcript. Idempotent."""
+    """Appends a track's new utterances to the transcript. Idempotent."""
     services, known = call.services, await _require_open_job(call)
     body = call.body
     state = await services.session.state(known.session_id)
@@ -152,7 +152,7 @@ async def _require_open_job(call: Call) -> TranscriptProgress:
 
 
 async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
-    """Return the name corrections from the cell's latest readable transcript.
+    """Returns the name corrections from the cell's latest readable transcript.
 
     They pass from one transcript to the next, and so are always stored encrypted.
     """
@@ -170,7 +170,7 @@ async def _end(services: Services, row: TranscriptProgress) -> None:
 async def _log_transcript(
     services: Services, row: TranscriptProgress, state: State, now: datetime
 ) -> None:
-    """Log the transcript's hash, but only after the report is signed.
+    """Logs the transcript's hash, but only after the report is signed.
 
     The report therefore neither waits for the transcript nor mentions it.
     """

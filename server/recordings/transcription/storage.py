@@ -38,7 +38,7 @@ async def decrypt_transcript(services: CoreServices, row: TranscriptRow) -> Tran
 
 
 async def try_load_transcript(services: CoreServices, session_id: str) -> Transcript | None:
-    """Load a transcript, or return None, so that one failure does not stop a scan of many."""
+    """Loads a transcript, or returns None, so that one failure does not stop a scan of many."""
     try:
         return (await load_transcript(services, session_id))[1]
     except (NotFound, Conflict):
@@ -46,7 +46,7 @@ async def try_load_transcript(services: CoreServices, session_id: str) -> Transc
 
 
 async def update_transcript(services: CoreServices, session_id: str, how: Change) -> None:
-    """Update a transcript with optimistic concurrency control.
+    """Updates a transcript with optimistic concurrency control.
 
     `how` returns the new transcript and other column values, or None for no change. It is
     called again if another writer came first.

@@ -24,7 +24,7 @@ _KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị c�
 
 
 def append_utterances(text: Transcript, batch: TrackText, state: State) -> Transcript:
-    """Append new utterances. The microphone gives the speaker, and the log the item."""
+    """Appends new utterances. The microphone gives the speaker, and the log the item."""
     person, name = speaker(state, batch.participant)
     new = (
         Utterance(
@@ -71,7 +71,7 @@ def speaker(state: State, participant: str) -> tuple[str | None, str]:
 
 
 def transcript_digest(text: Transcript) -> str:
-    """Hash the recogniser's original output, which later corrections do not change."""
+    """Hashes the recogniser's original output, which later corrections do not change."""
     utterances = [[line.from_ms, line.to_ms, line.person, line.text] for line in text.utterances]
     return hashlib.sha256(canonical_bytes({"utterances": utterances})).hexdigest()
 

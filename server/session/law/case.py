@@ -109,7 +109,7 @@ class Law:
     )
     asks: frozenset[Lookup] = frozenset()
     makes: type[Event] | None = None  # its last event, if that contains all of its arguments
-    vital: bool = False  # exempt from the device's rate limit
+    vital: bool = False  # rate-limited with ballots, apart from ordinary commands
     most_bytes: int = 64 * 1024  # size limit of the request
 
 

@@ -16,7 +16,7 @@ __all__ = ["Event", "presence_events", "silence", "system_events"]
 
 
 def presence_events(state: State, alive: frozenset[str], now: datetime) -> Events:
-    """Join and drop events, given who holds an unexpired lease now. Idempotent.
+    """Returns connection and disconnection events from the unexpired leases. Idempotent.
 
     Before the waiting room opens, visitors only read: nothing is recorded or logged.
     """

@@ -226,7 +226,7 @@ def mark_notices_seen(
 
 
 def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str]) -> None:
-    """Delete the unread notices about that session, which a newer one replaces."""
+    """Deletes the unread notices about that session, which a newer one replaces."""
     conn.execute(
         delete(notice).where(
             notice.c.code.in_(codes),

@@ -24,7 +24,7 @@ class InvalidDispatch(Exception):
 
 
 def sign_dispatch(keys: Keyring, now: datetime, **fields: Any) -> Envelope:
-    """Sign a dispatch. Its id is an idempotency key.
+    """Signs a dispatch. Its id is an idempotency key.
 
     The same content from the same person on the same day gets the same id, so a retry after
     a lost response sends nothing twice.
@@ -47,14 +47,14 @@ def sign_reply(keys: Keyring, now: datetime, to: Envelope, **fields: Any) -> Env
 
 
 def parse_dispatch(envelope: Envelope) -> Dispatch:
-    """Parse an envelope without verifying it, ignoring fields of newer versions."""
+    """Parses an envelope without verifying it, ignoring fields of newer versions."""
     return Dispatch.model_validate_json(envelope.body, extra="ignore")
 
 
 def verify_dispatch(
     envelope: Envelope, sender: str, keys: Collection[str], receiver: str
 ) -> Dispatch:
-    """Verify signature, sender and receiver, and return the dispatch.
+    """Verifies signature, sender and receiver, and returns the dispatch.
 
     `keys` are the sender's, including former ones. Raises InvalidDispatch.
     """
@@ -70,7 +70,7 @@ def verify_dispatch(
 
 
 def verify_own(envelope: Envelope, keys: Keyring, receiver: str) -> Dispatch:
-    """Verify a dispatch that we once signed and its receiver returns. Raises InvalidDispatch."""
+    """Verifies a dispatch that we once signed and its receiver returns. Raises InvalidDispatch."""
     return verify_dispatch(envelope, keys.installation_id, keys.spkis, receiver)
 
 

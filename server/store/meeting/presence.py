@@ -75,7 +75,7 @@ def database_now(conn: Connection) -> datetime:
 
 
 def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
-    """Renew these devices' leases; the instance that holds a device's socket owns its lease."""
+    """Renews these devices' leases; the instance that holds a device's socket owns its lease."""
     now = database_now(conn)
     rows = [
         {

@@ -139,7 +139,7 @@ def report_kinds(conn: Connection, session_id: str) -> list[str]:
 
 
 def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
-    """Record which sign-in holds a certified key. Certifying it again changes nothing."""
+    """Records which sign-in holds a certified key. Certifying it again changes nothing."""
     known = conn.execute(
         select(device_key.c.key_id).where(
             device_key.c.key_id == values["key_id"],
