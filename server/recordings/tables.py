@@ -32,7 +32,7 @@ class FilmRow:
     parts_done: int
     left_out: list[str]  # files that could not be had or decoded
     why: str  # the error that stopped the rendering, if any
-    parentage: str  # the signed provenance, encrypted; set when the film is done
+    parentage: str  # the signed provenance as JSON; set when the film is done
 
 
 film = table("film", FilmRow)
