@@ -1,4 +1,4 @@
-"""Checks docs/development/benchmarks.md against the stored measurements."""
+"""Checks bench/README.md against the stored measurements."""
 
 from tests.bench.document import DOCUMENT, TABLES, filled_in
 from tests.bench.results import RESULTS, percentile

@@ -1,4 +1,4 @@
-"""Generates the tables of docs/development/benchmarks.md from bench/results."""
+"""Generates the tables of bench/README.md from bench/results."""
 
 from collections.abc import Callable, Mapping
 from typing import Any

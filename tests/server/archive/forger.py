@@ -1,4 +1,4 @@
-"""Applies each forgery listed in docs/reference/dossier-format.md to a genuine dossier."""
+"""Applies each forgery listed in tests/e2e/tampering.md to a genuine dossier."""
 
 import hashlib
 import io

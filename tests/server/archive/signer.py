@@ -1,4 +1,4 @@
-"""The forgeries of docs/reference/dossier-format.md that re-typeset or re-sign a PDF."""
+"""The forgeries of tests/e2e/tampering.md that re-typeset or re-sign a PDF."""
 
 import asyncio
 from collections.abc import Callable
