@@ -127,7 +127,7 @@ class SessionFixityCheck:
             wanted |= {blob: sha256 for sha256, blob in received.items()}
             logged = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
             if await self.read(restores.is_recovered, self.session):  # some may have been lost
-                stored = await self.read(sessions.documents, self.session)
+                stored = await self.read(sessions.documents, [self.session])
                 logged = {doc.id: logged[doc.id] for doc in stored if doc.id in logged}
             wanted |= {file_blob(id_): sha256 for id_, sha256 in logged.items()}
         for version in await self.read(issuing.versions, self._sender, self.session):

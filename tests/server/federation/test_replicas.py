@@ -4,8 +4,10 @@ from contextlib import nullcontext
 
 import pytest
 
+from server.archive.fixity import SessionFixityCheck
+from server.store.attachment_blobs import file_blob
 from tests.server.federation.replicated import CASES, COPY_NOTHING_DURABLE, TESTED_ELSEWHERE, Case
-from tests.support.installations import Pair, outbox_of, pair_committees
+from tests.support.installations import SESSION, Pair, outbox_of, pair_committees
 from tests.support.replication import settle, without_comparison
 from tests.support.restoring import backed_up, restored
 
@@ -49,3 +51,16 @@ async def test_restored_installation_recovers_lost_data_from_peer(
         assert await held_alone() != before
         await settle(pair[0])
         assert await held_alone() == before
+
+
+async def test_fixity_check_finds_damaged_attachment_of_recovered_session(pair: Pair):
+    cell = pair[0]
+    backup = await backed_up(cell)
+    await CASES["attachment"].create(pair)
+    await settle(cell)
+    await restored(cell, backup)
+    await settle(cell)
+    await cell.services.blobs.put(file_blob("d1"), b"damaged")
+    check = SessionFixityCheck(cell.services, SESSION)
+    await check.run()
+    assert file_blob("d1") in str(check.faults)
