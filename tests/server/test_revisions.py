@@ -31,7 +31,7 @@ NOT_EDITS = """
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
     InvitationsBody LatePiece ListConfirmation ReferralBody
-    PassBody RulingBody SeenKeyBody SendBody SignBody SpeechSearch VisitBody WithdrawalBody
+    PassBody RulingBody SeenKeyBody SendBody SignBody VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn
     CheckInByCode CloseVote Command Conclude ConfirmCount CorrectReport EnterHand ExtendVote

@@ -99,7 +99,7 @@ def outside(
     expected = record_of(f).signature_expectations(at, trust, others.folder / "cache")
     stamping = f.truth.authority.timestamp_source(f"{others.url}/tsa", at)
     pdf = edit(asyncio.run(others.signs(unsigned(f), label, **how)))
-    with patch.object(others, "now", at), patch.object(validation, "_require_whole"):
+    with patch.object(others, "now", at), patch.object(validation, "_require_intact"):
         return f.put(
             PDF, asyncio.run(add_archive_timestamp(pdf, expected, stamping, 0)).pdf
         ).record(RESOLUTION)

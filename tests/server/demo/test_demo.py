@@ -112,7 +112,7 @@ async def test_demo_starts_after_secretary_has_left_cell(
 ) -> None:
     config = make_plans(tmp_path, PORTS, None)[0].config
     refused = AsyncMock(side_effect=ServerRefused(404, "not_found", ""))
-    for step in ("_cell_with_members", "_enrol"):
+    for step in ("_cell_with_members", "_pair"):
         monkeypatch.setattr(seed, step, AsyncMock())
     monkeypatch.setattr(seed, "acting_as", lambda *_: nullcontext())
     monkeypatch.setattr(seed, "_give_accounts", lambda *_: None)
