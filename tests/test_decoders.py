@@ -20,7 +20,7 @@ def names(package: str, modules: str) -> set[str]:
 
 
 IN_THE_RUNNER = {
-    *names("recording", "audio late_audio mp3 thumbnail video"),
+    *names("recording", "audio mp3 thumbnail video"),
     *names("server.accounts.people.lists", "workbook"),
     *names("server.documents.papers", "docx docx_numbering extraction_subprocess office_formats"),
     *names("server.documents.papers", "office_subprocess pdf_pages pdf_text"),
@@ -36,14 +36,14 @@ SHARED |= {"moment", "wav", "__name__"}
 OUTSIDE = {
     *names("recording", "synthetic webm"),
     *names("server", "accounts.messages.sms base.settings.messages"),
-    *names("server", "recordings.films.cards session.law.paper_ballots"),
+    *names("server", "recordings.films.render session.law.paper_ballots"),
     *names("server.documents.render", "docx pdf"),
     *names("server.documents.signatures", "isolation keys timestamps token_subprocess"),
 }
 START_PROCESSES = {
     *names("server.base.confined", "confinement runner"),
     # chibo's own commands, and tools that get no outside bytes
-    *names("server.ops", "backup.dumps backup.schedule launch onboarding.job setup.speech"),
+    *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
     *names("server", "ops.supervisor base.machine demo.once packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
