@@ -2,7 +2,6 @@
 export const admin = {
   title: 'Quản trị',
   loading: 'Đang mở…',
-  retry: 'Thử lại',
   save: 'Lưu',
   cancel: 'Thôi',
   close: 'Đóng',

@@ -51,12 +51,7 @@ export const chairPeople = {
   'standing.document': 'Văn bản',
   'standing.document.help': 'Số, ngày và nơi ban hành. Biên bản và báo cáo ghi đúng như vậy.',
   'standing.document.missing': 'Mời đồng chí ghi văn bản.',
-  'line.good': 'Tốt',
-  'line.fair': 'Vừa',
-  'line.poor': 'Yếu',
-  'line.none': 'Chưa kết nối',
   'line.in_room': 'Tại phòng',
-  'line.label': 'Đường truyền {word}',
 
   'roll.in_room': 'Có mặt tại phòng',
   'roll.absent_reason': 'Vắng có lý do',

@@ -64,7 +64,6 @@ export const desk = {
   'after.step.correct.line': 'Viết phần bổ sung ở mục “Cấp trên trả lại báo cáo” trên trang này.',
   'after.step.retry': 'Chưa gửi được cho cấp trên',
   'after.not_over': 'Buổi họp chưa kết thúc.',
-  'after.to_console': 'Về trang điều hành',
   'after.none': 'Văn bản đang được soạn.',
 
   'player.title': 'Bản ghi của buổi họp',
@@ -186,7 +185,6 @@ export const desk = {
   'board.state.overdue': 'Quá giờ chưa họp',
   'board.state.reported': 'Đã báo cáo',
   'board.state.idle': 'Chưa có lịch',
-  'board.show': 'Chỉ xem: {state}',
   'board.overdue': '{time}, chưa khai mạc',
   'board.late': 'Chậm {hours} giờ',
   'board.in_session': 'Đang họp {present}/{base}',

@@ -31,7 +31,6 @@ export const entry = {
     'Khi mất điện thoại, đồng chí dùng một mã này để đăng nhập. Chép ra giấy, cất nơi an toàn. Trang này chỉ hiện một lần.',
   recoveryCodesDone: 'Tôi đã chép xong',
   print: 'In ra giấy',
-  helpTitle: 'Lấy mã đăng nhập',
   helpClock:
     'Mã vẫn không đúng? Đồng hồ điện thoại có thể đang sai. Mở Cài đặt và đặt giờ tự động. iPhone: Cài đặt chung, Ngày & Giờ, Đặt tự động. Android: Hệ thống hoặc Quản lý chung, Ngày và giờ, Tự động.',
   help1: 'Mở ứng dụng tạo mã trên điện thoại.',

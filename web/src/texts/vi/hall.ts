@@ -17,9 +17,7 @@ export const hall = {
   off: 'đang tắt',
   lost: 'Mất kết nối. Máy này tự kết nối lại.',
   ended: 'Buổi họp đã kết thúc.',
-  again: 'Ghép cho buổi họp khác',
   speaking: 'Đang nói:',
   nobody: 'Chưa có ai dự trực tuyến bật hình.',
-  room: 'Phòng họp',
   joining: 'Đang kết nối hình và tiếng…',
 } as const;

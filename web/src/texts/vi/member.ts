@@ -35,7 +35,6 @@ export const member = {
   readAll: 'Đã đọc hết',
   lateDocument: 'Gửi muộn: {reason}',
   summons: 'Thông báo triệu tập',
-  place: 'Địa điểm',
   time: 'Thời gian',
   cell: 'Chi bộ',
   willCome: 'Tôi sẽ dự',
@@ -63,7 +62,6 @@ export const member = {
   why: 'Lý do: {reason}',
   movedRules: 'Buổi họp này áp dụng bộ quy định mới, bản {version}.',
   movedWhy: 'Giờ cũ: {time}, {day}. Lý do: {reason}. Mời đồng chí trả lời lại là có dự hay không.',
-  minutesRead: 'Biên bản',
 
   documentGone: 'Văn bản này không còn trong buổi họp',
 
@@ -80,7 +78,6 @@ export const member = {
   soundGood: 'Tiếng: nghe rõ',
   soundTry: 'Mời nói thử một câu',
   soundLow: 'Tiếng: chưa nghe thấy',
-  soundLowWhy: 'Mời đồng chí nói to hơn, hoặc đưa máy lại gần.',
   soundNone: 'Tiếng: chưa bật',
   speaker: 'Loa',
   speakerTry: 'Nghe một câu mẫu',
@@ -136,7 +133,6 @@ export const member = {
   newFactor: 'Cài ứng dụng tạo mã',
   newFactorDone: 'Đã cài ứng dụng tạo mã.',
   signOut: 'Đăng xuất',
-  roles: 'Nhiệm vụ',
   'role.secretary': 'Bí thư',
   'role.deputy': 'Phó bí thư',
   'role.officer': 'Cán bộ cấp trên',

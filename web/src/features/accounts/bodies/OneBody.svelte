@@ -18,7 +18,6 @@
   import CellChoice from './CellChoice.svelte';
   import ChangeDialog from './ChangeDialog.svelte';
   import { addressOf, cellsWithKeys, kindsFor } from './changes';
-  import HistoryEntry from './HistoryEntry.svelte';
   import LongList from './LongList.svelte';
   import MoveCellsDialog from './MoveCellsDialog.svelte';
 
@@ -93,7 +92,18 @@
     {#if history.length}
       <h2>{t('history')}</h2>
       <LongList items={history} key={(one) => one} first={10}>
-        {#snippet row(change)}<HistoryEntry {change} />{/snippet}
+        {#snippet row(change)}
+          <div>
+            <span>{change.subject}</span>
+            <span class="meta">
+              {#if change.day}{t('history.since', {
+                  day: day(change.day),
+                  document: change.document,
+                })}{/if}
+              {#if change.entered_by}{t('history.by', { name: change.entered_by })}{/if}
+            </span>
+          </div>
+        {/snippet}
       </LongList>
     {/if}
   {/snippet}

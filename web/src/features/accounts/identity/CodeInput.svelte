@@ -6,9 +6,8 @@
     value?: string;
     length?: number;
     error?: string;
-    onfull?: (code: string) => void;
   }
-  let { label, value = $bindable(''), length = 6, error = '', onfull }: Props = $props();
+  let { label, value = $bindable(''), length = 6, error = '' }: Props = $props();
   const id = $props.id();
   let focused = $state(false);
   const cells = $derived(Array.from({ length }, (_, i) => value[i] ?? ''));
@@ -17,7 +16,6 @@
   function read(event: Event & { currentTarget: HTMLInputElement }) {
     value = event.currentTarget.value.replace(/\D/g, '').slice(0, length);
     event.currentTarget.value = value;
-    if (value.length === length) onfull?.(value);
   }
 </script>
 

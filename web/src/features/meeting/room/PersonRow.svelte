@@ -8,15 +8,13 @@
     detail?: string;
     honour?: string;
     current?: boolean;
-    lead?: Snippet;
     /** At the far right: connection quality, place, or one button. */
     end?: Snippet;
   }
-  let { name, detail = '', honour = '', current = false, lead, end }: Props = $props();
+  let { name, detail = '', honour = '', current = false, end }: Props = $props();
 </script>
 
 <div class={['row', { current }]}>
-  {#if lead}<span class="lead">{@render lead()}</span>{/if}
   <div class="who">
     <span class="name">{name}</span>
     {#if detail || honour}
@@ -41,13 +39,6 @@
   }
   .current {
     background: var(--sunken);
-  }
-  .lead {
-    display: grid;
-    place-items: center;
-    min-width: 22px;
-    font-weight: 600;
-    color: var(--ink-3);
   }
   .who {
     flex: 1;

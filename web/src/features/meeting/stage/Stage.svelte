@@ -40,8 +40,6 @@
     content?: Snippet;
     /** Names `content`: when it changes, the content comes to the front again. */
     subject?: string;
-    /** Takes the place of the list of who waits for the floor. */
-    queue?: Snippet;
     /** The page's own controls, after microphone and camera. */
     controls?: readonly Control[];
     /** Controls that the page shows elsewhere: only their shortcuts are taken. */
@@ -59,7 +57,6 @@
     media,
     content,
     subject = '',
-    queue,
     controls: own = [],
     shortcuts = [],
     note,
@@ -249,7 +246,7 @@
         <!-- A scrolling region must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="queue on-stage" tabindex="0" role="region" aria-label={t('queueTitle')}>
-          {#if queue}{@render queue()}{:else}<Queue {view} />{/if}
+          <Queue {view} />
         </div>
       {/if}
     </div>

@@ -6,9 +6,8 @@
     title: string;
     note?: string;
     children: Snippet;
-    foot?: Snippet;
   }
-  let { title, note = '', children, foot }: Props = $props();
+  let { title, note = '', children }: Props = $props();
   const id = $props.id();
 </script>
 
@@ -18,7 +17,6 @@
     {#if note}<span class="meta">{note}</span>{/if}
   </header>
   <div class="body">{@render children()}</div>
-  {#if foot}<footer>{@render foot()}</footer>{/if}
 </section>
 
 <style>
@@ -31,8 +29,7 @@
   section:not(:first-child) {
     border-top: 1px solid var(--line);
   }
-  header,
-  footer {
+  header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
@@ -40,8 +37,6 @@
     gap: 4px 12px;
     min-height: 48px;
     padding: 10px 20px;
-  }
-  header {
     border-bottom: 1px solid var(--line);
   }
   h2 {
@@ -53,8 +48,5 @@
     flex-direction: column;
     gap: 12px;
     padding: 16px 20px;
-  }
-  footer {
-    border-top: 1px solid var(--line);
   }
 </style>
