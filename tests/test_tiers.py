@@ -28,7 +28,7 @@ def test_tier_rows_are_unique_and_name_existing_tests() -> None:
         assert not test or f"def {test}(" in (TESTS / path).read_text("utf-8"), row
 
 
-def test_slices_are_numbered_from_one() -> None:
+def test_parts_of_long_test_tier_are_numbered_consecutively_from_one() -> None:
     assert [f"long-{n + 1}" for n in range(len(SLICES))] == SLICES
 
 

@@ -281,7 +281,7 @@ async def everything_an_administrator_sees(van: Screen) -> None:
     no_complaints(van)
 
 
-async def test_installations_are_paired_by_code_and_fingerprint(
+async def test_known_peer_pairs_again_without_fingerprint_and_can_change_address(
     stack: Stack, browser: Browser
 ) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)

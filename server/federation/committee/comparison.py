@@ -1,4 +1,4 @@
-"""The committee's side of a comparison: it lists what it holds, and which subjects changed."""
+"""Tells a peer which records the committee holds and which changed, so that it can copy them."""
 
 import secrets
 from collections.abc import Collection, Sequence

@@ -196,7 +196,10 @@ def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> li
 
 
 def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
-    """Returns our own binding rulings. Any later ruling on the rule ends the previous one."""
+    """Returns all our binding rulings for these bodies, including ended and withdrawn ones.
+
+    Each lasts until the body's next unwithdrawn ruling on that rule.
+    """
     reasons, binding = rulings.withdrawal_reasons(conn), []
     following: dict[tuple[str, str], date] = {}
     in_order = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)

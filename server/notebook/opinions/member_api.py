@@ -46,8 +46,8 @@ async def _writer(call: Call[models.OpinionCaller], purpose: str, **signed: str)
 def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     """Returns the opinions that this writer may read.
 
-    These are the device's own and, unless it is in doubt, all sent since the member id got its
-    name. A cell thus cannot read older ones by giving the id to somebody else.
+    A device reads those that it sent. A trusted writer also reads all sent since the member id was
+    given to its current holder, so a cell cannot read older ones by reassigning the id.
     """
     member, device_id = writer.member, writer.device_id
     trusted = not device_id or device_id in independent_devices(

@@ -1,4 +1,4 @@
-"""HTTP handlers with which an officer follows confirmations and deals with disputes.
+"""HTTP handlers that show an officer who confirmed or disputed a session, and settle disputes.
 
 The cell's members read a dossier's access log. So these acts leave no more in it than looking at
 the dossier does, and are recorded in the installation's own audit trail.

@@ -289,7 +289,10 @@ def question_waiting(state: State) -> Motion | None:
 
 
 def next_to_put(state: State) -> Motion | None:
-    """Returns the next motion to vote on: the newest, so amendments and procedure go first."""
+    """Returns the newest waiting motion, so that amendments and procedure are voted first.
+
+    Voided motions without a `matter` come last, oldest first.
+    """
     left = waiting_motions(state)
     first = [motion for motion in left if motion.stage is MotionStage.PROPOSED or motion.matter]
     return first[-1] if first else next(iter(left), None)

@@ -29,7 +29,7 @@ def test_other_communes_have_no_default_committee() -> None:
     assert routing.committee_of("a") is routing.committee_of("school") is None
 
 
-def test_committee_choice_is_inherited_from_nearest_ancestor() -> None:
+def test_body_reports_to_committee_chosen_for_its_nearest_ancestor() -> None:
     routing = Routing(tree(root="second", a="first"), ["first", "second"])
     assert [routing.committee_of(body) for body in ("school", "b")] == ["first", "second"]
 

@@ -126,7 +126,7 @@ async def test_cell_polls_report_status_only_after_new_decision(pair: Pair) -> N
     assert [row.event.state for row in await cell.events("report-reviewed")] == ["returned"]
 
 
-async def test_nonce_is_kept_until_its_request_expires(committee: Installation):
+async def test_nonce_cleanup_keeps_recent_nonces_and_deletes_expired_ones(committee: Installation):
     def remember(conn: Connection) -> list[bool]:
         ages = {"recent": timedelta(minutes=11), "old": timedelta(minutes=16)}
         return [remember_nonce(conn, "p", n, datetime.now(UTC) - age) for n, age in ages.items()]

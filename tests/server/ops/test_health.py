@@ -26,7 +26,7 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
             yield site
 
 
-async def test_healthz_and_readyz_report_component_status(site: Site) -> None:
+async def test_healthz_says_ok_and_readyz_reports_each_component(site: Site) -> None:
     browser = site.browser()
     assert await browser.ok("GET", "/healthz") == {"status": "ok"}
     ready = await browser.ok("GET", "/readyz")

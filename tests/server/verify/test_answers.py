@@ -199,7 +199,7 @@ def test_decisive_hands_in_unrecorded_room_are_flagged(five_hands: Meeting):
     assert (verdict.votes[0].signed, verdict.votes[0].by_hand) == (2, 5)
 
 
-def test_hands_are_trusted_if_room_was_recorded_during_vote(five_hands: Meeting):
+def test_hand_votes_are_trusted_if_room_audio_was_recorded_during_vote(five_hands: Meeting):
     *leaders, room = manifest(heard=["p01", "p03", "room"])
     verdict = answers(five_hands, recording=[*leaders, room])
     assert (verdict.witnesses.tone, verdict.votes[0].stands_without_doubtful) == ("open", True)

@@ -318,7 +318,7 @@ def test_device_ballot_without_permitting_ruling_is_detected() -> None:
     assert "cấp trên chưa cho phép bỏ phiếu kín trên máy" in reported(checked(m, entries))
 
 
-def test_committees_key_share_must_be_signed_by_committee() -> None:
+def test_committee_key_share_is_unchecked_for_unknown_signer_and_broken_for_cell() -> None:
     other = [PrivateKey.generate().public]
     assert "ghi là của máy chủ cấp trên" in reported(
         checked(elected(), committee=other), "unchecked"

@@ -76,7 +76,7 @@ def test_ethnic_minority_names_are_valid(name: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "A", "=1+2", "Lò Văn 3", "Lò\x00Văn", "<b>Lò</b>", "a" * 81])
-def test_invalid_names_are_rejected(text: str) -> None:
+def test_normalise_name_returns_none_for_invalid_names(text: str) -> None:
     assert normalise_name(text) is None
 
 

@@ -24,7 +24,7 @@ def many():
     return list(documents(large()))
 
 
-def test_each_document_kind_contains_the_sessions_decisions(many):
+def test_each_document_kind_contains_its_expected_text(many):
     pages = {document.kind: render_html(document).decode() for document, _ in many}
     for kind, *wanted in (
         ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),

@@ -65,7 +65,7 @@ def test_thematic_session_is_missed_only_after_full_quarter() -> None:
     ]
 
 
-def test_calendar_flags_three_consecutive_or_unexcused_absences() -> None:
+def test_calendar_flags_three_absences_in_a_row_or_three_unexcused_in_a_year() -> None:
     sittings = (
         held(1, An=False, Chi=True),
         held(2, An=False, Bình=True, Chi=True),

@@ -179,7 +179,7 @@ def test_pdf_made_from_images_respects_upload_size_limit(monkeypatch: pytest.Mon
     assert refusal(tiff(*[(halves("L", 200, 50), {})] * 9)) == "pictures_too_long"
 
 
-async def test_page_images_match_downloadable_pdf() -> None:
+async def test_two_page_tiff_gives_two_page_pdf_and_images_with_correct_greys() -> None:
     pdf, images = await render_attachment([tiff(*[(deep(51400, 12850), {})] * 2)])
     assert len(pypdfium2.PdfDocument(pdf)) == 2
     assert [colours(Image.open(io.BytesIO(raw)).convert("RGB")) for raw in images] == [GREYS] * 2

@@ -124,7 +124,7 @@ async def inside(engine: EngineProcess) -> set[str]:
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-async def test_removed_member_stays_out_after_media_engine_restart(
+async def test_removed_member_rejoining_after_media_engine_restart_is_removed_again(
     tmp_path: Path, workers: int
 ) -> None:
     with running_engine(CHIBO_MEDIA_WORKERS=str(workers)) as engine:
@@ -247,7 +247,7 @@ async def test_unresponsive_media_engine_is_marked_down(monkeypatch: pytest.Monk
             await keeper.stop()
 
 
-async def test_failure_to_close_one_media_room_does_not_block_others() -> None:
+async def test_participant_is_removed_although_another_media_room_fails_to_close() -> None:
     rooms, http = Rooms(), web.Application()
     http.router.add_post("/{path:.*}", rooms.answer)
     async with TestServer(http) as engine:

@@ -132,7 +132,7 @@ def test_checklist_stays_on_unsigned_session_unless_next_is_imminent() -> None:
         ("Mỗi tháng 200 nghìn, 6 tháng cuối năm", "Mỗi tháng 200 nghìn, 6 tháng cuối năm"),
     ],
 )
-def test_month_numbers_in_copied_titles_are_advanced(title: str, shifted: str) -> None:
+def test_months_in_copied_agenda_titles_advance_except_in_dates(title: str, shifted: str) -> None:
     assert schedule.shift_months(title, 1) == shifted
 
 

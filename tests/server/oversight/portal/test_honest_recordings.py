@@ -122,7 +122,7 @@ def test_speech_lost_to_network_is_noted_without_naming_speaker():
     assert "không đến được máy ghi" in calm(room.goes_on(1, "p01").votes().closes().found())
 
 
-def test_reconnect_before_vote_closes_is_only_noted():
+def test_media_from_disconnected_member_is_only_noted_if_back_before_vote_closes():
     room = Room().goes_on(1, "p01", "p04")
     room.m.drop("p04")
     room.goes_on(3, "p01", "p04")
