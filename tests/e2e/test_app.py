@@ -245,7 +245,7 @@ def another_build(folder: Path) -> Path:
     return dist
 
 
-async def test_upgrade_reloads_room_but_not_page_with_typed_text(
+async def test_upgrade_reloads_meeting_room_but_not_page_with_typed_text(
     cell: Cell, tmp_path: Path
 ) -> None:
     session = await cell.convene()
@@ -274,7 +274,7 @@ async def test_upgrade_reloads_room_but_not_page_with_typed_text(
         cell.line.lead_to(None)
 
 
-async def test_zalo_offers_to_open_full_url_in_system_browser(cell: Cell) -> None:
+async def test_page_in_zalo_app_links_to_same_destination_in_system_browser(cell: Cell) -> None:
     host = cell.origin.removeprefix("http://")
     async with chromium() as browser:
         page = await browser.new_page(user_agent="Mozilla/5.0 (Linux; Android 9) Zalo android/12")

@@ -125,7 +125,7 @@ async def test_documented_tampering_table_lists_every_tested_forgery():
 
 
 @pytest.mark.parametrize(("row", "who", "word", "says"), CASES)
-async def test_command_and_offline_page_give_documented_tampering_verdict(
+async def test_cli_and_offline_verifier_give_documented_verdict_for_each_forgery(
     truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, says: str
 ):
     forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
@@ -163,7 +163,7 @@ async def test_command_and_offline_page_give_documented_tampering_verdict(
     ]
 
 
-async def test_offline_page_names_unsupported_signature_algorithm(
+async def test_offline_verifier_names_unsupported_signature_algorithm(
     truth: Truth, page: Page, folder: Path
 ):
     made = await asyncio.to_thread(outside, Forger(truth, "cell"), md_algorithm="sha224")

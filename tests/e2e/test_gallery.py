@@ -209,7 +209,9 @@ IN_SIGHT = """() => [...document.querySelectorAll('[role=radio]')].filter(each =
 
 
 @pytest.mark.parametrize("more", [(), (LARGE_LETTERS,)])
-async def test_ballot_shows_all_three_choices_or_none(more: tuple[str, ...]) -> None:
+async def test_ballot_on_small_screen_shows_all_three_choices_or_button_to_them(
+    more: tuple[str, ...],
+) -> None:
     with fictional_answers() as url:
         async with chromium(*more) as browser:
             for size in (ZOOMED, PHONE, SMALLEST, SMALLEST | {"height": 400}):
@@ -291,7 +293,7 @@ SHOWN = """() => {
 
 
 @pytest.mark.parametrize("letters", ["100%", "140%", "200%"])
-async def test_long_motion_is_never_truncated_without_indication(letters: str) -> None:
+async def test_long_motion_on_ballot_is_never_truncated_without_indication(letters: str) -> None:
     """Enlarges the root font size, which triggers no media query."""
     with fictional_answers() as url:
         async with chromium() as browser:
@@ -362,7 +364,7 @@ async def test_member_status_line_matches_session_stage() -> None:
                     await expect(page.locator(".foot .status")).to_have_text(status)
 
 
-async def test_reading_label_disappears_once_minutes_are_agreed() -> None:
+async def test_reading_minutes_status_disappears_once_minutes_are_agreed() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/da-nhat-tri/thu-ky")
@@ -385,7 +387,7 @@ async def test_notes_can_be_added_to_any_item_while_minutes_are_read() -> None:
                 await expect(page.get_by_role("textbox", name="Nội dung ghi chép")).to_be_editable()
 
 
-async def test_official_and_total_attendance_counts_are_labelled() -> None:
+async def test_room_labels_official_members_present_apart_from_total_present() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/dang-vien-hop/phong")

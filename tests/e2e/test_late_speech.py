@@ -187,7 +187,7 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     return dict(recording)
 
 
-async def test_speech_buffered_in_outage_can_be_uploaded_after_close(
+async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen
@@ -282,7 +282,7 @@ async def is_asked_to_repeat_a_drop_after_the_chairs_mute(turn: Turn, console: S
     await sen.picture("189-not-kept")
 
 
-async def test_speech_is_recorded_once_across_short_and_long_outages(
+async def test_recording_has_speech_without_gaps_or_duplicates_after_outages(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen

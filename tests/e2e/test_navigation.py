@@ -109,7 +109,7 @@ async def test_tabs_and_room_button_fit_small_phone_with_large_text(
     await expect(page.locator(".foot").get_by_role("button").last).to_be_in_viewport(ratio=1)
 
 
-async def test_confirmation_link_remains_after_reminder_is_dismissed(page: Page) -> None:
+async def test_link_to_confirm_session_remains_after_reminder_is_dismissed(page: Page) -> None:
     url = "https://cap-tren.example/xac-nhan"
     pending = {"id": "s1", "title": "Tháng 11", "starts_at": "2026-11-03T12:30:00Z", "url": url}
 

@@ -22,7 +22,7 @@ delete HTMLDialogElement.prototype.close;
 """
 
 
-async def test_pages_and_ballot_work_on_ios_15() -> None:
+async def test_pages_and_ballot_work_without_browser_features_that_ios_15_lacks() -> None:
     troubles: list[str] = []
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:

@@ -185,7 +185,9 @@ async def with_a_new_authenticator(phone: Screen) -> None:
     await phone.is_at_home()
 
 
-async def test_administrator_records_and_withdraws_ruling(stack: Stack, browser: Browser) -> None:
+async def test_administrator_records_and_withdraws_ruling_that_overrides_default_rule(
+    stack: Stack, browser: Browser
+) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     await van.go_to("Quy định")
     await van.page.get_by_label("Tìm quy định").fill("mỗi lượt phát biểu")
@@ -220,7 +222,7 @@ async def test_administrator_records_and_withdraws_ruling(stack: Stack, browser:
     no_complaints(van, men)
 
 
-async def test_password_reset_needs_two_people_and_ends_all_sign_ins(
+async def test_member_signs_out_other_device_and_resets_password_after_admin_approves(
     stack: Stack, browser: Browser
 ) -> None:
     sen = await signed_in(stack, browser, SEN, PHONE)
