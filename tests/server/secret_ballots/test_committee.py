@@ -102,7 +102,7 @@ async def test_committee_decrypts_tally_once_and_stores_result(both: Both):
     assert await refused((await both.trustee()).key()) == "box_counted"
 
 
-async def test_voided_count_shows_in_verdict_and_lost_ballots_are_resent(both: Both):
+async def test_committee_verdict_shows_voided_count_and_cell_resends_lost_ballots(both: Both):
     await both.counted()
     vote, upper_db = both.vote, both.committee.services.database
     vote.log(VoteVoided(MOTION, "Lỗi đường truyền")).m.give("p01", "abandon", reason="Mất điện")
@@ -123,7 +123,7 @@ async def test_voided_count_shows_in_verdict_and_lost_ballots_are_resent(both: B
     assert await upper_db.read(ballots.of_session, SESSION) == vote.texts
 
 
-async def test_committee_gives_ballot_key_only_under_own_ruling(
+async def test_committee_gives_trustee_key_only_if_its_own_ruling_allows_the_vote(
     both: Both, monkeypatch: pytest.MonkeyPatch
 ):
     async def alarmed() -> bool:

@@ -80,7 +80,7 @@ def lawful_votes() -> Iterator[BoxHall]:
     yield shared(m, *[APPROVE] * 4)
 
 
-def test_committee_counts_every_valid_secret_vote() -> None:
+def test_valid_secret_votes_pass_committees_checks_before_decryption() -> None:
     for m in lawful_votes():
         shown = [KeyPayload(seq=row.seq, salt=row.salt, body=row.body) for row in m.entries]
         log = read_countersigned([header_of(row) for row in m.entries], shown, COUNT_ENTRIES)

@@ -41,7 +41,7 @@ async def problem(cell: VotingCell) -> str | None:
     return message
 
 
-async def test_loss_of_countersigned_entries_blocks_secret_votes_with_explanation(
+async def test_restore_that_loses_countersigned_log_entries_blocks_secret_votes(
     tmp_path: Path,
 ) -> None:
     async with voting_cell(tmp_path) as cell, AsyncExitStack() as leaving:

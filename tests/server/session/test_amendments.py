@@ -98,7 +98,7 @@ def test_verifier_reports_amendments_changes_reason_and_timing(held: Meeting) ->
     assert timeline.name("p07") == "đồng chí Vi Văn Mới"
 
 
-def test_amendment_after_opening_is_refused_and_fails_verification() -> None:
+def test_roster_amendment_after_opening_is_refused_and_fails_verification() -> None:
     m = Meeting(convened()).gather().open()
     late = amendment(m.state, {"p05": None})
     with pytest.raises(Unlawful, match="opened_already"):
@@ -108,7 +108,7 @@ def test_amendment_after_opening_is_refused_and_fails_verification() -> None:
     assert replayed(m) == {"broken"}
 
 
-def test_amendment_cannot_hide_loss_of_online_eligibility() -> None:
+def test_roster_amendment_that_ends_online_eligibility_is_refused_and_detected() -> None:
     m = Meeting(convened())
     at_home = {person: {"circumstance": "none"} for person in m.state.members}
     honest = amendment(m.state, at_home)
@@ -133,7 +133,7 @@ def test_deputy_chairs_after_amendment_removes_secretary() -> None:
     assert (faults(m.entries), replayed(m)) == ([], {"ok"})
 
 
-def test_suspension_survives_amendment_and_can_be_lifted() -> None:
+def test_members_suspension_survives_roster_amendment_and_can_be_lifted() -> None:
     m = Meeting(convened()).gather()
     m.give(
         "p01",

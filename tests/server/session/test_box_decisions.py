@@ -57,7 +57,7 @@ def test_secret_ballots_on_devices_are_off_without_ruling():
     assert "request-box" not in m.view("p01").may
 
 
-def test_each_online_restriction_must_be_lifted_separately():
+def test_lifting_one_online_restriction_allows_only_its_own_kinds_of_vote():
     def lifted(**rules: Any) -> set[str]:
         named = {f"online.{key}": value for key, value in rules.items()}
         return possible(rules=ALLOWED | named) - possible(rules=ALLOWED)
@@ -153,7 +153,7 @@ def test_hybrid_session_lets_chair_choose_paper_or_devices():
     assert acts(hybrid().drop("p07"))[:2] == ["open_paper", "board_for_devices"]
 
 
-def test_key_generation_waits_for_board_members_own_devices():
+def test_ballot_key_generation_waits_until_counting_board_is_connected():
     m = online("discipline", 5).board("p03", "p04").drop("p04").propose("reprimand", "p02")
     act = m.view("p01").next.act
     assert (act.code, act.params) == ("board_lacks_devices", {"names": "Đảng viên 04"})
@@ -247,7 +247,7 @@ def test_losing_key_holders_requires_new_key_or_repeated_vote():
     m.closed().holds()
 
 
-def test_repeating_counted_secret_vote_warns_of_exposing_voters():
+def test_chair_is_warned_that_repeating_counted_secret_vote_may_expose_choices():
     m = void(disciplined().opened().marked(*[APPROVE] * 5).press().counted())
     assert m.view("p02").motions[0].paper.sheet.marks == [[5, 0, 0]]
     assert m.state.motions["m1"].counting.shown

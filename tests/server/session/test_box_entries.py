@@ -182,7 +182,7 @@ def test_closing_secret_vote_names_disconnected_non_voters():
     assert m.press().entries[-2].logged().event.disconnected == ("p05",)
 
 
-def test_new_chair_can_finish_secret_vote():
+def test_new_chair_can_announce_secret_vote_closed_by_previous_chair():
     m = closed()
     m.give("p01", "hand-chair", person="p02")
     assert m.counted().give("p02", "announce", motion="m1").state.motions["m1"].result.passed
@@ -245,7 +245,7 @@ def test_secret_vote_on_draft_can_be_voided_and_repeated():
     m.holds()
 
 
-def test_open_vote_event_has_no_box_field():
+def test_vote_opened_event_of_non_secret_vote_has_no_box_field():
     assert "box" not in events.to_data(at_vote().open_vote().entries[-1].logged().event)
 
 

@@ -90,7 +90,7 @@ def test_voided_uncounted_vote_reports_decryption_progress_without_totals():
     assert "tán thành" not in early + late
 
 
-def test_minutes_name_board_member_who_has_no_device():
+def test_minutes_list_whole_counting_board_and_which_members_held_keys():
     m = disciplined().drop("p05").give("p01", "request-box", motion="m1")
     shown = m.view("p01").motions[0].paper
     assert (shown.elected_board, shown.board) == (["p03", "p04", "p05"], ["p03", "p04"])
@@ -103,7 +103,7 @@ def test_minutes_name_board_member_who_has_no_device():
     ) in words
 
 
-def test_minutes_name_remote_board_member_in_paper_vote():
+def test_paper_vote_minutes_list_remote_board_member_but_not_as_counter():
     m = online("elect_committee", 7, mode="hybrid", afar=("p05",)).propose("secretary", "p01")
     m.board("p05", "p06", "p07").give("p01", "open-vote", motion="m1", on_devices=False)
     m.press().entered([6, 0]).confirm().press()

@@ -32,7 +32,7 @@ def test_deputy_replaces_unresponsive_chair():
     assert faults(m.entries) == []
 
 
-def test_any_chair_command_answers_presence_check():
+def test_any_command_by_chair_clears_presence_check_and_prevents_takeover():
     for command, body in (("answer", {}), ("allow-chat", {"allowed": True})):
         m = idle().give("p02", "ask-chair").wait(60)
         assert m.view("p01").chair_asked_until is not None
@@ -42,7 +42,7 @@ def test_any_chair_command_answers_presence_check():
         assert m.refused("p02", "take-chair").code == "chair_is_here"
 
 
-def test_presence_check_is_refused_while_chair_is_active():
+def test_chair_presence_check_is_refused_within_two_minutes_of_chairs_command():
     m = idle().give("p01", "allow-chat", allowed=True)
     at = m.now + timedelta(minutes=2)
     refusal = m.refused("p02", "ask-chair")

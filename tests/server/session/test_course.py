@@ -39,7 +39,7 @@ def test_ended_stages_are_final_and_others_can_be_abandoned():
         assert stage in ENDED or Stage.ABANDONED in ways
 
 
-def test_opening_waits_for_the_recorder():
+def test_opening_session_is_refused_until_recorder_is_recording():
     m = meeting().gather()
     m.recorder_on = False
     m.recording = None
@@ -87,7 +87,7 @@ def test_chair_can_mute_meeting_rooms_frozen_camera():
     assert faults(m.entries) == []
 
 
-def test_members_recorded_camera_does_not_excuse_second_unrecorded_one():
+def test_unrecorded_second_camera_of_member_blocks_opening_vote():
     m = at_vote()
     m.recorder_on = False
     good = TrackFact("p04", "camera", False, True)
@@ -122,7 +122,7 @@ def test_camera_unknown_to_recorder_blocks_opening():
     m.give("p01", "open")
 
 
-def test_recorder_disconnection_creates_gap_with_reason():
+def test_recorder_disconnection_shows_reason_blocks_vote_and_leaves_gap():
     m = at_vote().recorder_on_off("waiting", "cut off from the room: timeout")
     shown = m.view("p01").recorder
     assert (shown.state, shown.reason) == ("stopped", "máy ghi mất kết nối với phòng họp")

@@ -24,7 +24,7 @@ from voting.threshold import Threshold
 PAGE = Path(__file__).parents[3] / "docs/reference/decisions.md"
 
 
-def test_page_marks_exactly_the_cautious_rules():
+def test_docs_mark_as_cautious_exactly_the_unconfirmed_adjustable_rules():
     text = PAGE.read_text("utf-8")
     cautious = {rule.key for rule in BALLOTS if rule.to_be_confirmed and rule.adjustable}
     cautious |= set(RULING)
@@ -83,7 +83,7 @@ def test_recognising_official_membership_needs_two_thirds():
     open_vote_needs("recognise_official", 6)
 
 
-def test_striking_off_needs_two_thirds_and_probationary_member():
+def test_striking_off_needs_two_thirds_and_applies_only_to_probationers():
     assert paper_needs("strike", "p10", 6).not_proposed("strike", "p04").code == "not_nameable"
 
 
@@ -99,13 +99,13 @@ def test_disciplinary_warning_needs_majority_and_one_named_member():
     assert m.refused("p01", "propose-motion", **bare).code == "matter_missing"
 
 
-def test_expulsion_needs_two_thirds_and_higher_bodys_decision():
+def test_expulsion_needs_two_thirds_and_minutes_say_higher_body_decides():
     assert "cấp có thẩm quyền quyết định" in minutes_to_read_out(
         paper_needs("expulsion", "p04", 6).state
     )
 
 
-def test_classification_counts_higher_grades_downwards_only_if_configured():
+def test_votes_for_higher_grade_count_towards_lower_grade_only_if_configured():
     marks = ([6, 4, 0, 0], [0, 9, 0, 0], [0, 4, 6, 0], [0, 0, 0, 10], [4, 4, 2, 0])
     for added, last in ((True, "good"), (False, "unclassed")):
         m = hall("classify_member", exempt=1, rules={"classes.added_downwards": added})
@@ -206,20 +206,20 @@ def test_minority_opinion_is_recorded_in_minutes():
     assert "Chỉ tiêu quá cao" in minutes_to_read_out(m.state)
 
 
-def test_vote_cannot_open_after_quorum_is_lost():
+def test_admission_vote_cannot_open_with_under_two_thirds_present():
     m = hall("admit_member", 5)
     m.give("p04", "leave").give("p05", "leave")
     assert m.not_opened().code == "vote_lacks_two_thirds"
 
 
-def test_thresholds_match_documented_examples():
+def test_majority_and_two_thirds_thresholds_give_expected_votes_needed():
     needed = {
         base: [threshold.needed(base) for threshold in Threshold] for base in (20, 9, 3, 4, 10)
     }
     assert needed == {20: [11, 14], 9: [5, 6], 3: [2, 2], 4: [3, 3], 10: [6, 7]}
 
 
-def test_congress_quorum_is_two_thirds_including_excused_members():
+def test_congress_quorum_is_two_thirds_of_base_that_includes_excused_members():
     m = hall("resolution", kind="congress", excused=("p07", "p08", "p09"))
     m.give("p06", "leave")
     assert m.not_opened().params["needed"] == 6
@@ -256,7 +256,7 @@ def test_ordinary_motion_resembling_personnel_decision_needs_reason():
     assert hall("admit_member", 3).refused("p01", "propose-motion", **vague).code.endswith("item")
 
 
-def test_older_clients_may_omit_reasons_except_for_sanctions():
+def test_older_clients_may_omit_reasons_but_not_disguise_sanction_motions():
     m = hall("ordinary", 5, text="Giao đồng chí An giữ quỹ")
     m.give("p05", "ask-floor")
     m.openly()
@@ -359,7 +359,7 @@ def test_secretary_and_deputy_are_elected_from_new_committee():
     m.closed().holds()
 
 
-def test_secretary_must_come_from_committee_even_after_suspension():
+def test_secretary_must_be_committee_member_even_if_one_member_is_suspended():
     m = hall("elect_committee", kind="congress")
     m.propose("committee", *people(1, 4), seats=3).board().on_paper([3], [9], [8], [7])
     barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
@@ -377,7 +377,7 @@ def test_congress_without_elected_secretary_gets_warning():
         assert m.view("p01").work.secretary_unelected == warned
 
 
-def test_committee_needs_nine_members_and_has_limited_seats():
+def test_only_cell_of_nine_or_more_elects_committee_and_seats_are_capped():
     small = hall("elect_committee", 8, kind="congress")
     assert small.not_proposed("committee", *people(1, 4), seats=3).code == "committee_not_wanted"
     assert small.propose("secretary", "p05").motion.slip.seats == 1
@@ -426,7 +426,7 @@ def test_unfilled_committee_seats_must_be_settled_before_electing_secretary():
     assert m.propose("secretary", "p01").on_paper([9, 0]).passed
 
 
-def test_candidate_list_can_be_redone_after_suspension():
+def test_candidate_list_can_be_proposed_again_after_candidate_is_suspended():
     m = committee(3, official=10).propose("nominate", "p04", of="m1")
     m.openly()
     m.board().press().give("p01", "void-vote", motion="m1", reason="Có người bị đình chỉ")
