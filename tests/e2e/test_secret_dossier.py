@@ -18,7 +18,9 @@ from tests.support.voting_cell import voting_cell
 pytestmark = pytest.mark.browser
 
 
-async def test_offline_page_checks_secret_ballots_and_names_altered_one(tmp_path: Path) -> None:
+async def test_offline_verifier_checks_secret_ballots_and_names_voter_of_altered_one(
+    tmp_path: Path,
+) -> None:
     async with voting_cell(tmp_path) as cell:
         await secret_vote_reported(cell)
         http = cell.chair.account.http

@@ -43,7 +43,7 @@ async def opened(browser, site, cookie: str, path: str, size=PHONE) -> Page:
     return page
 
 
-async def test_documents_are_signed_then_returned_section_is_answered(pair, authorities):
+async def test_minutes_are_signed_then_officer_returns_report_and_chair_answers(pair, authorities):
     cell, above = pair
     for site in pair:
         authorities.trusted(site.config.signing.trust_dir)
@@ -191,7 +191,7 @@ async def test_adopted_resolution_is_corrected_signed_and_shown_with_changes(pai
         await expect(chair.get_by_role("link", name=re.compile("và ký"))).to_have_count(0)
 
 
-async def test_signing_all_documents_takes_at_most_six_presses(pair):
+async def test_chair_signs_all_three_session_documents_in_five_clicks(pair):
     cell = pair[0]
     scribe = (await reported(cell, adopted(meeting_of(cell))))[2]
     secret, earlier = pyotp.random_base32(), datetime.now(UTC) - timedelta(minutes=30)

@@ -45,7 +45,7 @@ async def give_code(page: Page, code: str) -> None:
     await page.get_by_role("button", name="Đăng nhập", exact=True).click()
 
 
-async def test_single_sign_on_works_and_password_survives_provider_failure(
+async def test_single_sign_on_works_and_password_still_works_when_provider_is_down(
     tmp_path: Path,
 ) -> None:
     port = free_port()

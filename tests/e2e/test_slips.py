@@ -88,7 +88,7 @@ async def test_changing_vote_can_be_cancelled(page: Page) -> None:
 
 
 @pytest.mark.parametrize("size", [SMALLEST, SIDEWAYS])
-async def test_ballot_list_shows_objection_button_without_scrolling(
+async def test_list_of_named_votes_shows_objection_button_without_scrolling(
     page: Page, size: ViewportSize
 ) -> None:
     await page.set_viewport_size(size)
@@ -100,7 +100,7 @@ async def test_ballot_list_shows_objection_button_without_scrolling(
     await in_sight(page.get_by_role("textbox"), button(page, "Gửi đề nghị"))
 
 
-async def test_ballot_list_closes_when_vote_is_voided(page: Page) -> None:
+async def test_list_of_named_votes_closes_when_vote_is_voided(page: Page) -> None:
     sockets = []
 
     def meet(socket: Any) -> None:
@@ -126,7 +126,7 @@ async def test_latecomer_sees_session_is_in_progress(page: Page) -> None:
     await expect(page.get_by_text("Bắt đầu")).to_have_count(0)
 
 
-async def test_removed_member_gets_no_join_link(page: Page) -> None:
+async def test_member_removed_from_session_gets_no_join_link(page: Page) -> None:
     def put_out(payload: dict[str, Any]) -> None:
         running = next(session for session in payload["sessions"] if session["stage"] == "items")
         payload["sessions"] = [running | {"removed": True}]
@@ -152,7 +152,7 @@ async def test_leaving_unsaved_session_draft_asks_for_confirmation(page: Page) -
     await expect(page).to_have_url(re.compile("/buoi-hop$"))
 
 
-async def test_member_edits_are_saved_before_code_card_is_issued(page: Page) -> None:
+async def test_issuing_sign_in_code_card_first_saves_edits_to_members_record(page: Page) -> None:
     sent = []
 
     async def take(route: Route) -> None:
@@ -171,7 +171,7 @@ async def test_member_edits_are_saved_before_code_card_is_issued(page: Page) -> 
     await expect(page.get_by_role("dialog", name="Đồng chí chưa lưu")).to_be_visible()
 
 
-async def test_roster_warns_when_change_blocks_convened_session(
+async def test_roster_warns_when_change_prevents_convened_session_from_opening(
     page: Page,
 ) -> None:
     touched = {"id": "da-trieu-tap", "title": "Họp tháng 12", "names": ["Vi Văn Mới"]}

@@ -73,7 +73,7 @@ async def test_data_saving_mode_switches_in_room_and_survives_reload(stack: Stac
         assert sen.troubles + sen.complaints == []
 
 
-async def test_chair_in_speaker_only_mode_has_microphone_on(stack: Stack) -> None:
+async def test_chair_joining_with_only_speakers_video_has_microphone_on(stack: Stack) -> None:
     async with chromium(CALM) as browser:
         chair = await Screen.open(stack, browser, CHAIR, PHONE)
         await chair.sign_in()

@@ -123,7 +123,7 @@ async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -
     # The tour is left unfinished here. The next one must start all the same.
 
 
-async def test_chair_tour_reaches_result_in_twelve_presses_and_signs(visitor: Visitor) -> None:
+async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("chair")
     await visitor.follow_to("adopted")

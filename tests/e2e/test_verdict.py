@@ -94,7 +94,9 @@ async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]
         assert officer.troubles + officer.complaints == []
 
 
-async def test_officer_is_warned_of_solo_session_with_altered_rules(pair: Pair) -> None:
+async def test_officer_is_warned_of_altered_rules_and_only_one_recorded_attendee(
+    pair: Pair,
+) -> None:
     await in_register(pair, p06="Lò Văn Sáu", p07="Vi Thị Bảy")
     namesake = {"c2": "Chi bo ban Thu"}
     await pair[1].services.database.write(dispatches.put_cells, "installation1", namesake)
@@ -124,7 +126,9 @@ async def test_officer_is_warned_of_replaced_ballot_and_removed_members(pair: Pa
     await officer_reads(pair, "replaced", {LAWFUL: lawful, **UNCHANGED, WITNESSES: replaced})
 
 
-async def test_officer_is_warned_of_in_room_hands_from_distant_members(pair: Pair) -> None:
+async def test_officer_is_warned_of_in_room_hand_votes_of_members_listed_as_far_away(
+    pair: Pair,
+) -> None:
     room = ["p02", *people(4, 7)]
 
     def vote(m: Meeting) -> None:
@@ -138,7 +142,7 @@ async def test_officer_is_warned_of_in_room_hands_from_distant_members(pair: Pai
     await officer_reads(pair, "hands", {LAWFUL: lawful, **UNCHANGED, WITNESSES: hands})
 
 
-async def test_officer_is_warned_of_overturned_vote_despite_link_confirmations(
+async def test_officer_is_warned_of_result_reversed_by_revote_though_members_confirm(
     pair: Pair, office: PostOffice
 ) -> None:
     def vote(m: Meeting) -> None:

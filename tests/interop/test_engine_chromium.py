@@ -141,7 +141,7 @@ async def test_media_uses_tcp_when_udp_is_blocked(
     await page_until(minh, sees_and_hears("lan"))
 
 
-async def test_mute_unsubscribe_and_unpublish_reach_the_other_side(
+async def test_mute_unsubscribe_and_unpublish_take_effect_and_can_be_undone(
     engine: EngineProcess, page_url: str, browser: BrowserContext
 ) -> None:
     lan = await joined(browser, page_url, engine, "control", "lan")

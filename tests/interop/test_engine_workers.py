@@ -187,7 +187,7 @@ async def test_killed_worker_interrupts_only_its_own_rooms(
         assert spared.longest < max(SILENCE, outage / 3)
 
 
-async def test_room_service_changes_survive_worker_kill(
+async def test_room_metadata_permissions_and_revoked_tokens_survive_worker_kill(
     engine: EngineProcess, service: api.RoomService, assets: tuple[Path, Path]
 ) -> None:
     await service.create_room(
@@ -352,7 +352,9 @@ CALL = (
 )
 
 
-async def test_hostile_requests_are_refused(engine: EngineProcess) -> None:
+async def test_malformed_oversized_and_unauthorised_requests_get_4xx_status(
+    engine: EngineProcess,
+) -> None:
     foreign = (
         api.AccessToken("other", SECRET)
         .with_identity("an")

@@ -96,7 +96,7 @@ async def alarmed(cell: Installation) -> bool:
     return bool(evaluate_alarms(HealthStatus(upload_waits=waits and waits[1]), now))
 
 
-async def test_recording_survives_bucket_faults_and_later_loss_is_reported(
+async def test_upload_is_retried_after_s3_faults_and_verdict_names_deleted_segment(
     front: Front, pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell = pair[0]

@@ -57,7 +57,7 @@ async def test_model_suggestions_only_quote_transcript(
     assert await sitting.site.events("note-added") == []
 
 
-async def test_excerpts_with_invented_words_are_dropped(
+async def test_model_excerpts_with_words_absent_from_transcript_are_dropped(
     model: ModelServer,
 ) -> None:
     """The response is prefilled, because alone the model fails at the format already."""

@@ -14,12 +14,12 @@ TRACKS = [
 ]
 
 
-def test_only_unlisted_peoples_cameras_are_recorded_at_low_resolution() -> None:
+def test_cameras_of_people_not_on_high_resolution_list_get_low_resolution() -> None:
     assert CameraChoice().small(TRACKS, ["an"], 0) == {"binh-camera"}
     assert CameraChoice().small(TRACKS, None, 0) == set()
 
 
-def test_speaking_on_any_device_keeps_high_resolution_through_pause() -> None:
+def test_speakers_camera_stays_high_resolution_for_hold_time_after_speech() -> None:
     choice = CameraChoice()
     choice.speaks("binh.phone", 0)
     assert choice.small(TRACKS, [], HOLD_NS - 1) == {"an-camera"}

@@ -92,7 +92,7 @@ def closed(effects: list[Effect]) -> Close:
     return close
 
 
-def test_trace_contains_long_runs_of_padding() -> None:
+def test_captured_packet_fixture_contains_long_runs_of_padding() -> None:
     packets = trace()
     assert sum(sent.padding > 0 for sent in packets) > 90
     sound = [sent for sent in packets if not sent.padding]

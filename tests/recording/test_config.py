@@ -45,7 +45,7 @@ def test_recorder_creates_private_key_once_and_signs_with_it(tmp_path: Path) -> 
     assert not verify(public, b"{}", "AAAA")
 
 
-def test_invalid_key_file_is_refused(tmp_path: Path) -> None:
+def test_invalid_signing_key_file_raises_bad_config(tmp_path: Path) -> None:
     (tmp_path / "key.pem").write_text("no key")
     with pytest.raises(BadConfig):
         Signer.load(tmp_path / "key.pem")

@@ -41,7 +41,7 @@ def test_journal_with_damaged_header_is_set_aside_on_resume(tmp_path, damage):
 
 
 @pytest.mark.parametrize("record", [UNIT, journal.clock_bytes(0, 0)], ids=["unit", "clock"])
-def test_audio_before_record_of_wrong_kind_is_kept(tmp_path, record):
+def test_resume_keeps_audio_before_journal_record_with_corrupted_type(tmp_path, record):
     swapped = record[:8] + bytes([journal.UNIT + journal.CLOCK - record[8]]) + record[9:]
     (track,) = timeline(resumed_with(tmp_path, HEAD + UNIT + swapped)).tracks
     assert [segment.duration_ms for segment in track.segments] == [20]

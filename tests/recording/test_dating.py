@@ -23,7 +23,7 @@ def closes(*frames: tuple[int, int, int]) -> list[tuple[int, int]]:
     return [(close.head.index, (close.start_ns - EPOCH) // MS) for close in closed]
 
 
-def test_delayed_first_segment_starts_before_later_ones():
+def test_late_first_packet_does_not_date_first_segment_after_second():
     catching_up = [(at, max(at, 1500), 320) for at in range(100, 4000, 100)]
     assert closes((0, 1500, 160), *catching_up) == [(0, 0), (1, 100)]
 

@@ -174,7 +174,7 @@ def test_partial_last_manifest_line_is_dropped_on_resume(asset: Path, tmp_path: 
     assert timeline(again.directory).ended
 
 
-def test_unplayable_segment_is_set_aside_and_reported_as_gap(asset: Path, tmp_path: Path) -> None:
+def test_unplayable_segment_becomes_gap_in_timeline(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     head = SegmentHead("TR_x", 0, "video", "an", "camera", 0, 0)
     unit = journal.unit_bytes(Unit(0, START_NS, True, b"x"))

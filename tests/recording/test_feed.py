@@ -40,7 +40,7 @@ class Taker(QuietHandler):
 
 
 @pytest.mark.parametrize("native", ["0", "1"], ids=["python", "native"])
-async def test_direct_feed_is_complete_and_only_for_recorder(
+async def test_only_recorder_gets_batched_packet_feed_and_it_misses_no_packet(
     flash_and_beep: tuple[Path, Path], tmp_path: Path, native: str
 ) -> None:
     engine = own_engine(tmp_path)

@@ -121,7 +121,7 @@ async def test_disk_failure_is_reported_and_recording_resumes_afterwards(
     assert sum(s.duration_ms for t in line.tracks for s in t.segments) > 5000
 
 
-async def test_gaps_are_reported_until_acknowledged(room: Room) -> None:
+async def test_gaps_stay_in_job_status_until_acknowledged(room: Room) -> None:
     room.join()
     await room.speak(2)
     room.job.on_closed("the cable was pulled", False)
@@ -139,7 +139,9 @@ async def test_gaps_are_reported_until_acknowledged(room: Room) -> None:
     assert room.job.status().gaps == ()
 
 
-async def test_recorders_own_pause_does_not_mark_tracks_stalled(room: Room) -> None:
+async def test_segment_is_not_closed_as_stalled_on_first_tick_after_recorder_froze(
+    room: Room,
+) -> None:
     room.join()
     await room.speak(2)
     ticks, flush = asyncio.Queue(), room.job.flush
@@ -155,7 +157,7 @@ async def test_recorders_own_pause_does_not_mark_tracks_stalled(room: Room) -> N
     assert await ticks.get() == 1, "nothing came after all"
 
 
-async def test_speech_ends_when_its_speaker_leaves(room: Room, tmp_path: Path) -> None:
+async def test_speech_span_in_timeline_ends_when_speaker_leaves(room: Room, tmp_path: Path) -> None:
     room.join()
     await room.speak(1)
     room.job.on_speakers([("PA_1", 0.5)])

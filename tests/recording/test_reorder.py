@@ -54,6 +54,6 @@ def test_missing_packet_times_out_without_further_packets() -> None:
     assert buffer.expire(WAIT_NS + MS) == [Lost(1), packet(3)]
 
 
-def test_large_sequence_jump_is_followed_immediately() -> None:
+def test_large_sequence_jump_reports_loss_and_emits_packets_without_waiting() -> None:
     out = run([(0, 1), (MS, 20_000), (2 * MS, 20_001)])
     assert out == [packet(1), Lost(19_998), packet(20_000), packet(20_001)]

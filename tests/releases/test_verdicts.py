@@ -53,7 +53,7 @@ def test_document_sentences_change_only_with_new_wording_version(version: int) -
         assert current.keys() == recorded.keys(), "record new sentences with wording.py"
 
 
-def test_new_wording_version_requires_new_law_version() -> None:
+def test_wording_version_above_1_requires_law_version_above_1() -> None:
     """Release 0.2.0 reads only `law`. With law 1 it would call reworded minutes forged."""
     assert WORDING == 1 or LAW > 1
 

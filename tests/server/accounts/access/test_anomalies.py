@@ -38,7 +38,7 @@ def test_night_access_across_midnight_is_one_anomaly() -> None:
     assert (anomaly.kind, anomaly.dossiers, anomaly.sessions) == ("night", 2, {"s1", "s2"})
 
 
-def test_night_window_may_start_after_midnight() -> None:
+def test_night_access_is_detected_when_night_window_starts_after_midnight() -> None:
     limits = AccessThresholds(many=9, minutes=60, night_from=1, night_to=4)
     hours = [look(60 * hour, f"s{hour}", start=NOON.replace(hour=0)) for hour in range(24)]
     (anomaly,) = find_unusual_access(hours, limits)
