@@ -45,7 +45,7 @@ async def check(cell: Cell, key: str = KEY) -> Any:
     return await cell.desk("POST", "/api/app/check", {"key": key})
 
 
-async def test_every_device_gets_content_free_push_for_summons_and_reminders(
+async def test_each_subscribed_device_gets_generic_push_for_summons_and_reminders(
     pushes: Pushes,
 ) -> None:
     phone, tablet = await pushes.subscribe(2), await pushes.subscribe(2)
@@ -85,7 +85,7 @@ async def test_push_request_is_signed_with_vapid_key_from_keyring(pushes: Pushes
     assert 0 < claims["exp"] - NOW.timestamp() <= 24 * 3600
 
 
-async def test_vapid_token_is_reused_for_hours(pushes: Pushes) -> None:
+async def test_vapid_token_is_reused_after_one_hour_and_renewed_after_seven(pushes: Pushes) -> None:
     await pushes.subscribe(2)
     ids, write = [pushes.cell.members[2].account_id], pushes.cell.desk.services.database.write
     for hours in (0, 1, 7):
@@ -173,7 +173,7 @@ async def test_push_subscription_ends_on_sign_out_reset_or_opt_out(
 
 
 @pytest.mark.parametrize(("n", "stays"), [(2, True), (3, False)])
-async def test_device_app_settings_survive_only_same_users_sign_in(
+async def test_new_sign_in_keeps_device_settings_only_for_same_user(
     n: int, stays: bool, cell: Cell
 ) -> None:
     earlier, database = await sign_in(cell, 2), cell.desk.services.database
@@ -185,7 +185,7 @@ async def test_device_app_settings_survive_only_same_users_sign_in(
 
 
 @pytest.mark.parametrize(("status", "stays"), [(410, False), (404, False), (307, True)])
-async def test_gone_push_subscription_is_removed_and_redirects_are_ignored(
+async def test_push_subscription_is_removed_on_404_or_410_but_kept_on_redirect(
     status: int, stays: bool, pushes: Pushes
 ) -> None:
     phone = await pushes.subscribe(2)
@@ -215,7 +215,9 @@ async def test_unresponsive_push_service_is_tried_once_per_batch(
     assert [len(phone.received()) for phone in phones] == [1, 1, 1]
 
 
-async def test_invalid_push_subscription_is_refused(pushes: Pushes) -> None:
+async def test_subscribing_fails_with_unknown_service_bad_key_or_push_disabled(
+    pushes: Pushes,
+) -> None:
     desk, phone = pushes.cell.desk, Subscriber(pushes.service)
     await sign_in(pushes.cell, 2)
     async with PushService().open() as unlisted:
@@ -306,7 +308,7 @@ async def test_offline_cache_excludes_personnel_matters_and_expires(cell: Cell) 
 
 
 @pytest.mark.parametrize("why", ["cancelled", "left"])
-async def test_offline_summons_is_dropped_after_cancellation_or_departure(
+async def test_offline_summons_is_dropped_if_session_is_cancelled_or_member_leaves(
     why: str, cell: Cell
 ) -> None:
     session_id = await convene(cell)

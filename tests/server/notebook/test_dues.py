@@ -67,7 +67,7 @@ async def test_member_owes_dues_only_for_months_in_cell(desk: Desk, cell: str) -
             await desk("GET", DUES, cell_id=cell, year=unknown)
 
 
-async def test_dues_are_recorded_corrected_and_summarised_for_session(
+async def test_recorded_dues_can_be_corrected_and_yield_announcement_for_session(
     desk: Desk, cell: str
 ) -> None:
     async def read_out() -> str:
@@ -114,7 +114,9 @@ def test_dues_announcement_in_minutes_needs_law_version_2() -> None:
         old.give("p01", "note", kind="information", text=words)
 
 
-async def test_prepared_score_accepts_only_manually_judged_criteria(desk: Desk, cell: str) -> None:
+async def test_draft_session_score_accepts_only_manually_judged_criteria(
+    desk: Desk, cell: str
+) -> None:
     database, sheet = desk.services.database, await desk("GET", SCORE, session_id="s")
     assert sheet.source == "none"
     points = {row.key: row.most for row in sheet.lines if row.how == "judged"}

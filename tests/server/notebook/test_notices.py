@@ -26,7 +26,7 @@ def readers(notice: Any) -> dict[str, bool]:
     return {reader["name"]: bool(reader["read_at"]) for reader in notice["recipients"]}
 
 
-async def test_opening_notice_marks_it_read_and_skips_reminder(
+async def test_member_who_opened_notice_counts_as_read_and_gets_no_reminder(
     village: Village, office: PostOffice
 ) -> None:
     secretary, sen = village.who["secretary"], village.who["sen"]
@@ -90,7 +90,9 @@ async def test_notice_is_visible_only_to_recipients_until_withdrawn(
     assert len(await new_mail(village, office)) == 3  # one each, however many wait
 
 
-async def test_notice_push_has_no_content_and_skips_readers(pushes: Pushes) -> None:
+async def test_notice_push_omits_title_and_skips_members_who_already_read_it(
+    pushes: Pushes,
+) -> None:
     desk = pushes.cell.desk
     waiting, reading = await pushes.subscribe(2), await pushes.subscribe(3)
     cell_id = pushes.cell.become(0).cell_id or ""

@@ -151,7 +151,7 @@ def assign_to(conn: Connection, account_id: str, now: Any) -> None:
     assignments.assign(conn, ("peer1", "cell1"), [account_id], now)
 
 
-async def test_opinion_link_needs_verified_contact_and_expires_when_it_changes(
+async def test_opinion_link_goes_only_to_registered_contact_and_expires_if_it_changes(
     above: Committee, office: PostOffice
 ) -> None:
     visitor, contact = above.browser(), f"{CELL}/members/m0/contact"

@@ -42,7 +42,7 @@ async def notices(cell: Cell) -> list[str]:
     return [notice.text for notice in shown.notices if notice.link == "/ho-so-cua-toi"]
 
 
-async def test_former_member_sees_own_attendance_but_not_cell_work(cell: Cell) -> None:
+async def test_former_member_sees_own_attendance_but_no_tasks_or_session_titles(cell: Cell) -> None:
     await with_tasks(cell)
     await Indexer(cell.desk.services).index()
     assert [row.mark for row in (await own(cell, 6)).attendance] == ["absent"]
@@ -59,7 +59,7 @@ async def test_former_member_sees_own_attendance_but_not_cell_work(cell: Cell) -
     await ask(cell, "Tôi chuyển đi ngày 04/01.")
 
 
-async def test_record_access_is_shown_to_member_but_not_administrators(cell: Cell) -> None:
+async def test_member_sees_who_read_their_record_but_audit_log_omits_it(cell: Cell) -> None:
     desk, sen = cell.desk, cell.members[3].id
     audit = await desk.services.database.read(people.audit_lines, 100)
     for leader in (0, 0, 1):
@@ -102,7 +102,7 @@ async def test_record_correction_request_is_answered_once(cell: Cell) -> None:
     assert await desk.services.database.read(waiting_requests, cell.id, desk.now.date()) == []
 
 
-async def test_record_entry_needs_document_and_cannot_be_self_added(cell: Cell) -> None:
+async def test_record_entry_must_cite_document_and_leader_cannot_add_own(cell: Cell) -> None:
     desk, sen, entries = cell.desk, cell.members[3].id, f"{RECORD}/entries"
     for wrong in ({"number": ""}, {"date": "2030-01-01"}, {"title": " "}):
         with pytest.raises(BadInput):
@@ -134,7 +134,7 @@ async def decided(desk: Desk, meeting: hall.Hall, *members: int) -> list[list[st
     return [[decision.title for decision in decisions] for decisions in per_member]
 
 
-async def test_member_record_lists_only_passed_sanctions(desk: Desk) -> None:
+async def test_member_record_lists_only_sanctions_adopted_by_vote(desk: Desk) -> None:
     meeting = hall.hall("discipline", mode="in_room").board()
     meeting.propose("warning", "p04").on_paper([2, 7, 0])
     meeting.propose("reprimand", "p04").on_paper([8, 1, 0])

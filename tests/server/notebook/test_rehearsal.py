@@ -203,7 +203,7 @@ async def test_rehearsal_ends_by_timeout_or_leader_without_notifications(cell: C
     assert await cell.everything() == before
 
 
-async def test_real_sessions_take_priority_over_rehearsal(cell: Cell) -> None:
+async def test_imminent_real_session_ends_rehearsal_and_blocks_new_one(cell: Cell) -> None:
     await cell.summon(stage="convened", starts_at=cell.site.clock() + timedelta(hours=1))
     await cell.start()
     await cell.later(timedelta(minutes=45))

@@ -44,7 +44,7 @@ async def test_leaders_see_latest_task_report_and_overdue_tasks(cell: Cell) -> N
     assert [line.title for line in lines] == ["1 việc đang vướng, cần giúp", "1 việc quá hạn"]
 
 
-async def test_task_report_needs_assignee_and_non_empty_text(cell: Cell) -> None:
+async def test_only_assignee_reports_task_progress_and_blank_text_is_refused(cell: Cell) -> None:
     task = f"{await with_tasks(cell)}:t1"
     with pytest.raises(NotFound, match="task_not_yours"):
         await report(cell, task, "done")

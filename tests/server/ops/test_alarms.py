@@ -64,7 +64,7 @@ def after(**more: float) -> dt.datetime:
 # ---- the pure part
 
 
-def test_every_alarm_has_trigger_text_and_documentation() -> None:
+def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> None:
     hour, day = dt.timedelta(hours=1), dt.timedelta(days=1)
     worst = [
         HealthStatus(app="away", database="away", media="away", recorder="refused", worker="away"),
@@ -112,7 +112,7 @@ def test_healthy_or_briefly_restarting_installation_raises_no_alarm() -> None:
     assert evaluate_alarms(healthy, NOW) == []
 
 
-def test_alarm_notifies_at_start_daily_and_on_recovery() -> None:
+def test_alarm_notifies_when_it_begins_then_daily_then_on_recovery() -> None:
     alarm, state, sent = Alarm("worker_away"), dict[str, AlertState](), []
     active = range(5, 60 * 50)  # minutes: a little more than two days
     for minute in range(60 * 52):
@@ -164,7 +164,7 @@ def test_failed_alarm_notification_is_retried() -> None:
         ),
     ],
 )
-def test_escalated_alarm_is_not_reported_resolved_until_healthy(before, worse) -> None:
+def test_alarm_replaced_by_worse_one_is_not_announced_resolved_until_healthy(before, worse) -> None:
     state, sent = {}, []
     for minute, health in enumerate([before] * 2 + [worse] * 5 + [HealthStatus()] * 2):
         due, state = due_notifications(state, evaluate_alarms(health, NOW), after(minutes=minute))
@@ -354,7 +354,7 @@ async def test_dead_or_read_only_recorder_fails_readiness(tmp_path: Path) -> Non
         assert (status, ready["why"]) == (503, ["recorder_refused"])
 
 
-async def test_long_undelivered_report_raises_warning(tmp_path: Path) -> None:
+async def test_report_undelivered_for_90_minutes_adds_readiness_warning(tmp_path: Path) -> None:
     async with installation(tmp_path) as site:
 
         def wait(conn: Connection) -> None:
@@ -430,7 +430,9 @@ async def test_alarm_email_is_retried_only_for_failed_recipients(tmp_path: Path)
     assert "Việc nền không chạy" in office.taken[1].get_content()
 
 
-async def test_unconfirmed_alarm_email_has_limited_retries(tmp_path: Path) -> None:
+async def test_alarm_email_unacknowledged_by_mail_server_is_sent_three_times(
+    tmp_path: Path,
+) -> None:
     office = PostOffice()
     office.unanswered = {"an@example.vn"}
     env = {
@@ -474,7 +476,7 @@ async def test_recorder_overload_warning_is_stored_and_lasts_overnight(
             assert ("overloaded" in codes) == active
 
 
-async def test_recorder_write_failure_is_reported_while_database_is_full(
+async def test_readiness_shows_recorder_write_failure_although_database_is_full(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def full(*_: Any) -> None:

@@ -265,7 +265,7 @@ async def test_backup_warns_that_s3_bucket_is_not_included(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("folder", ["chi-bo #1", "50%25", "what?"])
-async def test_backup_handles_special_characters_in_data_folder_name(
+async def test_backup_restores_from_data_folder_with_special_characters_in_name(
     tmp_path: Path, folder: str
 ) -> None:
     site, archive = Site(tmp_path / folder), tmp_path / "backup.tar"

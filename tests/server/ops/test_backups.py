@@ -242,7 +242,7 @@ def test_many_closing_sessions_trigger_few_interim_backups(
         assert database.write_blocking(evening) == dict.fromkeys(minutes, "interim")
 
 
-def test_interim_backups_restore_fully_and_nightly_backup_replaces_them(
+def test_interim_backups_restore_fully_and_are_deleted_by_nightly_backup(
     config: Config, tmp_path: Path
 ) -> None:
     folder, new = tmp_path / "one/backups", installation(tmp_path / "two")
@@ -294,7 +294,7 @@ def test_restore_resets_backup_status_to_good(config: Config, tmp_path: Path) ->
     assert outcome(new).problem == ""
 
 
-def test_restore_reports_truncated_backup(tmp_path: Path) -> None:
+def test_restore_of_truncated_backup_fails_naming_the_file(tmp_path: Path) -> None:
     whole = RELEASED.read_bytes()
     (tmp_path / "half.tar").write_bytes(whole[: len(whole) // 2])
     with pytest.raises(BackupFailed, match=r"half\.tar bị cụt"):
@@ -317,7 +317,9 @@ def test_manual_backup_updates_backup_status(
     assert outcome(config).good_at
 
 
-def test_bit_rot_in_backup_is_reported_and_then_repaired(config: Config, tmp_path: Path) -> None:
+def test_corrupt_file_in_backup_fails_one_run_and_is_repaired_by_next(
+    config: Config, tmp_path: Path
+) -> None:
     back_up(config, NIGHT)
     segment = next(config.recording_dir.rglob("*.webm")).read_bytes()
     folder = tmp_path / "one/backups"
@@ -334,7 +336,7 @@ def test_bit_rot_in_backup_is_reported_and_then_repaired(config: Config, tmp_pat
     assert copy.read_bytes() == segment
 
 
-def test_backup_of_corrupt_database_fails(config: Config) -> None:
+def test_backup_fails_if_session_event_log_was_altered_in_database(config: Config) -> None:
     file = config.data_dir / "chibo.db"
     with sqlite3.connect(file) as conn:
         conn.execute("UPDATE event SET actor = 'p99' WHERE seq = 7")
@@ -369,7 +371,7 @@ def test_renamed_backup_is_kept_and_restorable(config: Config, tmp_path: Path) -
 
 
 @pytest.mark.parametrize("which", [0, 1], ids=["an older one", "the last"])
-def test_truncated_old_backup_is_reported_once_and_set_aside(
+def test_truncated_old_backup_fails_one_run_and_is_renamed_damaged(
     config: Config, tmp_path: Path, which: int
 ) -> None:
     folder = tmp_path / "one/backups"
@@ -383,7 +385,7 @@ def test_truncated_old_backup_is_reported_once_and_set_aside(
     assert cut.with_suffix(".damaged").exists()
 
 
-def test_backups_continue_after_upgrade_rollback(
+def test_backup_succeeds_beside_archive_made_by_newer_release(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with monkeypatch.context() as later:
@@ -450,7 +452,7 @@ def test_newest_backup_sorts_last_after_clock_is_set_back(config: Config, tmp_pa
     assert (new.recording_dir / "hour").read_text() == "xxx"
 
 
-def test_interim_backup_with_lost_recordings_is_not_rotated_out(
+def test_rotation_keeps_last_interim_backup_containing_since_lost_recordings(
     config: Config, tmp_path: Path
 ) -> None:
     shutil.rmtree(config.recording_dir)

@@ -45,7 +45,7 @@ async def test_signing_task_needs_all_signatures_and_reopens_on_returned_report(
     assert (await signing(chair))[0] not in ("Bị trả lại", "Đã xong")
 
 
-async def test_checklist_shows_finding_until_answered_and_petition_answer_temporarily(
+async def test_committee_finding_shows_until_answered_but_petition_answer_expires(
     pair: Pair,
 ) -> None:
     below, above = pair[0].services, pair[1].services

@@ -131,7 +131,7 @@ async def test_next_session_is_drafted_once_from_previous_month(cell: Cell) -> N
         await prepare(cell, STARTS)
 
 
-async def test_checklist_proposes_adjourned_session_at_its_new_time(cell: Cell) -> None:
+async def test_checklist_proposes_reconvening_at_time_set_by_adjournment(cell: Cell) -> None:
     session = (await convened(cell, items=[TALK, {**TALK, "title": "Việc tháng 11"}])).session
     await roll_call(cell, session, 7)
     until = STARTS + timedelta(days=9, hours=2)
@@ -222,7 +222,7 @@ async def test_absence_entered_on_members_behalf_records_who_entered_it(cell: Ce
     assert (reply, "ghi giúp" in notice) == ("absent", True)
 
 
-async def test_repeated_remind_request_sends_no_duplicates(cell: Cell) -> None:
+async def test_reminder_sms_goes_once_a_day_to_members_who_have_not_replied(cell: Cell) -> None:
     session = (await convened(cell)).session
     await ask(cell, session, 1, "")
     await ask(cell, session, 2)

@@ -114,7 +114,7 @@ def test_checklist_picks_current_session_and_next_date(
     assert schedule.next_start(sessions, rules_at(now.date()), now) == next_start
 
 
-def test_checklist_stays_on_unsigned_session_unless_next_is_imminent() -> None:
+def test_checklist_shows_session_awaiting_signatures_unless_next_is_imminent() -> None:
     late = session("closed", 11, 30)
     for day, expected in ((9, "closed 30/11"), (2, "convened 2/12")):
         sessions = [late, session("convened", 12, day)]
@@ -209,7 +209,7 @@ def test_checklist_suggests_first_open_task(
         (Upcoming(at(12, 7), True, session("adjourned", 12)), "prepare", ""),
     ],
 )
-def test_checklist_without_session_offers_only_preparation(
+def test_checklist_without_session_locks_tasks_except_preparation_and_dues(
     upcoming: Upcoming, act: str | None, link: str
 ) -> None:
     first, *others = month_tasks(None, upcoming, PAID, BEFORE)

@@ -13,7 +13,7 @@ from tests.server.notebook.roster.cell import Cell
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}
 
 
-async def test_membership_dates_are_hidden_from_administrators_and_kept_when_omitted(
+async def test_administrator_can_neither_see_nor_change_party_membership_dates(
     cell: Cell,
 ) -> None:
     left = {"left_at": "2026-11-01"}
@@ -41,7 +41,7 @@ async def test_membership_dates_are_hidden_from_administrators_and_kept_when_omi
     assert await cell.member(3) == back
 
 
-async def test_import_takes_only_complete_dates_and_erases_none(cell: Cell) -> None:
+async def test_csv_import_takes_only_complete_past_dates_and_erases_none(cell: Cell) -> None:
     await cell.save(4, **DATES)
     text = (
         "Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\n"

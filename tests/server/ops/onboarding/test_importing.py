@@ -83,7 +83,9 @@ async def test_one_invalid_row_blocks_whole_import(province: Province) -> None:
     assert "đã có ở dòng 2" in findings
 
 
-async def test_import_only_proposes_changes_to_cell_in_use(province: Province) -> None:
+async def test_import_into_cell_that_has_met_changes_roster_only_after_approval(
+    province: Province,
+) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     before = await province.roster()
@@ -122,7 +124,9 @@ async def test_import_proposal_is_dropped_by_corrected_list_or_rejection(
     assert await province.imported(mistyped) == {}
 
 
-async def test_import_moves_active_member_only_with_cell_approval(province: Province) -> None:
+async def test_import_moves_member_with_active_account_only_if_cell_approves(
+    province: Province,
+) -> None:
     await province.imported(LIST)
     for phone in (AN, CUC):
         await province.person(phone, NAMES[phone])
@@ -193,7 +197,7 @@ async def test_committee_import_creates_bodies_and_officers_but_no_members(
     assert "Mùa A Phong" in body.text
 
 
-async def test_import_matches_manually_created_cells(province: Province) -> None:
+async def test_import_reuses_manually_created_cell_with_equivalent_name(province: Province) -> None:
     cell = {"name": "Chi bộ số 01", "committee": "Đảng ủy xã Mường Tha"}
     await province.administrator.ok("POST", "/api/cells", cell)
     assert await province.imported(without("Nà Tấu")) == {"members": 4, "offices": 2}
@@ -234,7 +238,7 @@ async def test_import_check_lists_new_bodies_and_near_duplicate_names(
     assert any("chỉ khác dấu với “Đảng ủy xã Nà Tấu”" in note for note in notes)
 
 
-async def test_import_recognises_renamed_cell_by_its_members(province: Province) -> None:
+async def test_import_skips_renamed_cell_instead_of_creating_duplicate(province: Province) -> None:
     await province.imported(LIST)
     await province.hold_session(AN)
     renamed = LIST.replace("Tha;Chi bộ 1", "Tha;Chi bộ bản Mới")
@@ -246,7 +250,7 @@ async def test_import_recognises_renamed_cell_by_its_members(province: Province)
 
 
 @pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
-async def test_import_reports_officer_missing_from_new_list(province: Province) -> None:
+async def test_import_preview_flags_officer_missing_from_new_list(province: Province) -> None:
     stays = f"{LIST}\nXã Mường Tha;;Mùa A Sùng;0933000001;;Cán bộ theo dõi;"
     await province.imported(f"{stays}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;")
     (finding,) = (await province.check(stays))["summary"]["findings"]

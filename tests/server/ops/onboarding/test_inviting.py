@@ -101,7 +101,7 @@ class TestBySms:
         assert await use(province, texts[CUC].rpartition("#")[2]) == "ok"
 
 
-async def test_bulk_invitations_do_not_delay_other_messages(
+async def test_other_email_is_sent_ahead_of_queued_bulk_invitations(
     province: Province, office: PostOffice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(invitations, "AT_A_TIME", 1)
@@ -119,7 +119,7 @@ async def test_bulk_invitations_do_not_delay_other_messages(
     assert (order[0], order[-1], len(order)) == ("gap", "cuc", 4)
 
 
-async def test_leader_invitation_needs_second_person_approval(
+async def test_invitation_link_for_deputy_works_only_after_secretary_approves(
     province: Province, office: PostOffice
 ) -> None:
     await province.imported(LIST)

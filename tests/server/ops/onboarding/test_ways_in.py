@@ -55,7 +55,7 @@ async def test_cell_cannot_redirect_outsiders_invitation_to_own_email(
     assert recipients(office) == {"binh", "cuc"}
 
 
-async def test_deputy_cannot_change_email_of_secretary_without_password(
+async def test_deputy_cannot_change_secretarys_email_before_account_is_activated(
     province: Province,
 ) -> None:
     await province.imported(LIST)
@@ -113,7 +113,9 @@ async def test_import_does_not_add_expelled_member_to_another_cell(province: Pro
     assert await province.imported(elsewhere) == {}
 
 
-async def test_import_does_not_bypass_pending_account_consent(province: Province) -> None:
+async def test_import_leaves_account_link_to_second_cell_awaiting_consent(
+    province: Province,
+) -> None:
     await province.imported(LIST)
     secretary, roster = await leader(province, AN)
     await secretary.ok("POST", roster, {"name": NAMES[GIANG], "phone": GIANG, "kind": "official"})

@@ -47,7 +47,9 @@ def arguments(folder: Path, *more: str) -> list[str]:
     return ["setup", "--settings", str(folder / "chibo.env"), *flags, *more, *ports]
 
 
-def test_each_suggested_fix_for_missing_certificate_works(authority: Authority) -> None:
+def test_certificate_error_suggests_cert_proxy_or_localhost_and_each_works(
+    authority: Authority,
+) -> None:
     with pytest.raises(BadAnswer, match=r"--cert.*--proxy yes.*http://localhost:8000"):
         collect_answers({}, {"address": "localhost"}, None)
     proxied = collect_answers({}, {"address": "localhost", "proxy": "yes"}, None)
@@ -246,7 +248,7 @@ def test_setup_resolves_relative_paths_from_working_directory(
     assert saved["CHIBO_BACKUP_DIR"] == f"{root_folder}/data/backups"
 
 
-def test_check_reports_dns_certificate_clock_and_disk_problems(
+def test_check_command_prints_dns_certificate_clock_and_disk_problems(
     tmp_path: Path,
     authority: Authority,
     monkeypatch: pytest.MonkeyPatch,
@@ -277,7 +279,7 @@ def test_check_reports_dns_certificate_clock_and_disk_problems(
     assert not (tmp_path / "data").exists()
 
 
-def test_check_estimates_recording_time_from_free_disk(
+def test_check_estimates_how_much_recording_time_fits_on_free_disk(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for minutes, duration in ((95, "95 phút"), (600, "10 giờ")):

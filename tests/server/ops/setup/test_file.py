@@ -96,7 +96,7 @@ def test_settings_file_in_legacy_encoding_is_refused(tmp_path: Path) -> None:
         read(saved(tmp_path, "# x\nCHIBO_OPERATOR=Đảng ủy xã\n".encode("cp1258", "replace")))
 
 
-def test_environment_overrides_settings_file_and_children_skip_file(tmp_path: Path) -> None:
+def test_environment_overrides_settings_file_which_is_loaded_only_once(tmp_path: Path) -> None:
     env = {"CHIBO_PORT": "8443"}
     file = saved(tmp_path, GOOD)
     assert apply(env, str(file), by_default=False) == file

@@ -82,7 +82,7 @@ def test_check_times_out_on_silent_mail_server(
         assert time.monotonic() - begun < 15
 
 
-def test_check_sends_one_mail_per_address_despite_other_failures(
+def test_check_sends_one_test_mail_per_address_although_other_targets_fail(
     admin: Administrator, office: PostOffice
 ) -> None:
     assert admin.types("check", "--send", "a@example.vn", "--send", "a@EXAMPLE.vn")[0] == 0
@@ -96,7 +96,9 @@ def test_check_sends_one_mail_per_address_despite_other_failures(
     assert [mail["To"] for mail in office.taken] == ["a@example.vn", "c@example.vn"]
 
 
-def test_check_sends_one_sms_using_documented_settings(admin: Administrator, other: Other) -> None:
+def test_check_sends_test_sms_and_fails_unless_gateway_accepts_it(
+    admin: Administrator, other: Other
+) -> None:
     body = 'CHIBO_SMS_BODY={"to": "{number84}", "message": "{text}"}'
     admin.sets_up(f"CHIBO_SMS_URL={other.url}", body, 'CHIBO_SMS_ACCEPTED="code":100')
     assert admin.types("check", "--send", "+84 912 345 678")[0] == 0

@@ -8,7 +8,7 @@ from server.ops.setup.stored_state import read_stored_status
 from tests.support.installations import Installation, confirm, ok
 
 
-async def test_check_passes_peer_only_after_both_confirm_pairing(tmp_path: Path) -> None:
+async def test_check_marks_peer_ok_only_after_both_sides_confirm_pairing(tmp_path: Path) -> None:
     cell = Installation.prepare(tmp_path / "cell", "cell", "Bản")
     committee = Installation.prepare(tmp_path / "committee", "committee", "Xã")
 
