@@ -84,7 +84,7 @@ async def test_sandboxed_decoder_cannot_read_data_stored_beside_code(
     assert len(free.output.splitlines()) == 6
 
 
-async def test_decoder_crash_returns_nothing_but_missing_module_raises() -> None:
+async def test_decoder_crash_returns_empty_bytes_but_missing_module_raises() -> None:
     crash = "import ctypes; print('half', flush=True); ctypes.string_at(0)"
     assert await decode(Job(python(crash), Limits())) == b""
     with pytest.raises(Unavailable):

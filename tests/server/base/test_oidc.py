@@ -93,7 +93,7 @@ def test_subject_comes_from_configured_claim() -> None:
         ({"ACR": "two", "AMR": "otp"}, {"acr": "two"}, False),
     ],
 )
-def test_provider_second_factor_counts_only_if_configured_and_recent(
+def test_oidc_second_factor_counts_only_if_enabled_recent_and_claims_match(
     lists: dict[str, str] | None, claims: dict[str, Any], counts: bool
 ) -> None:
     chosen = settings() if lists is None else settings(SECOND_FACTOR="on", **lists)

@@ -19,7 +19,7 @@ print(time.process_time() - begun)
 """
 
 
-def test_low_priority_work_leaves_most_cpu_to_meeting() -> None:
+def test_low_priority_process_gets_under_half_the_cpu_of_normal_one() -> None:
     command = [sys.executable, "-S", "-c", BUSY]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with (

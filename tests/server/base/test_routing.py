@@ -18,13 +18,13 @@ def tree(**chosen: str) -> Tree:
     return Tree("root", bodies, PARENTS)
 
 
-def test_own_commune_reports_to_first_committee_by_default() -> None:
+def test_bodies_of_installations_own_commune_report_to_first_paired_committee() -> None:
     routing = Routing(tree(), ["first", "second"])
     assert routing.committee_of("root") == routing.committee_of("office") == "first"
     assert Routing(tree(), []).committee_of("root") is None
 
 
-def test_other_communes_have_no_default_committee() -> None:
+def test_bodies_outside_installations_own_commune_have_no_default_committee() -> None:
     routing = Routing(tree(), ["first"])
     assert routing.committee_of("a") is routing.committee_of("school") is None
 
@@ -38,7 +38,7 @@ def test_committee_chosen_for_one_body_is_not_default_for_others() -> None:
     assert Routing(tree(a="first"), ["first", "second"]).committee_of("root") is None
 
 
-def test_no_fallback_when_chosen_committee_is_unpaired() -> None:
+def test_body_has_no_committee_if_its_chosen_committee_is_not_paired() -> None:
     assert Routing(tree(root="second", a="first"), ["second"]).committee_of("a") is None
 
 

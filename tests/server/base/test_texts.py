@@ -33,7 +33,7 @@ def raised() -> list[tuple[str, str, set[str]]]:
     return calls
 
 
-def test_parameter_ending_in_punctuation_gets_no_extra_full_stop() -> None:
+def test_message_adds_no_full_stop_after_parameter_ending_in_punctuation() -> None:
     for typed, shown in (("Mưa", "Mưa."), ("Mưa.", "Mưa."), ("Mưa!", "Mưa!"), ("Mưa…", "Mưa…")):
         text = say("notice.document_withdrawn", name="a", title="b", reason=typed)
         assert text.endswith(f"Lý do: {shown}")
@@ -51,7 +51,7 @@ def test_every_refusal_code_has_message_with_supplied_parameters() -> None:
 
 
 @pytest.mark.parametrize("refusal", Refusal)
-def test_a_refused_ballot_gets_a_reason_and_a_remedy(refusal: Refusal) -> None:
+def test_every_ballot_refusal_has_reason_text_and_remedy_text(refusal: Refusal) -> None:
     reason, remedy = (say(f"session.refused.ballot_{refusal}.{of}") for of in ("reason", "remedy"))
     assert reason != remedy
     assert "đồng chí" in remedy.lower(), "the remedy does not address the member"
@@ -68,7 +68,7 @@ def refusals() -> dict[str, str]:
     return general | {key: text for key, text in catalogue().items() if law.fullmatch(key)}
 
 
-def test_every_refusal_of_the_session_law_has_a_remedy() -> None:
+def test_every_session_command_refusal_has_remedy_text() -> None:
     codes = {key.split(".")[2] for key in catalogue() if key.startswith("session.refused.")}
     assert len(codes) > 80
     assert not [code for code in codes if f"session.refused.{code}.remedy" not in catalogue()]

@@ -98,7 +98,7 @@ def test_table_row_pasted_into_one_line_keeps_column_separators() -> None:
     assert one_line("An\t\t200") == "An | | 200"
 
 
-def test_length_limit_applies_after_text_cleanup() -> None:
+def test_text_that_cleanup_expands_beyond_length_limit_fails_validation() -> None:
     with pytest.raises(ValidationError, match="string_too_long"):
         Conclude(command_id="12345678", text="1\t" * 1500)
 

@@ -10,7 +10,7 @@ from tests.support.site import Site
 BODIES = {"/api/demo/sign-in": {"phone": CHAIR.phone}, "/api/demo/tour": {"role": "chair"}}
 
 
-async def test_real_installation_refuses_demo_routes(tmp_path: Path) -> None:
+async def test_demo_routes_return_404_outside_demo_mode(tmp_path: Path) -> None:
     async with Site(tmp_path).running() as site:
         await site.person(CHAIR.phone, CHAIR.name, "administrator")
         browser = site.browser()
@@ -33,7 +33,7 @@ async def test_demo_sign_in_accepts_only_fictional_people(tmp_path: Path) -> Non
         assert (await browser.ok("GET", "/api/me"))["name"] == CHAIR.name
 
 
-async def test_replaced_demo_tour_does_not_affect_new_tour(tmp_path: Path) -> None:
+async def test_late_update_of_replaced_demo_tour_leaves_new_tour_unchanged(tmp_path: Path) -> None:
     async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
         browser = site.browser()
         old = await browser.ok("POST", "/api/demo/tour", {"role": "chair"})

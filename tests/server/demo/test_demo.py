@@ -24,7 +24,7 @@ PORTS = {"CHIBO_PORT": "0", "CHIBO_COMMITTEE_PORT": "0", "CHIBO_MEDIA_PORT": "0"
 PORTS |= {"CHIBO_MEDIA_UDP_PORT": "0", "CHIBO_MEDIA_TCP_PORT": "0"}
 
 
-def test_demo_members_are_fictional_and_eligible_to_meet_online() -> None:
+def test_demo_roster_has_22_members_with_fake_phones_and_most_are_away() -> None:
     members = [person for person in PEOPLE if person.kind != "outside"]
     assert [person.kind for person in members].count("official") == 20
     assert [person.kind for person in members].count("probationary") == 2
@@ -77,7 +77,7 @@ def test_first_start_gives_administrator_link_except_in_demo(tmp_path: Path) -> 
     assert prepare_database(make_plans(tmp_path / "demo", PORTS, None)[0].config) is None
 
 
-def test_port_in_use_error_names_port_and_setting(tmp_path: Path) -> None:
+def test_port_in_use_error_names_port_and_environment_variable(tmp_path: Path) -> None:
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
         other.listen()
@@ -91,7 +91,7 @@ def test_port_in_use_error_names_port_and_setting(tmp_path: Path) -> None:
             require_free_ports(plans)
 
 
-def test_lan_demo_serves_tls_with_own_certificate_authority(tmp_path: Path) -> None:
+def test_lan_demo_is_configured_for_tls_and_reuses_its_private_ca(tmp_path: Path) -> None:
     network = prepare_lan(tmp_path)
     plans = make_plans(tmp_path, PORTS, network)
     assert [plan.media for plan in plans] == [True, False]  # its own engine, under that name
@@ -107,7 +107,7 @@ def test_lan_demo_serves_tls_with_own_certificate_authority(tmp_path: Path) -> N
     assert (tmp_path / "lan" / "authority.key").stat().st_mode & 0o077 == 0
 
 
-async def test_demo_starts_after_secretary_has_left_cell(
+async def test_demo_seeding_continues_if_authorising_online_sessions_gets_404(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     config = make_plans(tmp_path, PORTS, None)[0].config
@@ -147,7 +147,7 @@ def own(url: str, other: str) -> dict[str, str]:
         (own("postgresql://x/a", "postgresql://x/b"), True, "--fresh"),
     ],
 )
-def test_invalid_or_shared_demo_setting_is_refused(
+def test_demo_refuses_settings_that_are_invalid_or_shared_by_installations(
     env: dict[str, str], fresh: bool, named: str
 ) -> None:
     with pytest.raises(CannotStart, match=named):

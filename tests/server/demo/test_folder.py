@@ -26,7 +26,7 @@ def test_demo_data_is_wiped_after_interrupted_seeding_or_on_request(tmp_path: Pa
     assert not start(tmp_path, fresh=True)
 
 
-def test_keys_for_external_database_survive_interrupted_start(tmp_path: Path) -> None:
+def test_interrupted_demo_start_is_not_wiped_if_database_is_external(tmp_path: Path) -> None:
     start(tmp_path, finish=False, here=False)
     assert start(tmp_path, here=False)
 

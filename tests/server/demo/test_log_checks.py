@@ -111,7 +111,7 @@ def forgeries(stranger: PrivateKey) -> tuple[Callable[[Message], None], ...]:
     return resign, rewrite, alter, withhold, relink, rename
 
 
-async def test_acknowledgement_must_be_signed_and_match_command_and_log(chair: Person):
+async def test_client_raises_if_ack_is_forged_or_mismatches_command_or_log(chair: Person):
     received = await listen(chair)
     before = received.ack["seq"] - 1
     for change in (
@@ -131,7 +131,7 @@ async def test_acknowledgement_must_be_signed_and_match_command_and_log(chair: P
         promised.verify_update(received.update["headers"], received.update["head"], None)
 
 
-async def test_altered_committee_countersignature_is_rejected(chair: Person):
+async def test_client_raises_history_changed_for_altered_countersignature(chair: Person):
     received = await listen(chair)
     committee = PrivateKey.generate()
     watch = received.watch()

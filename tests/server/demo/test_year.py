@@ -31,7 +31,7 @@ def enter_roster(conn: Connection) -> None:
             people.grant_role(conn, {"id": role, "role": role, **of_cell, "granted_at": NOW})
 
 
-def test_seeded_sessions_are_closed_and_only_latest_tasks_open(tmp_path: Path) -> None:
+def test_seeded_past_sessions_are_closed_with_tasks_dues_and_replies(tmp_path: Path) -> None:
     config = make_plans(tmp_path, {}, None)[0].config
     prepare_database(config)
     services = build_core(config)

@@ -110,7 +110,7 @@ def test_left_shifted_combining_marks_pass_pdf_text_check(notice):
     checked(replace(with_text(notice, odd), subject=odd, addressee=odd))
 
 
-def test_minority_names_and_symbols_survive_in_pdf_and_docx(notice):
+def test_ethnic_minority_names_and_symbols_are_preserved_in_pdf_and_docx(notice):
     assert [normalise_name(name) for name in NAMES] == list(NAMES)
     runs = ("a··b", "Ghi chú: " + "…" * 40, "_" * 140, "Ký tên" + " ." * 150)
     document = with_text(notice, *NAMES, "✅ xong ❌ chưa ✓ ✗ ☑ ☐ ⇒ ①", *runs)
@@ -170,6 +170,6 @@ def test_old_wording_version_keeps_old_text_formatting(notice):
         assert "□xong□chưa" in copied(checked(with_text(notice, "✅ xong ✗ chưa")))
 
 
-def test_web_character_table_matches_server():
+def test_web_clients_generated_character_tables_match_servers():
     """Regenerate the table with `python -m tests.server.documents.characters`."""
     assert json.loads(Path(characters.FILE).read_text("utf-8")) == characters.tables()

@@ -72,7 +72,7 @@ async def test_chunked_upload_survives_broken_connections_and_full_disk(pair, mo
         assert (await sent(pair, data, url)).number == "BN 0001"
 
 
-async def test_corrupt_chunks_are_resent_and_forged_receipts_are_refused(pair):
+async def test_upload_retry_replaces_corrupt_chunk_and_forged_receipts_are_refused(pair):
     cell, committee = pair
     data = package_of(cell, closed(cell))
     parcel = f"/api/peer/parcels/{hashlib.sha256(data).hexdigest()}"

@@ -58,7 +58,7 @@ def copy_session(conn: Connection, numbers: range) -> None:
             conn.execute(table.insert(), copies)
 
 
-async def test_sync_round_cost_does_not_grow_with_archive(pair: Pair):
+async def test_sync_database_work_does_not_grow_with_number_of_past_sessions(pair: Pair):
     """Measures cost in SQLite virtual machine steps, which machine load does not affect."""
     await retention.reported(pair)
     async with await pair[1].officer() as officer:
@@ -134,7 +134,7 @@ async def test_review_decision_reaches_cell_years_after_report(pair: Pair, older
     assert await replicated.logged_decisions(pair[0]) == [("returned", "Thiếu phần giao việc")]
 
 
-async def test_restored_cell_does_not_overwrite_newer_transcript(pair: Pair):
+async def test_cell_restored_from_backup_leaves_committees_newer_transcript_intact(pair: Pair):
     await replicated.transcript(pair)
     backup = await backed_up(pair[0])
     await replicated.correct_transcript(pair[0], "Sửa mương bản")

@@ -36,7 +36,7 @@ def returned(m: Meeting, sha256: str = "a" * 64, at: str = "2026-12-04T01:00:00.
 # ---- the law
 
 
-def test_only_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pair):
+def test_chair_or_secretary_may_correct_report_once_and_only_if_returned(pair: Pair):
     m = sealed(closed(pair[0]))
     assert m.refused("p01", "correct-report", text=TEXT).code == "report_not_returned"
     assert "correct-report" not in m.view("p01").may
@@ -105,7 +105,7 @@ async def test_corrected_report_arrives_as_second_version_beside_first(pair: Pai
     assert findings.intact, findings.first_break
 
 
-async def test_repeatedly_polled_review_is_logged_once(pair: Pair):
+async def test_cell_logs_committee_decision_once_despite_repeated_polling(pair: Pair):
     """The committee signs each response anew, although the officer's decision is the same."""
     cell_side, _ = pair
     await cell_side.hold(closed(cell_side))

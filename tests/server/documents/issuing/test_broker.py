@@ -25,7 +25,7 @@ def test_signing_sandbox_receives_no_private_key_or_timestamp_url(desk, authorit
         assert secret not in job.input
 
 
-def test_sandbox_gets_one_signature_when_signing_and_none_when_verifying(desk):
+def test_broker_signs_once_for_signing_sandbox_and_never_for_verifying_one(desk):
     signing = Broker(desk[1], sign=bytes.upper)
     assert signing.reply([b"sign", b"a"]) == [b"A"]
     for broker in (signing, Broker(desk[1])):

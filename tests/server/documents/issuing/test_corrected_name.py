@@ -14,7 +14,9 @@ from tests.support.installations import SESSION
 CORRECTED = "Đảng viên 05"  # the name in the certificate `other`
 
 
-async def test_certificate_with_corrected_signer_name_is_accepted_and_noted(pair, authorities):
+async def test_certificate_matching_corrected_roster_name_signs_with_mismatch_note(
+    pair, authorities
+):
     cell, _ = pair
     trust_dir = cell.config.signing.trust_dir
     authorities.trusted(trust_dir)
@@ -38,7 +40,7 @@ async def test_certificate_with_corrected_signer_name_is_accepted_and_noted(pair
     assert [finding.level for finding in findings if note in finding.sentence] == ["unchecked"]
 
 
-async def test_certificate_without_namesake_suffix_is_accepted_for_one_signer(
+async def test_certificate_lacking_name_suffix_signs_for_only_one_of_two_namesakes(
     pair, authorities, monkeypatch
 ):
     names = {"p01": f"{SCRIBE} B", "p03": f"{SCRIBE} C"}

@@ -18,7 +18,9 @@ from tests.support.meeting import Meeting
 THIRD_POINT, PATH = "decided.m2.part.canal", f"{ISSUED}/resolution"
 
 
-async def test_declared_correction_is_shown_and_hidden_change_is_detected(pair, monkeypatch):
+async def test_committee_sees_declared_resolution_correction_and_flags_hidden_one(
+    pair, monkeypatch
+):
     cell, committee = pair
     chair, _, scribe, member = await reported(cell, adopted(meeting_of(cell)))
 
@@ -79,7 +81,9 @@ async def test_declared_correction_is_shown_and_hidden_change_is_detected(pair, 
     assert ("sửa hình thức" in sentences_at(verdict, "note"), tasks) == (False, ["broken"])
 
 
-async def test_document_with_framed_additions_waits_for_committee_upgrade(pair, monkeypatch):
+async def test_document_with_text_added_after_session_waits_for_committee_upgrade(
+    pair, monkeypatch
+):
     cell, _ = pair
     old = Meeting(replace(meeting_of(cell).state.convened, law=1, wording=1))
     old.gather().open().roll_call().to_items().to_vote()

@@ -34,7 +34,9 @@ def corrected(before: str, after: str) -> Correction:
         ("Mỗi hộ", "Mỗi người", True),
     ],
 )
-def test_editorial_corrections_are_accepted_and_larger_ones_flagged(before, after, weighty):
+def test_small_wording_corrections_are_allowed_and_word_swaps_marked_weighty(
+    before, after, weighty
+):
     correction = corrected(before, after)
     assert (correction.excess, correction.weighty) == (None, weighty)
 
@@ -62,7 +64,7 @@ def test_editorial_corrections_are_accepted_and_larger_ones_flagged(before, afte
         ("mương.", "mương. Giao chi ủy bán nhà văn hóa của bản.", "length"),
     ],
 )
-def test_correction_that_changes_meaning_is_refused(before, after, excess):
+def test_correction_exceeds_limits_on_number_unit_negation_point_or_length(before, after, excess):
     assert corrected(before, after).excess == excess
 
 

@@ -64,7 +64,7 @@ def test_pdf_and_docx_have_same_text_and_space_for_signatures(many):
             )
 
 
-def test_paper_votes_are_tallied_and_notice_omits_personnel_results():
+def test_documents_show_paper_ballot_counts_but_notice_omits_member_ratings():
     elected = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
     elected.on_paper([9], [8], [6], [4])
     election, classes = (

@@ -89,7 +89,7 @@ async def test_transferred_member_can_access_only_documents_awaiting_their_signa
     assert (resolution["number"], resolution["versions"][0]["mine"]) == ("Số 01-NQ/CB", True)
 
 
-async def test_substitute_signs_for_departed_signer_and_verdict_notes_it(
+async def test_deputy_signs_for_expelled_or_dead_signer_and_committee_sees_why(
     pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair

@@ -43,7 +43,9 @@ async def test_certified_pdf_allows_further_signatures_but_no_edits(desk, author
     assert (await refusal(validate_signatures(edited.getvalue(), expected))).code == "changed"
 
 
-async def test_late_or_locking_certification_signature_is_refused(desk, authorities, monkeypatch):
+async def test_pdf_certification_is_refused_if_not_first_or_forbidding_all_changes(
+    desk, authorities, monkeypatch
+):
     unsigned, expected, stamping = desk
     monkeypatch.setattr(PdfSigner, "_enforce_certification_constraints", lambda *_: None)
     late = await authorities.signs(
@@ -95,7 +97,9 @@ async def test_sha1_intermediate_is_trusted_only_with_allow_sha1_filename(
         assert (await refusal(TrustStore(cell).chain(authorities.cert(label), NOW))).code == code
 
 
-async def test_timestamps_from_unknown_root_are_skipped(desk, authorities, monkeypatch):
+async def test_timestamp_request_is_retried_until_stamp_has_trusted_root(
+    desk, authorities, monkeypatch
+):
     unsigned, expected, stamping = desk
     monkeypatch.setattr(authorities, "stampers", cycle(["old-tsa", "next", "tsa"]))
     signed = await authorities.signs(unsigned, "scribe")

@@ -160,7 +160,9 @@ async def test_cached_crl_is_reused_until_it_expires(authorities, fetching):
     assert (await refusal(chain_of(authorities, later))).code == "no_list"
 
 
-async def test_failed_crl_fetch_reports_url_and_reason(authorities, fetching, monkeypatch):
+async def test_crl_download_error_message_includes_url_and_reason(
+    authorities, fetching, monkeypatch
+):
     authorities.trusted(fetching.trust_dir, NOW, ["root"])
     listed = authorities.answer(CA_LIST, b"")[2]
     same_server = authorities.url.replace("127.0.0.1", "localhost")

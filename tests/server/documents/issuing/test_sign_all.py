@@ -8,7 +8,7 @@ from tests.server.documents.issuing.signing import shown_to, signs
 from tests.support.installations import ok
 
 
-async def test_batch_signing_checks_shown_hashes_and_keeps_partial_progress(pair):
+async def test_batch_signing_refuses_changed_documents_and_resumes_after_failure(pair):
     cell = pair[0]
     chair, deputy, scribe, member = await reported(cell)
     early, (minutes,) = await shown_to(chair), await shown_to(scribe)

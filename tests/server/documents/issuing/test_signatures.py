@@ -34,7 +34,7 @@ async def fault(work) -> str:
     return (await refusal(work)).code
 
 
-async def test_signature_from_servers_own_ca_is_not_reported_independent(desk, own):
+async def test_signature_from_servers_own_ca_is_valid_but_not_marked_independent(desk, own):
     unsigned, expected, _ = desk
     name = "Nguyễn Thị Hoàng Phương Thảo Nguyên Diệu Huyền Tôn Nữ Ngọc"
     expected = replace(expected, signers=(replace(expected.signers[0], name=name),))
@@ -120,7 +120,7 @@ async def test_each_invalid_signature_has_specific_error_code(desk, authorities,
     assert await fault(add_archive_timestamp(signed, expected, stamping, 0)) == code
 
 
-async def test_unsigned_tampered_or_oversigned_pdf_is_refused(desk, authorities):
+async def test_timestamping_refuses_pdf_unsigned_edited_or_with_extra_signatures(desk, authorities):
     unsigned, expected, stamping = desk
     signed = await authorities.signs(unsigned, "scribe")
     writer = IncrementalPdfFileWriter(edited := BytesIO(signed))
@@ -138,7 +138,9 @@ async def test_unsigned_tampered_or_oversigned_pdf_is_refused(desk, authorities)
         assert await fault(add_archive_timestamp(file, expected, stamping, 0)) == code
 
 
-async def test_missing_trust_material_is_reported_and_not_fetched(desk, authorities, tmp_path):
+async def test_missing_root_or_crl_fails_timestamping_without_any_download(
+    desk, authorities, tmp_path
+):
     unsigned, expected, stamping = desk
     signed, bare = (
         await authorities.signs(unsigned, "scribe"),

@@ -14,7 +14,7 @@ from server.ops.setup.checks import check_signing
 from tests.server.documents.issuing.authorities import NOW, in_years
 
 
-def test_trust_file_is_parsed_in_any_encoding_or_reported_bad(authorities, tmp_path):
+def test_trust_files_load_as_der_pem_or_pkcs7_and_corrupt_ones_are_listed(authorities, tmp_path):
     source = authorities.trusted(tmp_path / "given")
     root, ca, revoked = ((source / name).read_bytes() for name in ("root.cer", "ca.cer", "ca.crl"))
     chain = pem.armor("CERTIFICATE", root) + pem.armor("CERTIFICATE", ca)
@@ -41,7 +41,9 @@ def test_trust_file_is_parsed_in_any_encoding_or_reported_bad(authorities, tmp_p
         assert read(name, data) == {}
 
 
-def test_signing_check_reports_bad_files_crls_and_missing_roots(authorities, tmp_path, monkeypatch):
+def test_signing_setup_check_lists_corrupt_files_stale_crls_and_missing_roots(
+    authorities, tmp_path, monkeypatch
+):
     def check_lines(url: str = "", cache=None) -> list[str]:
         return list(map(str, check_signing(SigningSettings(tmp_path, url, "", cache), NOW)))
 

@@ -163,7 +163,7 @@ async def test_signed_documents_reach_committee_and_are_resent_after_restore(
     await officer.aclose()
 
 
-async def test_invalid_edit_or_signing_is_refused_without_effect(pair):
+async def test_invalid_edit_or_sign_request_is_refused_and_documents_are_unchanged(pair):
     cell, _ = pair
     chair, deputy, scribe, member = await reported(cell)
     ok(await scribe.issue("notice", more="Bản đầu"))
@@ -201,7 +201,7 @@ async def test_invalid_edit_or_signing_is_refused_without_effect(pair):
     assert code(await scribe.sign("minutes")) == "step_up_needed"
 
 
-async def test_next_signer_is_reminded_and_committee_verifies_document_records(pair):
+async def test_signers_get_reminders_and_committee_detects_forged_document_records(pair):
     cell, committee = pair
     chair, _, scribe, member = await reported(cell)
     services = replace(later(cell, hours=13), config=replace(cell.config, demo=True))
@@ -248,7 +248,7 @@ async def test_next_signer_is_reminded_and_committee_verifies_document_records(p
     assert ("Nghị quyết, bản số 1" in sentences_at(verdict, "broken"), tasks) == (True, ["broken"])
 
 
-async def test_summons_is_issued_with_notice_number_before_session(cell_side):
+async def test_summons_is_issued_before_session_and_keeps_its_number_when_reissued(cell_side):
     chair, *_ = await people_of(cell_side, meeting_of(cell_side))
     assert list(await chair.documents()) == ["summons"]
     ok(await chair.issue("summons", prepare="Mang theo <b>thẻ</b>"))
@@ -259,7 +259,7 @@ async def test_summons_is_issued_with_notice_number_before_session(cell_side):
     assert cell_side.services.keys.seal.public.verify(sealed["record"], sealed["signature"])
 
 
-async def test_personal_signing_key_unlocks_only_with_its_password(cell_side):
+async def test_same_password_unlocks_same_signing_key_and_new_password_gets_new_key(cell_side):
     services, actor = cell_side.services, Actor("p01", NOW, str)
     key = await unlock_personal_key(services, actor, CHAIR, "hòa bình 1954")
     assert (

@@ -121,7 +121,7 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
     assert "Thu tiền. Hạn: 20/12/2026. Giao thêm sau biểu quyết ở mục 2." in minutes
 
 
-def test_text_typed_in_recipients_field_is_shown_to_officer(held, course):
+def test_verification_finding_quotes_text_typed_in_recipients_field(held, course):
     recipients = "Ban công tác Mặt trận và các đoàn thể của bản\n" * 6 + LEVY
     record, pdf = issued(course, version_of(course, {"recipients": recipients}))
     assert LEVY in compare_with_log(record, pdf, lines(held.entries)).sentence
@@ -164,14 +164,14 @@ def test_added_text_frame_repeats_heading_on_every_page():
     assert (finding.level, "in riêng trong khung" in finding.sentence) == ("ok", True)
 
 
-def test_new_session_cannot_use_legacy_unframed_layout():
+def test_added_text_is_printed_without_frame_only_for_legacy_sessions():
     old, new = (fold_history(without_draft(n).entries) for n in (1, events.WORDING))
     for course, framed in ((old, False), (new, True)):
         issue = replace(version_of(course, {"plan": LEVY}), set_apart=False)
         assert (FRAME in repr(draft_document(course, issue))) == framed
 
 
-def test_unprinted_correction_of_legacy_resolution_fails_verification():
+def test_legacy_resolution_with_silently_replaced_text_fails_verification():
     m = without_draft(1)
     course = fold_history(m.entries)
     issue = replace(version_of(course, {"decided.m1": LEVY}, version=2), set_apart=False)
@@ -206,7 +206,9 @@ def test_declared_correction_is_printed_and_verifies_with_note(held, course):
     ("words", "version", "why"),
     [(CANAL.replace("ba", "sáu"), 2, "con số"), (CANAL.replace("Mên", "Mến"), 1, "bản mới")],
 )
-def test_disallowed_correction_fails_verification(held, course, words, version, why):
+def test_correction_of_number_or_in_first_version_fails_verification(
+    held, course, words, version, why
+):
     sent = issued(course, version_of(course, {THIRD_POINT: words}, version=version))
     finding = compare_with_log(*sent, lines(held.entries))
     assert (finding.level, "điểm 3 phần II" in finding.sentence) == ("broken", True)
@@ -249,7 +251,7 @@ def test_pdf_differing_from_vote_fails_verification_with_location(
     assert (finding.level, named in finding.sentence) == ("broken", True), finding.sentence
 
 
-def test_unextractable_pdf_text_is_not_reported_as_altered():
+def test_honest_pdf_with_unusual_characters_is_not_judged_altered():
     odd = with_part(SECTIONED, Part("pipe", "point", "Lắp ống ½ ﬁ 5 m² \u0301 שלום 3 " * 40))
     long = replace(odd.tasks[0], text="Mua ống nước, " * 70)
     m = adopted(

@@ -50,12 +50,12 @@ def test_pdf_text_comparison_ignores_layout_and_special_characters(document, lay
         '#show "38": it => it + box(circle(radius: 4pt, stroke: luma(180)))',
     ],
 )
-def test_pdf_with_hidden_or_overdrawn_text_is_rejected(document, rules):
+def test_text_extraction_raises_for_pdf_with_hidden_or_overdrawn_text(document, rules):
     with pytest.raises(SignatureFault, match="disguised"):
         extract_visible_text(set_otherwise(document, rules))
 
 
-def test_pdf_font_with_false_unicode_mapping_is_rejected(document):
+def test_text_extraction_raises_for_pdf_font_with_false_unicode_mapping(document):
     writer = IncrementalPdfFileWriter(file := io.BytesIO(set_otherwise(document, "")))
     fonts = writer.find_page_for_modification(0)[1].get_object()["/Font"]
     for name in fonts:
@@ -87,7 +87,9 @@ def test_changed_moved_or_added_pdf_text_is_located(document, rules, passage, go
     )
 
 
-async def test_signature_box_may_cover_only_signers_title(document, authorities):
+async def test_signature_box_covering_text_above_signers_title_counts_as_change(
+    document, authorities
+):
     line = document.right.lines[-1]
     document = replace(document, right=replace(document.right, lines=(line,)))
     unsigned = set_otherwise(document, "")

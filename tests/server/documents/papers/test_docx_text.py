@@ -157,7 +157,9 @@ def test_footnotes_are_appended_and_legacy_fonts_become_unicode() -> None:
     ],
     ids=["empty", "cut", "malformed", "deep", "large", "many"],
 )
-def test_damaged_or_oversized_docx_is_refused(data: bytes, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_damaged_or_oversized_docx_raises_unreadable_text(
+    data: bytes, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(docx, "MAX_PART", 200_000)
     monkeypatch.setattr(docx, "MAX_ELEMENTS", 2000)
     with pytest.raises(UnreadableText):

@@ -166,7 +166,7 @@ async def test_conversion_does_not_fetch_linked_content(tmp_path: Path) -> None:
     assert b"/Subtype/Image" not in output.pdf
 
 
-async def test_valid_zip_with_damaged_xml_is_refused(tmp_path: Path) -> None:
+async def test_converting_docx_with_damaged_xml_raises_office_broken(tmp_path: Path) -> None:
     data = samples.with_parts(samples.word_file(), {"word/document.xml": b"<w:document><w:bo"})
     with pytest.raises(BadInput, match="office_broken"):
         await office.convert(data, tmp_path, 10)

@@ -108,7 +108,7 @@ def zipped(*files: tuple[str, bytes], comment: bytes = b"") -> bytes:
     ("name", "size"),
     [("manifest.json", 2), ("report.json", 9), ("minutes.pdf", 9), ("log.jsonl", 49)],
 )
-def test_report_zip_bomb_exceeds_per_file_size_limit(name: str, size: int):
+def test_unpacking_report_refuses_zip_bomb_file_as_too_large(name: str, size: int):
     bomb = zipped(("signature.json", b"{}"), (name, bytes(size << 20)))
     assert len(bomb) < 100_000
     with pytest.raises(PackageUnusable, match="too_large"):

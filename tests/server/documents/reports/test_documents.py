@@ -158,7 +158,7 @@ def broken_off(m: Meeting) -> tuple[str, str]:
     )
 
 
-def test_minutes_list_no_absences_without_roll_call():
+def test_minutes_omit_attendance_if_session_ended_before_roll_call():
     for words in broken_off(meeting().gather().open()):
         assert "trước khi điểm danh nên chưa xác định số có mặt" in words
         assert "Có mặt" not in words
@@ -174,7 +174,7 @@ def test_minutes_list_uncalled_members_after_interrupted_roll_call():
     assert "3 đồng chí chưa điểm danh." in reported
 
 
-def test_member_removed_before_roll_call_is_not_listed_absent():
+def test_member_ejected_from_room_before_roll_call_is_not_listed_absent():
     m = meeting().gather().give("p01", "remove", person="p05", reason="gây rối").open().roll_call()
     m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     words = text_of(render_html(minutes_document(facts_of(m))))
@@ -279,7 +279,7 @@ def test_final_minutes_contain_agreed_text_verbatim_plus_closing():
     assert "SHA-256" in closed
 
 
-def test_minutes_name_speakers_outside_agenda_items():
+def test_minutes_list_members_who_spoke_outside_any_agenda_item():
     m = meeting().gather().open().roll_call().give("p01", "give-floor", person="p04")
     m.give("p01", "end-floor").give("p01", "approve-agenda")
     read = minutes_to_read_out(m.state)
@@ -334,7 +334,7 @@ def test_minutes_of_session_past_midnight_show_both_dates():
         assert "00 giờ 30 phút, ngày 04 tháng 12 năm 2026" in words
 
 
-def test_minutes_name_only_actual_earlier_chairs_and_secretaries():
+def test_minutes_list_replaced_chair_and_secretary_only_if_they_served():
     m = meeting().alive("p02", "p03", "p04", "p05").wait(11 * 60).give("p02", "take-chair")
     m.give("p02", "open").give("p02", "name-secretary", person="p03")
     m.give("p02", "start-roll-call")
@@ -480,7 +480,7 @@ def test_minutes_record_switch_between_room_and_online_attendance():
     assert faults(m.entries) == []
 
 
-def test_announced_resolution_stands_when_session_is_abandoned():
+def test_documents_omit_no_resolution_phrase_if_abandoned_after_passed_vote():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "abandon", reason="Lũ về")
     for words in (
@@ -491,7 +491,7 @@ def test_announced_resolution_stands_when_session_is_abandoned():
         assert "khi chưa hết chương trình" in words
 
 
-def test_running_session_has_no_report():
+def test_building_report_of_running_session_raises_not_ended():
     with pytest.raises(NotEnded):
         facts_of(at_vote())
 
