@@ -61,7 +61,7 @@ def test_public_url_is_normalised_like_browser_origin(written: str, named: str) 
     assert config.public_url == named
 
 
-def test_unescaped_at_sign_in_database_password_is_refused_without_leak() -> None:
+def test_unescaped_at_sign_in_database_password_is_refused_without_echoing_it() -> None:
     (problem,) = problems(CHIBO_DATABASE_URL="postgresql://chibo:Hop@2027@db/chibo")
     assert "%40" in problem
     assert "2027" not in problem
@@ -107,7 +107,7 @@ def test_media_url_defaults_to_public_host() -> None:
         ({"CHIBO_KIND": "committee"}, False),
     ],
 )
-def test_embedded_engine_runs_unless_external_media_server_is_set(
+def test_embedded_media_engine_runs_only_for_cell_without_external_server(
     settings: dict[str, str], ours: bool
 ) -> None:
     assert runs_engine(settings) is ours
@@ -122,7 +122,7 @@ def test_an_upper_committee_needs_no_media_settings() -> None:
     Config.load({"CHIBO_KIND": "committee"})
 
 
-def test_secrets_come_from_files_and_print_as_stars(tmp_path: Path) -> None:
+def test_secret_setting_is_read_from_file_and_hidden_when_printed(tmp_path: Path) -> None:
     file = tmp_path / "secret"
     file.write_text("t" * 40 + "\n")
     config = Config.load(GOOD | {"LIVEKIT_API_SECRET_FILE": str(file)})

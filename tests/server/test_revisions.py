@@ -74,7 +74,9 @@ async def test_cell_edit_with_stale_revision_is_refused(desk: Desk, cell_id: str
     assert (await desk("GET", "/api/cells")).cells[0].code == "07"
 
 
-async def test_peer_and_follower_edits_with_stale_revision_are_refused(desk: Desk) -> None:
+async def test_stale_edits_of_peer_details_and_cells_assigned_officers_are_refused(
+    desk: Desk,
+) -> None:
     def enrol(conn: Connection) -> None:
         row = {"name": "Bản Nà Lúa", "kind": "cell", "url": "https://a.example", "key_id": "k"}
         conn.execute(
@@ -100,7 +102,7 @@ async def test_peer_and_follower_edits_with_stale_revision_are_refused(desk: Des
         await desk("PUT", "/api/admin/followers", followers | {"officers": []})
 
 
-def test_conflicting_edits_by_chair_and_secretary_are_refused() -> None:
+def test_second_of_two_conflicting_in_session_edits_is_refused_as_stale() -> None:
     meeting = concluded()
     view, points = meeting.view("p03"), full_marks(meeting)
     note = {"note": "n1", "revision": view.notes[0].revision}

@@ -387,7 +387,7 @@ async def test_draft_session_admits_only_cell_leaders(world: World) -> None:
         ("nowhere", set()),
     ],
 )
-async def test_session_routes_refuse_members_of_other_cells(
+async def test_session_routes_admit_only_members_of_that_sessions_cell(
     world: World, session: str, participants: set[str]
 ) -> None:
     leaders = {"sibling secretary"} & participants
@@ -413,16 +413,14 @@ async def test_cell_and_member_routes_refuse_other_cells_leaders(world: World) -
 
 
 @pytest.mark.parametrize("who", [Who.CELL_LEADER, Who.CELL_KEEPER])
-async def test_sibling_cells_leader_routes_admit_only_its_own_leader(
-    world: World, who: Who
-) -> None:
+async def test_leader_routes_of_cell_refuse_leaders_of_sibling_cell(world: World, who: Who) -> None:
     routes = [r for r in ROUTES if r.who is who]
     admitted = await let_in_by(world, routes, cell="b")
     also = ADMINISTRATORS if who is Who.CELL_KEEPER else set()
     assert set(map(frozenset, admitted.values())) == {frozenset({"sibling secretary"} | also)}
 
 
-async def test_sibling_cells_member_is_managed_only_by_its_leader(world: World) -> None:
+async def test_member_management_routes_refuse_leaders_of_sibling_cell(world: World) -> None:
     for who, allowed in (
         (Who.SECRETARY_OF_MEMBER, {"sibling secretary"}),
         (Who.KEEPER_OF_MEMBER, {"sibling secretary"} | ADMINISTRATORS),
@@ -437,7 +435,7 @@ async def test_sibling_cells_member_is_managed_only_by_its_leader(world: World) 
             assert let_in == allowed, route.path
 
 
-async def test_every_kind_of_permission_has_its_expected_callers() -> None:
+async def test_every_route_permission_is_listed_in_table_of_expected_callers() -> None:
     """A new permission must be added to MAY before a route may use it."""
     assert {route.who for route in ROUTES} <= set(MAY)
 
@@ -449,7 +447,9 @@ def test_no_path_matches_two_routes_with_the_same_method() -> None:
         assert len(matches) == 1, route.path
 
 
-async def test_inaccessible_session_returns_404_to_outsiders(world: World) -> None:
+async def test_session_view_gives_404_to_outsiders_403_if_removed_401_if_signed_out(
+    world: World,
+) -> None:
     show = next(r for r in ROUTES if r.path == "/api/sessions/{session_id}/view")
     for caller, session, expected in (
         ("sibling", "held", 404),
@@ -551,7 +551,7 @@ async def test_granting_roles_or_trusting_peers_needs_fresh_second_factor() -> N
     assert who["POST", "/api/admin/resets/{reset_id}/approve"] == "any_administrator_stepped_up"
 
 
-async def test_holding_or_destroying_a_recording_asks_for_a_fresh_second_factor() -> None:
+async def test_recording_retention_and_deletion_routes_need_fresh_second_factor() -> None:
     who = {route.path: route.permission for route in ROUTES if route.method == "POST"}
     assert who["/api/sessions/{session_id}/keeping"] == "session_leader_stepped_up"
     assert who["/api/officer/sessions/{session_id}/keeping"] == "reader_stepped_up"

@@ -79,7 +79,7 @@ def test_draft_is_frozen_during_vote_and_after_adoption() -> None:
     }
 
 
-def test_adopting_draft_assigns_exactly_its_tasks() -> None:
+def test_adopting_draft_assigns_its_tasks_and_forbids_changing_them() -> None:
     m = adopt(at_draft())
     [task] = m.view("p04").work.tasks
     assert (task.name, task.text, task.due, task.item) == (
@@ -120,7 +120,9 @@ def test_open_amendments_must_be_settled_before_voting_on_draft() -> None:
 
 @pytest.mark.parametrize("before", [None, "take-amendment", "set-aside-amendment"])
 @pytest.mark.parametrize("passes", [True, False])
-def test_vote_on_amendment_fixes_its_points_wording(before: str | None, passes: bool) -> None:
+def test_voted_amendment_decides_points_wording_and_blocks_direct_edits(
+    before: str | None, passes: bool
+) -> None:
     m = amend(at_draft())
     if before:
         m.give("p01", before, amendment="a1")
@@ -214,7 +216,7 @@ def test_plain_resolution_motion_does_not_adopt_draft_text() -> None:
         (["Không có ai bị xử lý kỷ luật.", "Giao đồng chí Đảng viên 05 sửa mương."], None),
     ],
 )
-def test_draft_mentioning_sanction_or_election_needs_reason(
+def test_vote_on_draft_mentioning_sanction_or_election_needs_stated_reason(
     passages: list[str], code: str | None
 ) -> None:
     parts = tuple(Part(f"x{n}", "point", text) for n, text in enumerate(passages))
@@ -227,7 +229,7 @@ def test_draft_mentioning_sanction_or_election_needs_reason(
     holds(m)
 
 
-def test_amendment_is_refused_for_sanction_wording_but_not_names() -> None:
+def test_vote_on_amendment_is_refused_for_sanction_wording_not_for_a_name() -> None:
     m = amend(amend(at_draft(), text="Khai trừ đồng chí Đảng viên 05."), text="Giao Đảng viên 05.")
     assert m.refused("p01", "put-amendment", amendment="a1").code == "wording_sanctions"
     m.give("p01", "put-amendment", amendment="a2")

@@ -175,7 +175,7 @@ def test_amendment_becomes_outdated_only_when_its_own_point_changes() -> None:
     holds(m)
 
 
-def test_added_point_is_placed_correctly_after_predecessor_is_deleted() -> None:
+def test_added_point_takes_place_of_its_deleted_predecessor() -> None:
     m = at_draft()
     m.give("p04", "propose-amendment", **seen(m), action="add", part="levy", text="Trồng cây.")
     m.give("p05", "propose-amendment", **seen(m), action="delete", part="levy")

@@ -16,7 +16,7 @@ def test_in_room_session_runs_to_close_without_recorder() -> None:
     assert "họp trực tuyến" not in m.state.minutes_text
 
 
-def test_congress_needs_two_thirds_of_all_summoned_members() -> None:
+def test_congress_quorum_is_two_thirds_of_all_summoned_members() -> None:
     m = meeting(mode="in_room", kind="congress", official=9, probationary=0)
     m.gather("p02", "p03", "p04", "p05").open().give("p01", "start-roll-call")
     for person in m.connected():

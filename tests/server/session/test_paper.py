@@ -136,7 +136,7 @@ def test_count_confirmation_must_be_signed_by_own_device():
     assert m.refused("p07", "confirm-count", **confirmation(m, "p07")).code == "count_same_device"
 
 
-def test_tally_sheet_photos_are_validated_and_limited_in_number():
+def test_invalid_tally_sheet_photo_and_sixth_photo_are_refused():
     m = counting()
     large = base64.b64encode(base64.b64decode(photo()) + bytes(300_000)).decode()
     for unfit in ("", "ảnh", photo(form="PNG"), photo()[:600], photo(-1), photo(4000), large):

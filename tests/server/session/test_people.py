@@ -62,7 +62,7 @@ def test_voting_base_includes_absent_members_unless_exempt():
     assert base_now(m.state).size == 6
 
 
-def test_attending_exempt_member_keeps_vote_after_disconnection():
+def test_attending_exempt_member_stays_in_voting_base_when_disconnected():
     m = at_vote(exempt=1).drop("p07").open_vote()
     assert "p07" in m.state.motions["m1"].base
     m.connect("p07").cast("p07", "approve").give("p01", "close-vote", motion="m1")
@@ -305,7 +305,7 @@ def test_minutes_must_be_reread_after_member_changes_location():
     m.give("p04", "check-in-by-code", code="123456").give("p01", "close")
 
 
-def test_minutes_keep_vouching_after_later_check_in():
+def test_minutes_still_list_member_as_vouched_for_after_room_code_check_in():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.give("p01", "vouch", person="p04").give("p03", "vouch", person="p04")
     m.code_good = True
@@ -383,7 +383,7 @@ def test_minutes_mention_check_in_struck_after_roll_call():
     )
 
 
-def test_striking_in_room_mark_restores_disconnected_status():
+def test_striking_in_room_mark_of_disconnected_member_restores_that_status():
     m = in_room_by_mistake().drop("p02").give("p03", "mark-in-room", person="p02")
     m.give("p03", "strike-check-in", person="p02")
     assert m.state.members["p02"].attendance is Attendance.DROPPED
@@ -396,7 +396,7 @@ def test_online_session_refuses_in_room_check_in():
     assert m.refused("p01", "mark-in-room", person="p04").code == "no_meeting_room"
 
 
-def test_two_vouchers_check_member_in_and_minutes_record_it():
+def test_vouching_by_chair_and_secretary_checks_member_in_and_is_minuted():
     m = meeting().gather().open().give("p01", "start-roll-call")
     m.give("p01", "vouch", person="p04")
     assert not m.state.members["p04"].checked_in
@@ -503,7 +503,7 @@ def test_removed_member_cannot_rejoin_but_stays_in_voting_base():
     assert m.refused("p01", "remove", person="p01", reason="Tự ra").code == "chair_not_removable"
 
 
-def test_floor_is_requested_granted_and_released_in_order():
+def test_speaker_queue_follows_floor_requests_withdrawals_and_grants():
     m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor").give("p04", "ask-floor")
     assert m.view("p01").queue == ["p04", "p05"]
     m.give("p05", "withdraw-floor").give("p01", "give-floor", person="p04")
@@ -530,7 +530,7 @@ def test_chair_can_lower_only_disconnected_members_hand():
     assert [breach.type for breach in breaches(m)] == ["hand-lowered"]
 
 
-def test_only_muted_member_sees_latest_mute_per_source():
+def test_latest_camera_and_microphone_mutes_are_shown_only_to_muted_member():
     m = at_vote()
     for source in ("microphone", "camera", "microphone"):
         m.give("p01", "mute", person="p04", source=source)

@@ -114,7 +114,7 @@ def test_replay_accepts_lawful_session() -> None:
     assert level == "ok"
 
 
-def test_breach_under_unversioned_law_is_reported_as_unchecked() -> None:
+def test_replay_marks_breach_unchecked_if_log_names_no_procedure_version() -> None:
     m = Meeting(replace(convened(), law=0)).gather("p01", "p03").open()
     m.append([events.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     [(level, sentence)] = judged(m)
@@ -122,7 +122,7 @@ def test_breach_under_unversioned_law_is_reported_as_unchecked() -> None:
     assert "phiên bản khác" in sentence
 
 
-def test_replay_recomputes_online_eligibility_from_roster() -> None:
+def test_replay_detects_online_eligibility_figures_that_contradict_roster() -> None:
     first = convened()
     m = Meeting(replace(first, eligibility=replace(first.eligibility, cannot_meet=1, needed=1)))
     [(level, sentence)] = judged(m)
@@ -179,7 +179,7 @@ def test_replay_continues_after_first_unlawful_entry() -> None:
     assert second[1].startswith(f"Dòng {m.state.seq} (secretary-named)")
 
 
-def test_replay_checks_minutes_of_session_under_older_law() -> None:
+def test_replay_accepts_older_minutes_wording_and_marks_altered_text_unchecked() -> None:
     """Older minutes are compared with the wording of their own version."""
 
     def read(words: str) -> Meeting:
@@ -203,7 +203,9 @@ def test_replay_checks_minutes_of_session_under_older_law() -> None:
 
 
 @pytest.mark.parametrize("later", [{"law": events.LAW + 1}, {"wording": events.WORDING + 1}])
-def test_session_from_newer_release_is_reported_as_unchecked(later: dict[str, int]) -> None:
+def test_replay_marks_breach_unchecked_if_session_is_from_newer_release(
+    later: dict[str, int],
+) -> None:
     m = Meeting(replace(convened(), **later)).gather("p01", "p03").open()
     m.append([events.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     assert [level for level, _ in judged(m)] == ["unchecked"]

@@ -13,7 +13,7 @@ from server.store.database import Database
 COST = 0.05  # seconds of making and sending one edition
 
 
-async def test_sessions_share_one_time_budget_for_view_updates() -> None:
+async def test_view_update_delay_grows_with_rendering_cost_of_all_sessions() -> None:
     version = 0
 
     async def made(_session: str, number: int) -> Any:

@@ -73,12 +73,12 @@ def test_law_version_1_allows_scoring_only_after_conclusion():
     assert followed(m)[:3] == ["i2 finish_item", "claim_score", "agree_score"]
 
 
-def test_scoring_is_refused_while_vote_remains():
+def test_session_self_scoring_is_refused_while_agenda_has_vote_left():
     m = at_vote()
     assert m.refused("p01", "claim-score", points=full_marks(m)).code == "wrong_stage"
 
 
-def test_outdated_score_must_be_entered_again():
+def test_next_step_asks_to_rescore_session_when_elapsed_time_outdates_score():
     m = with_closing("Chấm điểm").to_items().item("i1")
     press(m, red(m))
     press(m, red(m))

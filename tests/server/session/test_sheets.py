@@ -34,7 +34,7 @@ def breaches(m: Meeting) -> list:
     return list(find_breaches(m.state.session, [entry.logged() for entry in m.entries]))
 
 
-def test_bulk_hand_entry_logs_one_valid_entry_per_member():
+def test_bulk_show_of_hands_logs_one_entry_per_member_who_voted():
     m = at_open_vote()
     m.give("p03", "enter-hands", **sheet(p04="approve", p05="approve", p06="abstain", p07=None))
     assert [entry.type for entry in m.entries[-3:]] == ["hand-entered"] * 3

@@ -22,7 +22,7 @@ def at_items() -> Meeting:
     return Meeting(replace(convened(), documents=(paper,))).gather().open().roll_call().to_items()
 
 
-def test_items_document_is_presented_throughout_and_timed_for_playback() -> None:
+def test_agenda_items_document_is_shown_until_item_ends_and_timed_for_playback() -> None:
     m = at_items()
     clock = RecordingClock(began := int(m.now.timestamp() * 1000), began + 3_600_000)
     assert m.item("i1").view("p04").shown.page == 1

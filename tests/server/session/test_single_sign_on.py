@@ -47,7 +47,7 @@ def test_single_sign_on_check_in_is_logged_and_reported_by_verifier() -> None:
     assert note.sentence.startswith("1 đồng chí")
 
 
-def test_law_version_1_refuses_providers_second_factor() -> None:
+def test_check_in_under_law_version_1_refuses_sso_providers_second_factor() -> None:
     m = called(Meeting(replace(convened(), law=1)), p02=LOCAL)
     assert "sso" not in check_ins(m)[0]
     m.sso = PROVIDER

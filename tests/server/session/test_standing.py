@@ -68,7 +68,7 @@ def test_minutes_and_report_state_suspensions_date_and_decision() -> None:
         assert "Đảng viên 05 rời hội nghị" not in words
 
 
-def test_member_suspended_before_opening_is_excused() -> None:
+def test_member_suspended_before_opening_cannot_connect_and_is_not_counted() -> None:
     m = noted(meeting().gather(), "p05").open()
     assert m.state.members["p05"].connected is False
     m.connect("p05")

@@ -44,7 +44,7 @@ def test_vote_refusal_names_unmet_attendance_rule():
     assert (refusal.code, refusal.arithmetic) == ("vote_lacks_half", "Có 9, cần 11.")
 
 
-def test_motion_view_names_its_voting_base():
+def test_motion_view_says_whether_majority_is_of_all_or_of_present_members():
     m = at_vote()
     m.give("p01", "propose-motion", item="i2", text="Bầu thư ký", decision="elect_presidium")
     (resolution, presidium) = m.parts().state.motions.values()
@@ -244,7 +244,7 @@ def test_brief_gap_reported_by_recorder_is_shown_once():
     assert second.to - second.from_ == timedelta(seconds=16)
 
 
-def test_no_vote_opens_while_recording_is_stopped_or_somebody_speaks():
+def test_vote_cannot_open_while_recorder_is_stopped_or_member_has_floor():
     m = at_vote().give("p04", "ask-floor").give("p01", "give-floor", person="p04")
     assert m.refused("p01", "open-vote", motion="m1").code == "floor_held"
     m.give("p01", "end-floor").recorder_stops()

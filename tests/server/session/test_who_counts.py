@@ -75,7 +75,7 @@ def allowed(m: Meeting, actor: str, command: str, **body: Any) -> bool:
 
 
 @pytest.mark.parametrize("row", ROWS)
-def test_each_standing_is_included_in_correct_counts(row: str) -> None:
+def test_member_status_decides_attendance_voting_base_and_right_to_chair(row: str) -> None:
     standing, wanted = ROWS[row]
     m = session(standing)
     away = "p05" in base_now(m.state)

@@ -95,7 +95,7 @@ def test_note_is_timestamped_and_correcting_it_requires_rereading_minutes() -> N
     assert refusal.code == "minutes_changed"
 
 
-def test_measured_score_criteria_cannot_be_entered_manually() -> None:
+def test_measured_score_criteria_are_read_only_and_stale_total_is_refused() -> None:
     m = concluded()
     points = full_marks(m)
     for wrong, code in (({"length": 5}, "score_is_measured"), ({"closing.1": 3}, "points_unfit")):
@@ -118,7 +118,7 @@ def test_inflated_score_is_detected_by_replay_and_verifier() -> None:
     assert next(find_breaches("s1", [entry.logged() for entry in entries])).type == "score-claimed"
 
 
-def test_a_congress_is_not_scored() -> None:
+def test_congress_refuses_session_self_scoring() -> None:
     m = at_vote(kind="congress", mode="in_room").voted(**YES).to_agreement()
     assert m.refused("p01", "claim-score", points={}).code == "kind_not_scored"
 

@@ -13,7 +13,7 @@ NOW = datetime(2031, 3, 3, 12, tzinfo=UTC)
 EARLIER = NOW - timedelta(hours=3)
 
 
-def test_silent_peer_query_lists_only_previously_active_cells(database: Database):
+def test_silent_since_lists_cells_that_made_contact_before_but_not_recently(database: Database):
     def check(conn: Connection) -> None:
         for name in ("quiet", "calling", "polled", "never", "above"):
             kind = "committee" if name == "above" else "cell"
@@ -30,7 +30,7 @@ def test_silent_peer_query_lists_only_previously_active_cells(database: Database
     database.write_blocking(check)
 
 
-def test_new_pairing_code_replaces_only_same_bodys_code(database: Database):
+def test_new_pairing_code_replaces_only_earlier_code_of_same_party_body(database: Database):
     def check(conn: Connection) -> None:
         for code, body in (("first", "east"), ("other", "west"), ("second", "east")):
             peers.put_code(conn, code, NOW, body)

@@ -11,7 +11,7 @@ from server.store.meeting.sessions import ReadMark
 from server.store.rows import fetch_all, fetch_first
 
 
-def test_private_entries_and_rows_deleted_with_a_member_are_tagged() -> None:
+def test_expected_tables_are_tagged_private_or_deleted_with_member() -> None:
     private = "cell_opinion dues_mark record_entry record_request self_assessment"
     deleted = "message notice_recipient record_reading"
     for tag, names in (("private", private), ("deleted_with_member", deleted)):

@@ -40,7 +40,7 @@ async def test_database_with_outdated_schema_is_refused(bare_database: Database)
     assert not upgrade(database)
 
 
-async def test_overlong_string_is_refused_on_both_databases(
+async def test_overlong_string_insert_raises_on_sqlite_and_postgresql(
     database: Database,
 ) -> None:
     """SQLite ignores length limits, so the error would otherwise show only on PostgreSQL."""

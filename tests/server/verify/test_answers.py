@@ -45,7 +45,7 @@ def five_to_two() -> Meeting:
 # ---- who bears witness
 
 
-def test_ordinary_session_is_lawful_intact_and_unconfirmed(five_to_two: Meeting):
+def test_verdict_on_ordinary_session_is_lawful_intact_but_awaiting_witnesses(five_to_two: Meeting):
     verdict = answers(five_to_two)
     three = [
         (part.tone, part.headline) for part in (verdict.lawful, verdict.intact, verdict.witnesses)
@@ -62,7 +62,7 @@ def test_ordinary_session_is_lawful_intact_and_unconfirmed(five_to_two: Meeting)
     assert (vote.in_favour, vote.signed, vote.by_hand, vote.label) == (5, 5, 0, "Còn thiếu 4")
 
 
-def test_session_with_only_one_recorded_person_is_flagged(five_to_two: Meeting):
+def test_verdict_doubts_session_whose_recording_contains_only_one_person(five_to_two: Meeting):
     verdict = answers(five_to_two, recording=manifest(heard=["p01"]))
     assert (verdict.intact.tone, verdict.witnesses.tone) == ("good", "doubt")
     assert verdict.witnesses.sentence == (
@@ -93,7 +93,7 @@ def test_cameras_off_silent_listeners_or_missing_manifest_are_not_flagged(
     assert answers(five_to_two, recording=recording).witnesses.tone == "open"
 
 
-def test_summary_says_when_result_depends_on_unrecorded_members(five_to_two: Meeting):
+def test_witness_summary_states_confirmations_missing_and_members_recorded(five_to_two: Meeting):
     witnesses = answers(five_to_two, recording=manifest(heard=ALL[:2])).witnesses
     assert witnesses.sentence == (
         "Chưa ai báo sai; 1 kết quả còn chờ thêm 4 đồng chí xác nhận trực tiếp. "
@@ -123,7 +123,7 @@ def test_only_confirmation_from_enrolled_device_counts_as_direct(five_to_two: Me
     assert ground_of(verdict.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
 
 
-def test_dispute_changes_only_witnesses_answer_of_verdict(five_to_two: Meeting):
+def test_members_dispute_turns_only_witness_part_of_verdict_bad(five_to_two: Meeting):
     calm = confirmed(*people(1, 6))
     disputed = calm | Outside(statements={"p07": Statement("disputed", "cell_contact")})
     before, after = answers(five_to_two, calm), answers(five_to_two, disputed)
@@ -163,7 +163,7 @@ def test_decisive_ballot_change_by_new_device_key_is_flagged():
     assert answers(m, confirmed(*ALL)).witnesses.tone == "good"
 
 
-def test_confirmation_does_not_clear_suspect_ballot_hidden_from_member():
+def test_changed_ballot_on_admission_stays_doubtful_although_all_confirm():
     first, second, third = convened().items
     m = voted_again(4, YES, items=(first, replace(second, decision="admit_member"), third))
     assert answers(m, confirmed(*ALL)).witnesses.tone == "doubt"
@@ -189,7 +189,7 @@ def five_hands() -> Meeting:
     return announced(m)
 
 
-def test_decisive_hands_in_unrecorded_room_are_flagged(five_hands: Meeting):
+def test_verdict_doubts_vote_decided_by_raised_hands_in_unrecorded_room(five_hands: Meeting):
     verdict = answers(five_hands, recording=manifest(heard=["p01", "p03"]))
     assert verdict.witnesses.tone == "doubt"
     assert verdict.witnesses.sentence.endswith(
@@ -207,7 +207,7 @@ def test_hand_votes_are_trusted_if_room_audio_was_recorded_during_vote(five_hand
     assert answers(five_hands, recording=[*leaders, earlier]).witnesses.tone == "doubt"
 
 
-def test_hands_in_fully_in_room_session_are_not_flagged():
+def test_verdict_does_not_doubt_hand_votes_in_fully_in_room_session():
     m = cast(seven(in_room=people(4, 7), mode="in_room").open_vote(), split(3, 3))
     for person in people(4, 7):
         m.give("p03", "enter-hand", motion="m1", person=person, choice=YES)
@@ -236,7 +236,7 @@ def test_repeat_reversing_lost_vote_is_flagged_with_both_counts():
     assert ground_of(lawful, "put_out").sentence.endswith("có thể làm đổi kết quả.")
 
 
-def test_vote_repeated_after_real_disconnection_is_only_noted():
+def test_vote_repeated_after_disconnection_stays_lawful_with_first_count_shown():
     lawful = answers(repeated(voided(split(3, 5), dropped=("p06", "p07")), split(5))).lawful
     assert lawful.tone == "good"
     assert "(3/7 tán thành, 2 không tán thành, cần 4)" in ground_of(lawful, "repeated").sentence
@@ -286,13 +286,13 @@ def test_hybrid_session_with_enough_remote_members_is_lawful(room: list[str], hi
     assert answers(m).lawful.tone == "good"
 
 
-def test_election_stopped_after_choosing_board_is_only_unfinished():
+def test_log_ending_after_counting_board_vote_gets_verdict_session_unfinished():
     m = hall("elect_committee", mode="in_room")
     m.propose("committee", *people(1, 4), seats=3).board()
     assert answers(m, recording=[]).lawful.headline == "Họp chưa xong"
 
 
-def test_member_added_just_before_session_is_only_noted():
+def test_member_added_just_before_session_leaves_verdict_lawful_with_remark():
     m = Meeting(convened())
     added = amendment(m.state, {"p07": {"name": "Vi Văn Mới"}, "p04": None})
     m.append(amend_summons(m.state, "p01", added), "p01")
@@ -365,7 +365,7 @@ def test_verify_command_states_what_it_cannot_check_offline(
 
 
 @pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
-def test_sessions_from_earlier_releases_get_expected_verdict(release: Path):
+def test_reports_from_earlier_releases_verify_as_intact_with_known_doubts_only(release: Path):
     """In the 0.2.0 session, half of those declared unable to meet sat in the meeting room."""
     verdict = verify(release / "report.zip", replay_findings).answers
     assert verdict
@@ -378,7 +378,7 @@ def test_sessions_from_earlier_releases_get_expected_verdict(release: Path):
         assert len(verdict.votes) == file.read("log.jsonl").count(b'-announced"') > 0
 
 
-def test_intact_verdict_also_mentions_lost_speech(five_to_two: Meeting) -> None:
+def test_intact_verdict_also_mentions_audio_missing_from_recording(five_to_two: Meeting) -> None:
     lost = Finding("note", "Bản ghi thiếu 6 giây.", code=SPEECH_LOST)
     intact = answers(five_to_two, more=[lost, Finding("note", "Một ghi chú khác.")]).intact
     assert intact.headline == "Nguyên vẹn"
