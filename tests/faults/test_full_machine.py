@@ -27,7 +27,9 @@ async def recorded_in(record: Record, width: int) -> None:
 
 
 @pytest.mark.parametrize("slow", ["engine", "recorder"])
-async def test_overload_shrinks_recorded_video_until_it_ends(slow: str, tmp_path: Path) -> None:
+async def test_recorded_video_resolution_drops_during_overload_and_recovers(
+    slow: str, tmp_path: Path
+) -> None:
     engine = own_engine(tmp_path)
     engine.environment["CHIBO_MEDIA_WORKERS"] = "1"
     with (

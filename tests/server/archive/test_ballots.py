@@ -36,7 +36,7 @@ def names_in(path: Path) -> list[str]:
         return file.namelist()
 
 
-async def test_cell_and_committee_can_recount_until_ballots_are_destroyed(
+async def test_both_sides_can_recount_secret_ballots_until_they_are_destroyed(
     tmp_path: Path, monkeypatch
 ) -> None:
     later, path = datetime.now(UTC) + timedelta(days=400), tmp_path / "ho-so.zip"

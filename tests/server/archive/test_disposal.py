@@ -44,7 +44,7 @@ async def left(site) -> list[int]:
     return [len(attachments) + len(await under("paper")), len(await under("issued"))]
 
 
-async def test_disposal_needs_expired_retention_and_two_people(pair, tmp_path):
+async def test_destroying_records_needs_expired_retention_and_two_people(pair, tmp_path):
     cell, committee = pair
     meeting, (chair, deputy, scribe, _) = await held(cell)
     ok(await scribe.issue("resolution"))

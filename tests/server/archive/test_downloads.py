@@ -10,7 +10,9 @@ from tests.support.installations import SESSION
 from tests.support.retention import leader
 
 
-async def test_downloads_need_no_temp_folder_and_respect_disk_reserve(pair, tmp_path, monkeypatch):
+async def test_exports_need_no_system_temp_dir_and_refuse_recordings_if_disk_is_full(
+    pair, tmp_path, monkeypatch
+):
     cell, committee = pair
     await held(cell)
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))

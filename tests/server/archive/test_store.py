@@ -25,7 +25,9 @@ NOW = datetime(2027, 1, 5, tzinfo=UTC)
 LATER = NOW + timedelta(days=1)
 
 
-async def test_damaged_archive_is_rechecked_sooner_and_requests_are_idempotent(database: Database):
+async def test_damaged_session_is_rechecked_sooner_and_repeat_filing_keeps_first_date(
+    database: Database,
+):
     def work(conn: Connection) -> None:
         conn.execute(cell.insert(), {"id": "c", "name": "Chi bộ", "created_at": NOW})
         session = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
@@ -64,7 +66,7 @@ async def test_damaged_archive_is_rechecked_sooner_and_requests_are_idempotent(d
     await database.write(work)
 
 
-def test_integrity_check_covers_every_signed_or_encrypted_table():
+def test_every_signed_or_encrypted_table_has_integrity_check_or_is_exempt():
     def sealed(column) -> bool:
         named = column.name in ("hash", "signature", "sealed", "certificate")
         return named or isinstance(column.type, LargeBinary)
@@ -81,7 +83,9 @@ def test_integrity_check_covers_every_signed_or_encrypted_table():
     assert all(say(f"archive.part.{name}") for name in TABLE_CHECKS)
 
 
-async def test_integrity_check_covers_every_blob_until_deleted(database: Database, tmp_path):
+async def test_integrity_check_names_lost_or_corrupt_blobs_but_not_deleted_ones(
+    database: Database, tmp_path
+):
     disk = LocalBlobs(tmp_path / "blobs")
     blobs = InventoriedBlobs(disk, database)
 

@@ -22,7 +22,7 @@ async def enter(province: Province, link: str, phone: str) -> None:
     await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": NEW})
 
 
-async def test_officer_is_added_invited_reset_by_two_people_and_removed(
+async def test_officer_is_added_invited_has_password_reset_by_two_and_loses_role(
     province: Province,
 ) -> None:
     admin, adding = province.admin, f"{BODIES}/{province.tha}/staff"
@@ -111,7 +111,7 @@ async def test_cell_is_notified_that_returning_member_had_password_reset(
     assert "cấp lại mật khẩu" in await province.told(leader["account_id"])
 
 
-async def test_body_administrator_manages_only_own_subtree(province: Province) -> None:
+async def test_party_body_administrator_manages_only_own_subtree(province: Province) -> None:
     tha, nhung, decided = province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
     _, local = await province.staff(tha, "body_administrator", "Hà Thị Mến", "0900000142")

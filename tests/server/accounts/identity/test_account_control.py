@@ -26,7 +26,7 @@ async def attempt(
     return await who(method, path, bodies.get(grant))
 
 
-def test_only_roster_entries_and_roles_need_no_account_control() -> None:
+def test_only_roster_and_role_grants_need_no_authority_over_recipients_account() -> None:
     personal = (g for g in grants.PRIVILEGE_GRANTS if g.to in (grants.MEMBER, grants.SELF))
     assert {grant.name for grant in personal if not grant.power} == {"entry", "return", "role"}
 
@@ -62,7 +62,7 @@ async def test_other_commune_cannot_issue_credentials_for_account(
             assert (await attempt(grant, helper, home)).status_code == 200, grant.route
 
 
-async def test_unapproved_roster_entry_gains_no_account_control_on_transfer(
+async def test_cell_listing_member_without_consent_cannot_issue_credentials_later(
     communes: Communes,
 ) -> None:
     a, b, c = communes.a, communes.b, communes.c
@@ -86,7 +86,9 @@ async def test_unapproved_roster_entry_gains_no_account_control_on_transfer(
     assert (await sen.ok("GET", "/api/me"))["cell_id"] == c.id
 
 
-async def test_approved_return_takes_account_control_from_other_commune(communes: Communes) -> None:
+async def test_members_approved_return_voids_resets_issued_by_other_commune(
+    communes: Communes,
+) -> None:
     a, b = communes.a, communes.b
     await communes.enrolled_in(b)
     await b.dismiss()
@@ -107,7 +109,9 @@ async def test_approved_return_takes_account_control_from_other_commune(communes
     assert await communes.opened_by(await communes.come_in(await b.reset())) == "b"
 
 
-async def test_former_cell_needs_consent_to_reclaim_account(communes: Communes) -> None:
+async def test_former_cell_needs_members_consent_to_issue_credentials_again(
+    communes: Communes,
+) -> None:
     a, b = communes.a, communes.b
     sen = await communes.enrolled_in(a)
     await a.dismiss()
@@ -119,7 +123,7 @@ async def test_former_cell_needs_consent_to_reclaim_account(communes: Communes) 
 
 
 @pytest.mark.parametrize("way", ["earlier link", "reset", "card"])
-async def test_host_cell_must_confirm_credentials_issued_by_home_cell(
+async def test_credentials_from_home_cell_open_host_cell_only_after_its_approval(
     communes: Communes, way: str
 ) -> None:
     a, b = communes.a, communes.b
@@ -157,7 +161,9 @@ async def test_impostor_account_with_members_phone_cannot_read_their_cell(
     assert (await impostor("GET", "/api/me")).status_code == 401
 
 
-async def test_cell_denied_consent_can_create_separate_account(communes: Communes) -> None:
+async def test_cell_can_create_separate_account_when_phones_owner_denies_consent(
+    communes: Communes,
+) -> None:
     impostor, b = await communes.enrolled_in(communes.a), communes.b
     await b.add()
     await decide(impostor, approve=False)
@@ -191,7 +197,7 @@ async def test_new_cell_can_reset_transferred_members_account(
 
 
 @pytest.mark.parametrize("why", ["expelled", "dissolved", "only a guest"])
-async def test_orphaned_account_transfers_with_administrator_consent(
+async def test_account_without_managing_cell_transfers_if_administrator_consents(
     communes: Communes, why: str
 ) -> None:
     a, b = communes.a, communes.b
@@ -212,7 +218,7 @@ async def test_orphaned_account_transfers_with_administrator_consent(
     assert (await b.card()).status_code == 200
 
 
-async def test_administrator_of_both_cells_can_add_member_before_departure(
+async def test_new_cell_can_issue_card_for_admin_added_member_once_old_cell_is_left(
     communes: Communes,
 ) -> None:
     b, c = communes.b, communes.c
@@ -258,7 +264,9 @@ async def test_officer_appointment_revokes_link_and_card_issued_by_cell(communes
     assert not (await communes.admin.ok("PUT", communes.a.entry, SEN))["has_factor"]
 
 
-async def test_cell_needs_consent_to_manage_officer_account(communes: Communes) -> None:
+async def test_cell_needs_officers_consent_to_request_reset_of_their_account(
+    communes: Communes,
+) -> None:
     a = communes.a
     _, officer = await communes.staff(communes.nhung, **OFFICER)
     await a.add()
@@ -267,7 +275,9 @@ async def test_cell_needs_consent_to_manage_officer_account(communes: Communes) 
     await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
 
 
-async def test_reset_needs_approval_of_other_cell_that_member_leads(communes: Communes) -> None:
+async def test_password_reset_needs_approval_of_other_cell_that_member_leads(
+    communes: Communes,
+) -> None:
     b, c = communes.b, communes.c
     sen = await communes.enrolled_in(b)
     await communes.admin.ok("PUT", f"{b.entry}/roles", {"roles": ["deputy"]})
@@ -279,7 +289,9 @@ async def test_reset_needs_approval_of_other_cell_that_member_leads(communes: Co
     assert await communes.opened_by(await communes.come_in(link)) == "bc"
 
 
-async def test_reset_of_sole_leader_needs_a_deputy_appointed_first(communes: Communes) -> None:
+async def test_password_reset_of_sole_leader_needs_deputy_appointed_first(
+    communes: Communes,
+) -> None:
     a = communes.a
     sen = await communes.enrolled_in(a)
     secretary = f"/api/members/{(await a.secretary.ok('GET', '/api/me'))['member_id']}"

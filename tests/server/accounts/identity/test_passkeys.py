@@ -125,7 +125,9 @@ async def test_passkey_needs_right_key_origin_and_user_verification(village: Vil
     assert answer.status_code == 429
 
 
-async def test_cloned_passkey_is_detected(village: Village) -> None:
+async def test_passkey_with_repeated_counter_is_refused_and_owner_is_notified(
+    village: Village,
+) -> None:
     phone = Phone()
     secretary = await village.signed_in(SECRETARY)
     await record(secretary, phone)

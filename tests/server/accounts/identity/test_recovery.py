@@ -55,7 +55,7 @@ async def test_password_alone_cannot_add_second_authenticator(village: Village) 
     assert (await thief("POST", "/api/sign-in/totp/confirm", code)).status_code == 403
 
 
-async def test_printed_card_codes_are_accepted_only_in_order(
+async def test_card_codes_may_skip_a_few_but_not_repeat_go_back_or_jump_far_ahead(
     village: Village,
 ) -> None:
     secretary = await village.signed_in(SECRETARY)

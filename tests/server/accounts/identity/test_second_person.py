@@ -114,7 +114,7 @@ async def test_administrators_invitation_of_deputy_needs_leader_approval(
         assert (await use(village, invitation)).get("code") == outcome
 
 
-async def test_member_invited_by_cell_is_appointed_without_approval(
+async def test_member_invited_by_cell_is_made_deputy_without_second_approval(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     member = f"/api/members/{village.members[MEMBER]}"
@@ -124,7 +124,7 @@ async def test_member_invited_by_cell_is_appointed_without_approval(
     assert "Quàng Văn Thịnh nhiệm vụ phó bí thư" in await told(secretary)
 
 
-async def test_access_to_dues_records_needs_second_person_approval(
+async def test_admins_invitations_and_appointments_need_approval_once_cell_has_dues(
     village: Village, secretary: Browser
 ) -> None:
     """Dues alone trigger the approval: the cell has held no session yet."""
@@ -144,7 +144,9 @@ async def test_access_to_dues_records_needs_second_person_approval(
     assert (answer["roles"], answer["roles_waiting"]) == ([], ["deputy"])
 
 
-async def test_self_assignment_needs_approval_once_second_officer_exists(village: Village) -> None:
+async def test_officer_assigning_self_to_cell_needs_approval_of_other_officer(
+    village: Village,
+) -> None:
     alone = await village.signed_in(ADMINISTRATOR)
     herself = await enter(village, alone, "Đinh Thị Vân", ADMINISTRATOR)
     roles = {"roles": ["officer", "administrator"]}
@@ -172,7 +174,7 @@ async def test_self_assignment_needs_approval_once_second_officer_exists(village
     assert late.json()["code"] == "approval_outdated"
 
 
-async def test_approval_request_is_dropped_when_obsolete(
+async def test_approval_request_is_dropped_if_replaced_or_member_or_requester_leaves(
     village: Village, administrator: Browser, secretary: Browser
 ) -> None:
     async def waiting() -> int:

@@ -84,7 +84,7 @@ def code(response: httpx.Response) -> str:
     return str(response.json().get("code"))
 
 
-async def test_sso_replaces_only_password_by_default(
+async def test_sso_sign_in_still_needs_local_second_factor_by_default(
     tmp_path: Path, provider: OpenIdProvider, database_url: str
 ) -> None:
     async with opened(tmp_path, provider, database_url) as office:
@@ -152,7 +152,7 @@ async def test_sso_callback_is_single_use_expiring_and_browser_bound(office: Off
     assert code(await mine("POST", finish, answer)) == "sso_late"
 
 
-async def test_other_process_completes_sso_without_discovery(
+async def test_second_server_with_explicit_oidc_urls_completes_sso_begun_on_first(
     tmp_path: Path, office: Office
 ) -> None:
     issuer, first = office.provider.issuer, office.browser()

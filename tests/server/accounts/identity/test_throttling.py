@@ -33,7 +33,7 @@ def test_successful_sign_ins_from_one_address_are_not_throttled(
         database.write_blocking(slow.record_success, tries, NOW)
 
 
-def test_successful_sign_ins_do_not_reset_address_failure_count(
+def test_successful_sign_ins_do_not_reset_ip_address_failure_count(
     database: Database, tmp_path: Path
 ) -> None:
     own = keys_of(tmp_path, 0)
@@ -71,7 +71,9 @@ async def test_address_throttle_message_suggests_another_network(village: Villag
     assert (await village.browser()("GET", "/readyz")).json()["sign_in"] == "ok"
 
 
-async def test_factor_throttle_message_mentions_other_devices(village: Village) -> None:
+async def test_second_factor_throttle_says_attempts_may_come_from_other_device(
+    village: Village,
+) -> None:
     browser = village.browser()
     right = {"phone": SECRETARY, "password": PASSWORD}
     await browser.ok("POST", "/api/sign-in/password", right)

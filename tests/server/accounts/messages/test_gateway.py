@@ -60,7 +60,7 @@ async def refusal(port: int) -> NotSent:
     return caught.value
 
 
-async def test_sms_gateway_errors_and_timeouts_are_reported_promptly(
+async def test_sms_refusal_outage_and_timeout_raise_distinct_error_codes(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     with SmsGateway().open() as gateway:

@@ -181,7 +181,7 @@ def test_invalid_smtp_setting_is_refused(url: str, sender: str) -> None:
         MailServer.parse(url, sender)
 
 
-def test_email_addresses_are_normalised_or_rejected() -> None:
+def test_mail_address_normalises_domain_and_returns_none_if_invalid() -> None:
     assert mail_address(" Sen.Luong@Gmail.com ") == "Sen.Luong@gmail.com"
     assert mail_address("sen@họp.vn") == "sen@xn--hp-68s.vn"
     for wrong in (

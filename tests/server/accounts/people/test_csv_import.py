@@ -214,13 +214,15 @@ def test_csv_with_too_many_columns_is_refused_quickly() -> None:
 
 
 @given(st.text())
-def test_csv_parser_survives_arbitrary_text(text: str) -> None:
+def test_arbitrary_text_parses_to_lines_with_member_or_errors(text: str) -> None:
     for line in parse(text):
         assert line.errors or line.member
 
 
 @given(st.text(), st.text(";,\t\n\"' 0123456789chínhtứdụ"))
-def test_csv_parser_survives_arbitrary_rows_after_valid_header(first: str, second: str) -> None:
+def test_arbitrary_rows_after_valid_header_yield_either_member_or_errors(
+    first: str, second: str
+) -> None:
     for line in parse(f"{HEADER}\n{first}\n{second}"):
         assert (line.member is None) == bool(line.errors)
         assert line.line >= 1

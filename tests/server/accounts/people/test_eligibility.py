@@ -19,7 +19,7 @@ async def shown(desk: Desk, cell_id: str) -> Any:
     return await desk("GET", "/api/cells/{cell_id}/eligibility", cell_id=cell_id)
 
 
-async def test_online_eligibility_is_explained_with_counts(
+async def test_cells_eligibility_to_meet_online_is_explained_with_member_counts(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await fill(desk, cell_id, member, here=9, away=13)
@@ -30,7 +30,7 @@ async def test_online_eligibility_is_explained_with_counts(
     assert view.eligible
 
 
-async def test_exactly_half_unable_to_gather_is_not_eligible_online(
+async def test_cell_may_not_meet_online_if_exactly_half_cannot_meet_in_person(
     desk: Desk, cell_id: str, member: Body
 ) -> None:
     await fill(desk, cell_id, member, here=11, away=11)
@@ -63,7 +63,7 @@ async def test_eligibility_lists_excluded_members_with_reason(
     assert len(view.rows) == 8
 
 
-async def test_authorisations_are_validated_and_listed_newest_first(
+async def test_permits_to_meet_online_list_newest_first_and_invalid_ones_are_refused(
     desk: Desk, cell_id: str
 ) -> None:
     path = "/api/cells/{cell_id}/authorisations"

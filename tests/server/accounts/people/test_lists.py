@@ -214,7 +214,7 @@ def test_vni_and_tcvn3_conversion_covers_all_vietnamese_letters() -> None:
     "name",
     ["Y Brô̆ Êban", "H' Kơ̆ng Niê", "Krông Mlô", "Lò Thanh Hà", "Vì Văn Pâng", "Hồ Ý", "Siu Hê"],
 )
-def test_unicode_names_are_not_converted(name: str) -> None:
+def test_unicode_names_are_not_mistaken_for_legacy_encoding(name: str) -> None:
     reading = read(written([FORM, [name, "0900000401", "ct"]]))
     assert people(reading) == [(name, "0900000401", "official")]
     assert reading.guesses == []
@@ -226,7 +226,7 @@ def test_only_legacy_encoded_names_are_converted_in_mixed_list() -> None:
     assert [row[0] for row in people(read(written([FORM, *rows])))] == ["Cà Thị Thúy", *names[1:]]
 
 
-def test_import_infers_member_kind_and_departure_from_dates() -> None:
+def test_import_infers_official_or_probationary_from_dates_and_skips_departed() -> None:
     titles = ["Số TT", "HỌ VÀ TÊN\nHọ và tên khai sinh", "Ngày vào Đảng, ngày chính thức"]
     titles += ["Ngày chuyển đi, đến đảng bộ cơ sở", "Ngày từ trần, lý do"]
     rows = [
@@ -274,7 +274,7 @@ def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, messa
         ("không có", "", ""),
     ],
 )
-def test_mangled_spreadsheet_phones_are_repaired_or_reported(
+def test_import_takes_first_of_two_phones_and_gives_error_for_corrupted_phone(
     cell: str, phone: str | None, message: str
 ) -> None:
     (line,) = read(written([FORM, ["Lò Văn An", cell, "ct"]])).lines
@@ -282,14 +282,14 @@ def test_mangled_spreadsheet_phones_are_repaired_or_reported(
     assert message in " ".join((*line.errors, *line.notes))
 
 
-def test_old_admission_without_official_date_is_import_error() -> None:
+def test_member_admitted_long_ago_without_full_membership_date_is_import_error() -> None:
     rows = [USUAL, ["1", "Lò Văn An", "1950", "03/02/1975", "", "0912000001"], *usual()[1:]]
     first = read(written(rows)).lines[0]
     assert first.member is None
     assert "03/02/1975" in first.errors[0]
 
 
-def test_import_without_member_kind_column_asks_for_kind() -> None:
+def test_import_without_membership_column_asks_if_official_or_probationary() -> None:
     rows = [FORM[:2], *([name, phone] for name, phone, _ in PEOPLE)]
     assert read(written(rows)).asks_kind
     assert {kind for _, _, kind in people(read(written(rows), kind="official"))} == {"official"}
@@ -356,7 +356,7 @@ async def test_reimport_adds_phone_to_member_without_one(desk: Desk, cell_id: st
     assert (after.id, after.phone) == (before.id, "0900000431")
 
 
-async def test_import_warnings_are_errors_for_clients_that_hide_them(
+async def test_import_warnings_are_errors_unless_client_declares_it_shows_them(
     desk: Desk, cell_id: str
 ) -> None:
     path = "/api/cells/{cell_id}/members/csv"
@@ -366,7 +366,7 @@ async def test_import_warnings_are_errors_for_clients_that_hide_them(
     assert await roster(desk, cell_id) == {}
 
 
-def test_import_flags_lines_that_mention_exemption_or_death() -> None:
+def test_import_adds_note_to_lines_that_mention_exemption_or_death() -> None:
     text = (
         "Họ tên;SĐT;Loại;Miễn sinh hoạt;Ghi chú\n"
         "Lò Văn An;0912000001;ct;x;\n"

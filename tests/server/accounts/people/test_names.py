@@ -46,7 +46,7 @@ def test_phone_numbers_are_normalised(typed: str, kept: str | None) -> None:
     assert normalise_phone(typed) == kept
 
 
-def test_sign_in_accepts_phone_or_generated_number() -> None:
+def test_sign_in_number_normalises_phone_and_generated_six_digit_number() -> None:
     assert sign_in_number("+84 912 345 678") == "0912345678"
     assert sign_in_number("204 518") == "204518"
 
@@ -144,7 +144,7 @@ def test_namesake_suffix_letter_is_not_sorted_as_given_name() -> None:
     assert sorted(backwards, key=name_order) == names
 
 
-def test_column_headers_match_without_diacritics() -> None:
+def test_fold_for_matching_strips_diacritics_case_and_punctuation() -> None:
     assert fold_for_matching("  Họ_và  TÊN: ") == "ho va ten"
     assert fold_for_matching("Đình chỉ") == "dinh chi"
 

@@ -116,7 +116,7 @@ def test_other_secretary_titles_do_not_make_cell_secretary(office: str) -> None:
     assert person.office == ""
 
 
-def test_import_reads_either_officers_or_members() -> None:
+def test_import_reads_only_officers_with_officers_flag_else_only_members() -> None:
     text = f"{EVERY_ROW}\n{TAU};;;Mùa A Phong;0912000009;Cán bộ theo dõi;"
     (officer,) = read(text, officers=True).people
     assert (officer.name, str(officer.place)) == ("Mùa A Phong", TAU)

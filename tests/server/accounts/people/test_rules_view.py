@@ -34,7 +34,7 @@ def english(text: str) -> set[str]:
     return set(re.findall(r"\w+", text.casefold().replace("_", " "))) & words_of_the_code()
 
 
-def test_enum_scan_finds_known_english_words() -> None:
+def test_english_word_detector_finds_known_enum_values() -> None:
     assert {"suspended", "open", "official", "discipline", "present"} <= words_of_the_code()
     assert english("suspended, prosecuted") == {"suspended", "prosecuted"}
 

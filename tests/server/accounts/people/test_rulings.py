@@ -96,7 +96,9 @@ async def test_withdrawn_ruling_restores_value_and_stays_in_audit_log(
         await desk("POST", path, body, ruling_id=mistaken.id)
 
 
-async def test_shorter_step_up_period_applies_immediately(desk: Desk, people: list[Any]) -> None:
+async def test_ruling_that_shortens_step_up_period_applies_to_current_sign_in(
+    desk: Desk, people: list[Any]
+) -> None:
     desk.principal = Principal(
         "account", account_id=people[0].account_id, factor_at=desk.now, stepped_up_at=desk.now
     )
@@ -143,7 +145,7 @@ async def test_ruling_with_one_invalid_setting_writes_nothing(
     assert (await listed(desk, FLOOR)).rulings == []
 
 
-async def test_every_adjustable_rule_accepts_its_current_value(
+async def test_ruling_can_confirm_current_value_of_every_adjustable_rule(
     desk: Desk, people: list[Any]
 ) -> None:
     """Confirming all current values leaves no rule for an officer to confirm."""
