@@ -26,7 +26,7 @@ from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, statement_hash, to_base64url
 
 
-async def test_countersignature_is_logged_and_session_shows_on_board(pair: Pair):
+async def test_cell_logs_countersignature_and_officers_see_session_in_progress(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().item("i1")
     await cell_side.hold(m)
@@ -85,7 +85,7 @@ async def test_diverged_log_raises_history_alarm_not_outage_alarm(pair: Pair):
         assert await services.database.read(key_values.get, "committee_away") is None
 
 
-async def test_late_status_message_keeps_report_number(pair: Pair):
+async def test_late_session_status_message_does_not_erase_stored_report_number(pair: Pair):
     """A session's last status message may arrive after its report."""
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
@@ -208,7 +208,7 @@ def simple_headers() -> list[dict]:
     return [header_of(entry) for entry in meeting().gather().entries]
 
 
-def test_live_status_contains_vote_counts_but_no_names():
+def test_live_status_sent_to_committee_has_vote_counts_but_no_member_names():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     body = told(m, 0)
     text = body.model_dump_json()
@@ -223,7 +223,7 @@ def test_live_status_contains_vote_counts_but_no_names():
     assert (body.seq, body.head) == (m.state.seq, m.state.head)
 
 
-async def test_countersigning_copes_with_very_many_device_keys(pair: Pair):
+async def test_log_with_1500_device_keys_is_countersigned_in_two_to_four_messages(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather()
     spki, label = to_base64url(PrivateKey.generate().public.spki), "Điện thoại " + "ơ" * 69
@@ -241,7 +241,7 @@ async def test_countersigning_copes_with_very_many_device_keys(pair: Pair):
     assert 2 <= messages <= 4
 
 
-async def test_later_status_cannot_remove_opened_session_from_board(pair: Pair):
+async def test_cell_cannot_hide_opened_session_from_officers_with_later_status(pair: Pair):
     """A cell might try this to hide a failed vote that it never reports."""
     cell_side, committee = pair
     m = at_vote().voted(p01="disapprove", p02="disapprove", p03="disapprove")

@@ -274,7 +274,7 @@ async def test_receipt_for_other_version_leaves_report_unacknowledged(
     assert (message.state, message.error) == ("waiting", say("submission.error.receipt"))
 
 
-def test_running_session_is_countersigned_every_ten_seconds():
+def test_countersigning_interval_is_ten_seconds():
     assert SEND_INTERVAL.total_seconds() == 10
 
 

@@ -24,7 +24,7 @@ async def keys(committee: Installation) -> list[tuple[str, str]]:
     return [(row.person, row.key_id) for row in rows]
 
 
-async def test_committee_stores_each_reported_device_key_once(pair: Pair):
+async def test_committee_stores_device_keys_from_live_status_without_duplicates(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     certified = [(p, key.key_id) for p, key in m.keys.items()]
@@ -36,7 +36,7 @@ async def test_committee_stores_each_reported_device_key_once(pair: Pair):
     assert (await keys(committee))[-1] == ("p02", m.keys["p02"].key_id)
 
 
-async def test_withheld_or_swapped_device_key_is_refused(pair: Pair):
+async def test_committee_refuses_live_status_with_missing_or_swapped_device_key(pair: Pair):
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call()
     body = told(m, 0)
@@ -50,7 +50,7 @@ async def test_withheld_or_swapped_device_key_is_refused(pair: Pair):
     assert await keys(committee) == []
 
 
-async def test_verdict_compares_report_device_keys_with_those_sent_live(pair: Pair):
+async def test_report_fails_verification_if_device_key_differs_from_one_sent_live(pair: Pair):
     cell_side, committee = pair
     m = closed(cell_side)
     ok(await say(cell_side, committee, told(m, 0)))
@@ -97,7 +97,7 @@ def held() -> Meeting:
     return meeting().gather().open().roll_call()
 
 
-def test_second_device_key_of_member_is_noted_in_verdict(held: Meeting):
+def test_members_second_device_key_yields_note_that_does_not_name_them(held: Meeting):
     held.certify("p03")
     findings = compared(held)
     assert findings[0].startswith("ok: ")
@@ -106,7 +106,7 @@ def test_second_device_key_of_member_is_noted_in_verdict(held: Meeting):
     assert f"(dòng {held.state.seq})" in findings[1]
 
 
-def test_device_key_mismatch_between_log_and_directory_is_reported(held: Meeting):
+def test_device_key_differing_from_directory_fails_but_unlisted_key_gets_note(held: Meeting):
     extra = DeviceKeyEvent(2, "device-certified", "p01", "f" * 16, "")
     assert "broken: Khóa máy ở dòng 2 khác" in compared(held, lambda known: [*known, extra])[0]
     findings = compared(held, lambda known: known[1:])
@@ -114,7 +114,7 @@ def test_device_key_mismatch_between_log_and_directory_is_reported(held: Meeting
     assert compared(held, lambda known: [])[0].startswith("note: 6 khóa máy chỉ biết khi nhận")
 
 
-def test_device_key_shared_by_members_or_sessions_is_reported(held: Meeting):
+def test_device_key_reused_by_other_member_or_session_yields_finding(held: Meeting):
     key = held.keys["p02"]
     assert "đã từng dùng ở buổi họp khác" in compared(held, None, frozenset({key.key_id}))[0]
     certified = next(x.logged().event for x in held.entries if x.type == "device-certified")

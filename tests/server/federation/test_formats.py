@@ -77,7 +77,7 @@ async def why_it_waits(cell_side: Installation) -> str:
     ],
     ids=["entry type", "wording"],
 )
-async def test_newer_format_report_is_sent_after_committee_upgrade(
+async def test_newer_format_report_is_held_back_until_committee_upgrades(
     pair: Pair, older: Formats
 ) -> None:
     cell_side, committee = pair

@@ -11,7 +11,7 @@ from server.store.federation import peers
 from tests.support.installations import Installation, ok, pair_committees, signed_post
 
 
-async def test_pairing_code_issuer_becomes_higher_committee_without_session_data(
+async def test_paired_committees_rank_code_issuer_higher_and_refuse_session_data(
     committee: Installation, province: Installation
 ):
     body_id = await pair_committees(committee, province)

@@ -83,7 +83,7 @@ async def kept(committee: Installation) -> tuple[list[Any], int]:
     return rows, len(former)
 
 
-async def test_only_one_of_two_concurrent_reports_is_accepted(
+async def test_only_one_of_two_different_concurrent_reports_gets_receipt(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     """An unrequested second report must not replace one that has a receipt."""
@@ -179,7 +179,7 @@ async def test_accepting_superseded_report_version_is_refused(pair: Pair):
     assert (answer.status_code, answer.json()["code"]) == (409, "dossier_changed")
 
 
-async def test_concurrent_return_cannot_override_report_acceptance(
+async def test_returning_report_gets_409_if_another_officer_just_accepted_it(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     """Acceptance is final: once the cell learns of it, it stops polling."""

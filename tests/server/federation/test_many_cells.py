@@ -52,7 +52,9 @@ def statements_of(side: Installation) -> Iterator[list[str]]:
     event.remove(engine, "before_cursor_execute", note)
 
 
-async def test_worker_rebuilds_only_changed_rosters(pair: Pair, client: PeerClient) -> None:
+async def test_worker_skips_unchanged_rosters_and_sends_each_member_change(
+    pair: Pair, client: PeerClient
+) -> None:
     below, above = (side.services for side in pair)
     await below.database.write(add_cells, 20, 2)
     outbox = Outbox(below, client, lambda: 0.0, register_kinds(below, client))
@@ -71,7 +73,7 @@ async def test_worker_rebuilds_only_changed_rosters(pair: Pair, client: PeerClie
         assert stored.entries == entries, values
 
 
-async def test_new_dispatch_invalidates_cached_digest(
+async def test_cached_hash_of_dispatch_ids_is_recomputed_after_new_dispatch(
     committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(dispatch_digest, "STORED_FROM", 1)
@@ -91,7 +93,7 @@ async def test_new_dispatch_invalidates_cached_digest(
 
 
 @pytest.mark.timeout(900)
-async def test_polling_for_3000_cells_takes_under_one_second(
+async def test_repeat_sync_check_of_3000_cells_takes_under_one_cpu_second(
     pair: Pair, client: PeerClient
 ) -> None:
     below, above = (side.services for side in pair)

@@ -34,7 +34,7 @@ async def test_document_numbers_are_sequential_per_cell_year_and_kind(cell_side:
     assert await database.write(register.take, "s7", "c1", range(2025, 2029), "minutes") == 5
 
 
-def test_document_numbering_restarts_with_configured_term():
+def test_document_numbering_restarts_with_each_configured_term_of_office():
     def begun(year: int, month: int, day: int, **ruled: int) -> int:
         settings = {f"numbers.{key}": value for key, value in ruled.items()}
         rules = rules_at(date(year, month, day)).adjusted(settings, "01-QĐ/ĐU")

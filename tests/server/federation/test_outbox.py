@@ -138,7 +138,7 @@ async def test_failing_message_backs_off_without_delaying_others(rig: Rig, error
     assert "outbox_fault" not in peer["alarms"]
 
 
-async def test_backoff_for_unreachable_peer_is_shared_and_survives_restart(rig: Rig, pair: Pair):
+async def test_messages_to_unreachable_peer_share_one_persisted_backoff(rig: Rig, pair: Pair):
     await pair[1].stop()
     rig.pending = ["a", "b", "c"]
     assert [await rig.run(after) for after in (0, 1, 2, 3, 1)] == [1, 2, 4, 1, 8]
@@ -233,7 +233,7 @@ async def test_clock_set_back_does_not_stall_message_retry(rig: Rig):
     assert rig.pending == []
 
 
-async def test_delivery_resumes_when_proxy_refuses_health_probe(rig: Rig, pair: Pair):
+async def test_delivery_resumes_after_outage_even_if_health_probe_gets_403(rig: Rig, pair: Pair):
     async def proxy(response: httpx.Response) -> None:
         if not response.request.url.path.startswith("/api/peer/"):
             response.status_code = 403

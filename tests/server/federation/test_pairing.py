@@ -120,7 +120,7 @@ async def test_report_is_delivered_after_committee_address_is_updated(
     )
 
 
-async def test_peer_contact_is_validated_and_shown_on_officer_board(
+async def test_peer_contact_needs_name_and_valid_phone_and_is_shown_to_officers(
     pair: tuple[Installation, Installation],
 ):
     cell_side, committee = pair
@@ -150,7 +150,7 @@ async def test_pairing_code_is_single_use_and_expires_in_ten_minutes(cell_side: 
     assert not await database.write(store.use_code, hashed, now)
 
 
-async def test_tampered_or_same_kind_pairing_request_is_refused(
+async def test_pairing_request_is_refused_if_tampered_or_from_cell_to_cell(
     cell_side: Installation, committee: Installation
 ):
     hello = pairing.build_hello(cell_side.services, "CODE")
@@ -164,7 +164,7 @@ async def test_tampered_or_same_kind_pairing_request_is_refused(
     assert caught.value.code == "peer_kind"
 
 
-async def test_failed_pairing_reports_cause_to_user_and_log(
+async def test_pairing_error_and_log_name_tls_dns_or_connection_cause(
     cell_side: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     async def message(url: str, cause: str) -> str:

@@ -20,7 +20,7 @@ RESTORES = [
 ]
 
 
-async def test_every_peer_message_kind_has_restore_test(cell_side):
+async def test_every_outbox_message_kind_has_restore_test_or_is_listed_as_exempt(cell_side):
     async with outbox_of(cell_side.services) as outbox:
         names = sorted(kind.name for kind in outbox.kinds)
     assert names == sorted([*CASES, *TESTED_ELSEWHERE, *COPY_NOTHING_DURABLE])

@@ -180,11 +180,13 @@ async def cell(pair: Pair) -> Cell:
     return created
 
 
-def test_every_revocation_kind_can_be_reapplied_after_restore() -> None:
+def test_every_revocation_kind_has_handler_to_reapply_it_after_restore() -> None:
     assert set(REAPPLY) == set(get_args(RevocationKind))
 
 
-async def test_expulsion_and_account_reset_survive_restore(cell: Cell, monkeypatch) -> None:
+async def test_expulsion_and_account_reset_are_reapplied_after_restoring_old_backup(
+    cell: Cell, monkeypatch
+) -> None:
     monkeypatch.setattr(revocations, "BATCH", 1)
     phone = cell.deputy
     assert (await cell.member_reads(), await phone.sign_in()) == (True, "in")
@@ -224,7 +226,7 @@ async def test_expulsion_and_account_reset_survive_restore(cell: Cell, monkeypat
 
 
 @pytest.mark.parametrize("reset_again", [False, True])
-async def test_late_reapplied_reset_revokes_credentials_unless_reset_again(
+async def test_account_reset_replayed_after_restore_locks_out_unless_newer_reset(
     cell: Cell, reset_again: bool
 ) -> None:
     phone, backup = cell.deputy, await backed_up(cell.site)
@@ -274,7 +276,9 @@ async def test_replaced_credentials_stay_revoked_after_both_sides_restore(cell: 
     assert ok(await admin("GET", "admin/resets"))["resets"] == []
 
 
-async def test_departures_and_role_ends_from_import_survive_restore(cell: Cell) -> None:
+async def test_imported_member_departure_and_role_end_are_reapplied_after_restore(
+    cell: Cell,
+) -> None:
     backup, writes = await backed_up(cell.site), RosterWrites()
     writes.changed_members["thinh"] = {"left_at": vietnam_day(now()), "left_reason": "died"}
     writes.ended_roles.add("men")
@@ -288,7 +292,7 @@ async def test_departures_and_role_ends_from_import_survive_restore(cell: Cell) 
 
 
 @pytest.mark.parametrize("older", [False, True])
-async def test_restored_cell_learns_departure_from_committee_register(
+async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     cell: Cell, older: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if older:

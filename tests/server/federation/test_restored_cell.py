@@ -69,7 +69,7 @@ async def declare(pair: Pair, backup: datetime, at: datetime, key: PrivateKey | 
     return await signed_post(*pair, "/api/peer/restores", body.model_dump_json().encode())
 
 
-async def test_video_lost_in_restore_is_only_noted_in_verdict(pair: Pair):
+async def test_video_lost_in_declared_restore_gets_note_and_passes_verification(pair: Pair):
     cell, committee = pair
     backup = await backed_up(cell)
     await reported(pair, SILENT)
@@ -85,7 +85,7 @@ async def test_video_lost_in_restore_is_only_noted_in_verdict(pair: Pair):
     assert verdict["answers"]["intact"]["tone"] == "good"
 
 
-async def test_declared_restore_does_not_excuse_older_or_altered_files(pair: Pair):
+async def test_altered_or_pre_backup_missing_files_fail_verdict_despite_restore(pair: Pair):
     cell, committee = pair
     await reported(pair, SILENT)
     folder, now = cell.config.recording_dir / SESSION, datetime.now(UTC)
@@ -106,7 +106,7 @@ async def test_declared_restore_does_not_excuse_older_or_altered_files(pair: Pai
     assert (again["tone"], "3 lần" in again["sentence"]) == ("doubt", True)
 
 
-async def test_declared_restore_does_not_excuse_later_file_loss(pair: Pair):
+async def test_recording_deleted_after_declared_restore_fails_verification(pair: Pair):
     cell, committee = pair
     await reported(pair, SILENT)
     now = datetime.now(UTC)
@@ -116,7 +116,7 @@ async def test_declared_restore_does_not_excuse_later_file_loss(pair: Pair):
     assert "không còn bản ghi" in sentences(await get_verdict(committee), "broken")
 
 
-async def test_restored_cell_recovers_document_numbers_before_next_report(pair: Pair):
+async def test_restored_cell_holds_report_until_committee_returns_used_numbers(pair: Pair):
     cell, committee = pair
     lost, following = simulate_sessions(
         cell.services.keys, datetime.now(UTC), 2, cell.services.web_bundle

@@ -65,7 +65,7 @@ async def actions(side: Installation) -> list[str]:
     return [line.action for line in await side.services.database.read(people.audit_lines, 50)]
 
 
-async def test_signed_key_rotation_is_accepted_automatically_and_notified(
+async def test_committee_accepts_signed_key_rotation_and_notifies_administrator(
     cell_side: Installation, committee: Installation
 ):
     await introduce(cell_side, committee)
@@ -103,7 +103,7 @@ async def test_signed_key_rotation_is_accepted_automatically_and_notified(
     assert again.is_success
 
 
-async def test_devices_receive_rotation_chains_of_cell_and_committee_keys(
+async def test_installation_api_publishes_cell_and_committee_key_rotation_chains(
     cell_side: Installation, committee: Installation
 ):
     """A device trusts the keys that it saw first, and their signed successors."""
@@ -223,7 +223,9 @@ async def test_rejected_replacement_key_is_discarded_and_old_key_kept(
         assert (await there.post(path, json=typed)).status_code == 404
 
 
-async def test_key_rotation_is_refused_during_session_or_while_running(cell_side: Installation):
+async def test_key_rotation_is_refused_if_session_is_unfinished_or_server_runs(
+    cell_side: Installation,
+):
     assert cell_side.services
     database, before = cell_side.services.database, keys(cell_side).seal.key_id
     for role in ("app", "worker"):
@@ -361,7 +363,7 @@ def countersigned(by: PrivateKey, seal: PrivateKey) -> tuple[Any, Any, Any]:
     return [line], head, fields | {"key_id": by.key_id, "signature": signed}
 
 
-async def test_device_trusts_manually_accepted_committee_key_only_after_confirmation(
+async def test_device_trusts_admin_accepted_committee_key_once_fingerprint_is_typed(
     cell_side: Installation, committee: Installation
 ):
     """Until then, a device that knew the old key treats it as neither forged nor trusted."""

@@ -316,7 +316,7 @@ async def test_hanging_committee_does_not_delay_messages_to_another(chosen: Prov
         writer.close()
 
 
-async def test_restore_blocks_numbering_only_for_cells_of_unreachable_committee(
+async def test_after_restore_only_cells_of_offline_committee_cannot_number_documents(
     chosen: Province,
 ) -> None:
     cells, now = chosen.cells, datetime.now(UTC)

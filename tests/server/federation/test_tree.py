@@ -171,7 +171,7 @@ async def test_binding_province_ruling_reaches_cell_through_commune(
     assert "Ghi nhầm" in (await cells.read(people.audit_lines, 1))[0].subject
 
 
-async def test_committee_controls_cell_placement_in_tree_after_first_sync(
+async def test_first_sync_places_cells_by_body_code_or_name_then_committee_decides(
     cells: Site, commune: Site
 ) -> None:
     school = await commune.add(commune.root, "base", "Đảng ủy Trường học", "TH")
@@ -340,7 +340,7 @@ async def test_cell_is_placed_in_tree_before_its_data_is_sent(
     assert await commune.read(store.body_of_cell, (cells.root, cell), ALWAYS) == school
 
 
-async def test_secret_ballot_ruling_is_inherited_and_local_only_ruling_alarms(
+async def test_secret_ballot_permission_alarms_if_set_locally_but_not_if_inherited(
     cells: Site, commune: Site
 ) -> None:
     async def alarmed() -> bool:
@@ -364,7 +364,7 @@ async def test_secret_ballot_ruling_is_inherited_and_local_only_ruling_alarms(
     assert await alarmed()
 
 
-async def test_tree_sync_keeps_commune_moves_and_applies_province_merger(
+async def test_sync_keeps_cell_moved_by_commune_and_applies_body_merger_by_province(
     cells: Site, commune: Site, top: Site
 ) -> None:
     paired = await pair_committees(commune.installation, top.installation)

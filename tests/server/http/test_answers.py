@@ -28,7 +28,7 @@ def browser(site: Site) -> Browser:
     return site.browser()
 
 
-async def test_client_route_serves_index_html_with_etag(browser: Browser) -> None:
+async def test_spa_paths_serve_index_html_and_304_for_matching_etag(browser: Browser) -> None:
     for path in ("/", "/buoi-hop/abc", "/mot-lan"):
         answer = await browser("GET", path)
         assert answer.status_code == 200
@@ -87,7 +87,7 @@ async def test_every_response_has_security_headers(browser: Browser) -> None:
     assert (await browser("GET", "/api/installation")).headers["cache-control"] == "no-store"
 
 
-async def test_https_enables_host_cookie_and_hsts(
+async def test_https_enables_secure_host_prefixed_cookie_and_hsts(
     tmp_path: Path,
 ) -> None:
     url = "https://hop.muongtha.example"

@@ -78,7 +78,7 @@ async def test_flood_throttles_only_anonymous_requests_from_that_address(
     ],
     ids=["path", "quoted cookie", "long cookie"],
 )
-async def test_pathological_path_or_cookie_is_handled_quickly(
+async def test_huge_path_or_cookie_gets_4xx_within_one_cpu_second(
     site: Site, path: str, headers: dict[str, str], status: int
 ) -> None:
     """Each request has the maximum size; parsing the first two once took six seconds."""

@@ -70,7 +70,7 @@ def test_backward_clock_or_overfull_bucket_grants_no_extra_tokens() -> None:
     assert take_token(TokenBucket(1e9, 0.0), COMMAND_RATE, 1e9)[0].left == COMMAND_RATE.burst - 1
 
 
-def test_rate_limit_allows_repeated_import_previews() -> None:
+def test_rate_limit_allows_ten_roster_import_previews_in_a_row() -> None:
     (look,) = (route.rate for route in ROUTES if route.path.endswith("/members/csv/preview"))
     rates = RateLimiter(lambda: 0.0)
     for _ in range(10):
@@ -132,7 +132,7 @@ async def test_flooding_user_gets_retry_after_and_others_are_unaffected(town: To
         assert free.status_code != 429, free.text
 
 
-async def test_websockets_are_limited_per_sign_in(town: Town) -> None:
+async def test_websocket_beyond_limit_per_sign_in_gets_429(town: Town) -> None:
     async with AsyncExitStack() as leaving:
         opened = (leaving.enter_async_context(town["p02"].live()) for _ in range(MAX_SOCKETS))
         sockets = await asyncio.gather(*opened)

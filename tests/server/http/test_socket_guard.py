@@ -82,7 +82,7 @@ async def test_revocation_closes_socket_within_seconds(town: Any, what: Any, cod
         assert other.close_code is None
 
 
-async def test_unsummoned_leaders_socket_closes_when_role_ends(town: Any):
+async def test_socket_of_deputy_not_on_session_roster_closes_when_role_ends(town: Any):
     people, services = town
 
     def enter(conn: Connection) -> None:
@@ -121,7 +121,7 @@ async def test_revocation_during_handshake_closes_socket(town: Any):
     assert socket.close_code == 4401
 
 
-async def test_revocation_closes_stalled_socket(tmp_path: Path):
+async def test_sign_in_revocation_closes_socket_of_client_that_stopped_reading(tmp_path: Path):
     """Otherwise a client that stops reading could stay present and evade removal."""
     config = Config.load(settings(tmp_path))
     tokens = await settle(config)
@@ -156,7 +156,7 @@ async def test_revocation_closes_stalled_socket(tmp_path: Path):
             await handler
 
 
-async def test_session_list_shows_member_that_they_were_removed(town: Any):
+async def test_session_list_sets_removed_flag_only_for_member_ejected_by_chair(town: Any):
     people, _ = town
     async with people["p01"].live() as socket:
         await heard(socket, "snapshot")

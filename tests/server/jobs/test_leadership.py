@@ -97,7 +97,7 @@ async def test_backup_is_killed_on_lease_loss_and_restarts_on_regain(
     await have_ended(second)
 
 
-async def test_jobs_survive_failed_renewal_until_lease_expires(
+async def test_running_backup_survives_failed_lease_renewals_until_lease_expires(
     services: CoreServices, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     acquire, refusals = leases.acquire, 0

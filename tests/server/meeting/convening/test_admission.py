@@ -28,7 +28,7 @@ def test_only_overlapping_sessions_count_against_server_capacity() -> None:
     assert has_capacity(booked, EVENING + 4 * HOUR, 60, 1)
 
 
-def test_nearest_free_start_times_are_suggested() -> None:
+def test_nearest_start_times_with_free_server_capacity_are_suggested() -> None:
     booked = [CapacitySlot.for_session(EVENING, 60)] * 3
     hours = alternative_start_times(booked, EVENING, 60, 3, NOW)
     assert hours == [EVENING - late * HOUR for late in (2.5, 2, 1.5)], "none at nine in the evening"
@@ -75,7 +75,7 @@ async def test_fully_booked_time_is_refused_with_alternatives(
         await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=second.id)
 
 
-async def test_place_only_change_skips_capacity_check(cell: Cell) -> None:
+async def test_changing_only_session_venue_skips_server_capacity_check(cell: Cell) -> None:
     await cell.authorise()
     for _ in range(2):
         draft = await cell.draft()

@@ -84,7 +84,7 @@ async def test_roster_change_ending_online_eligibility_warns_and_blocks_amendmen
         await amend(cell, held)
 
 
-async def test_roster_change_preview_ignores_email_and_other_cells(
+async def test_preview_shows_no_effect_of_email_change_and_404_for_foreign_member(
     cell: Cell, held: str, member: Make
 ) -> None:
     assert await effects(cell, cell.members[2].id, member(2, email="sen@example.org")) == []
@@ -92,7 +92,9 @@ async def test_roster_change_preview_ignores_email_and_other_cells(
         await effects(cell, "of-another-cell", member(2))
 
 
-async def test_name_correction_is_logged_automatically_at_opening(cell: Cell, held: str) -> None:
+async def test_attempt_to_open_session_amends_summons_with_corrected_member_name(
+    cell: Cell, held: str
+) -> None:
     await cell.change(2, name="Lò Thị Ngọc")
     service, chair = cell.desk.services.session, cell.become(0)
     with pytest.raises(Refused, match=r"recorder|recording"):  # none runs in this test
@@ -111,7 +113,7 @@ async def test_deputy_becomes_chair_when_secretary_leaves_cell(cell: Cell, held:
     assert await log_of(cell, held) == ["convened", "summons-amended"]
 
 
-async def test_summoned_member_cannot_leave_cell_during_session(
+async def test_summoned_members_departure_cannot_be_recorded_while_session_runs(
     cell: Cell, held: str, member: Make
 ) -> None:
     write = cell.desk.services.database.write
@@ -157,7 +159,9 @@ async def test_summons_is_resent_to_corrected_email_or_phone(
     assert await waiting(cell, held) == {(cell.members[5].id, "summons", way)}
 
 
-async def test_role_change_preview_matches_actual_effect(cell: Cell, held: str) -> None:
+async def test_role_change_preview_lists_same_summons_amendments_as_real_change(
+    cell: Cell, held: str
+) -> None:
     async def previewed(n: int, *roles: str) -> list[Any]:
         change = {"member_id": cell.members[n].id, "roles": roles}
         return list(
