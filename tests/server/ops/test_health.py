@@ -67,7 +67,9 @@ async def test_readyz_tracks_recorder_and_worker_heartbeats(site: Site) -> None:
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
 
 
-async def test_supervisor_readiness_response_is_brief_only_when_healthy(site: Site) -> None:
+async def test_readyz_for_supervisor_lists_only_database_recorder_and_worker_if_ok(
+    site: Site,
+) -> None:
     browser, write = site.browser(), site.services.database.write
     key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
 
@@ -87,7 +89,7 @@ async def test_supervisor_readiness_response_is_brief_only_when_healthy(site: Si
     assert (await checks())["recorder"] == "away"
 
 
-async def test_missing_media_or_old_schema_fails_readiness_not_liveness(
+async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healthz(
     tmp_path: Path,
 ) -> None:
     with socket.socket() as free:

@@ -66,7 +66,7 @@ def test_log_masking_runs_in_linear_time(word: str) -> None:
     assert time.process_time() - began < 1  # some milliseconds; it was two minutes
 
 
-def test_sensitive_log_fields_are_masked_by_name(lines: io.StringIO) -> None:
+def test_log_fields_called_name_password_or_text_are_masked(lines: io.StringIO) -> None:
     structlog.get_logger().info("x", name="Lò Văn Chung", password="a", text="ý kiến")
     assert not any(word in lines.getvalue() for word in ("Chung", '"a"', "ý kiến"))
 

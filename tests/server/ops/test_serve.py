@@ -26,7 +26,7 @@ def refusal(folder: Path, **settings: str) -> str:
     return (folder / "log").read_text()
 
 
-def test_serve_reports_ready_after_audio_echo_test(tmp_path: Path) -> None:
+def test_serve_prints_ready_url_admin_link_and_audio_echo_result(tmp_path: Path) -> None:
     process = serve(tmp_path)
     assert process.stdout is not None
     lines = [process.stdout.readline() for _ in range(3)]
@@ -74,7 +74,7 @@ def test_privileged_port_is_not_reported_as_in_use(
     assert not list(check_free_ports(plan)), "the service may open it"
 
 
-def test_serve_reports_unreachable_database_without_password(tmp_path: Path) -> None:
+def test_serve_error_for_unreachable_database_omits_its_password(tmp_path: Path) -> None:
     url = f"postgresql://chibo:hidden-word@127.0.0.1:{free_port()}/chibo"
     output = refusal(tmp_path, CHIBO_DATABASE_URL=url)
     assert "Không vào được cơ sở dữ liệu" in output
@@ -105,7 +105,7 @@ def test_permission_error_message_names_file() -> None:
         ),
     ],
 )
-def test_public_media_engine_is_reachable_by_clients_and_local_recorder(
+def test_public_media_defaults_bind_all_interfaces_and_advertise_local_ip_too(
     given: dict[str, str], host: str | None, seen: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.ops.launch.local_address", lambda: "10.0.0.5")

@@ -219,7 +219,7 @@ async def test_supervisor_names_child_that_fails_to_start(tmp_path: Path) -> Non
         await supervisor.stop()
 
 
-def test_port_in_use_is_detected_before_start() -> None:
+def test_bind_errno_returns_error_only_for_port_in_use() -> None:
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
         other.listen()

@@ -32,7 +32,7 @@ OPENS_NOTHING = {
 }
 
 
-def test_take_over_revokes_or_exempts_every_credential_table() -> None:
+def test_every_credential_table_is_listed_as_revoked_or_exempt_at_take_over() -> None:
     suspects = {
         name
         for name, table in whole_schema().tables.items()

@@ -54,7 +54,7 @@ def version(database: Database) -> str | None:
     return database.write_blocking(schema.current)
 
 
-def test_upgrade_is_refused_during_session_and_can_be_rolled_back(
+def test_upgrade_and_rollback_are_refused_during_session_unless_forced(
     old: tuple[Config, Database],
 ) -> None:
     config, database = old

@@ -35,7 +35,7 @@ from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
 
-async def test_members_get_one_confirmation_link_and_reminder_if_silent(
+async def test_members_get_one_confirmation_link_and_reminder_if_they_do_not_answer(
     pair: Pair, office: PostOffice
 ) -> None:
     committee, write = pair[1], pair[1].services.database.write
@@ -80,7 +80,7 @@ async def test_members_get_one_confirmation_link_and_reminder_if_silent(
             assert answer.json()["code"] == f"confirmation_link_{code}"
 
 
-async def test_members_without_contacts_confirm_by_sampled_call_or_device(
+async def test_members_without_contact_details_confirm_by_officers_call_or_device(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
@@ -152,7 +152,7 @@ async def test_upgrade_requests_no_confirmations_for_earlier_reports(
     assert [row.session_id for row in due] == ["s2"]
 
 
-async def test_upgrade_recomputes_verdicts_and_call_samples_of_unreviewed_reports(
+async def test_migration_requeues_verdict_and_confirmations_of_unreviewed_reports(
     bare_database: Database,
 ) -> None:
     now = datetime.now(UTC)
@@ -195,7 +195,9 @@ async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: 
         assert (await opened(http, token))["statement"]["name"] == "Đảng viên 04"
 
 
-async def test_former_committee_sees_witnesses_read_only_without_phones(pair: Pair) -> None:
+async def test_cells_former_committee_sees_witnesses_read_only_without_phone_numbers(
+    pair: Pair,
+) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee, 6, phone="0900000111")

@@ -29,7 +29,7 @@ async def to_call(officer) -> set[int]:
     return {number for number, member in (await listed(officer)).items() if member["to_call"]}
 
 
-async def test_confirmation_via_cell_supplied_contact_does_not_replace_call(
+async def test_officer_must_still_call_members_who_confirmed_via_cell_given_contact(
     pair: Pair, office: PostOffice
 ):
     committee = pair[1]
@@ -52,7 +52,7 @@ async def test_confirmation_via_cell_supplied_contact_does_not_replace_call(
 
 
 @pytest.mark.parametrize(("work", "recess", "tone"), [(0, 40, "doubt"), (40, 0, "open")])
-async def test_very_short_session_raises_doubt_regardless_of_recess(
+async def test_verdict_doubts_very_short_session_not_counting_recess_time(
     pair: Pair, work: int, recess: int, tone: str
 ):
     m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().wait(60 * work)
@@ -68,7 +68,9 @@ async def test_very_short_session_raises_doubt_regardless_of_recess(
 
 
 @pytest.mark.parametrize("state", ["received", "accepted"])
-async def test_unknown_online_permit_raises_doubt_until_officer_issues_it(pair: Pair, state: str):
+async def test_verdict_doubts_online_session_until_officer_issues_cited_permit(
+    pair: Pair, state: str
+):
     services, cited = pair[1].services, (await delivered(pair)).state.authorisation
     await services.database.write(lambda conn: conn.execute(inbox.update().values(state=state)))
 

@@ -21,7 +21,7 @@ def test_confirmation_link_hides_vote_subject_choice_and_counts() -> None:
     assert silent.votes[0].own == "none"
 
 
-def test_statement_includes_voided_vote_but_not_votes_after_removal() -> None:
+def test_removed_members_statement_lists_earlier_voided_vote_but_no_later_ones() -> None:
     m = at_vote().open_vote().cast("p04", "disapprove")
     m.give("p01", "void-vote", motion="m1", reason="Lỗi đường truyền").wait(5)
     m.give("p01", "remove", person="p04", reason="Gây mất trật tự").wait(5)

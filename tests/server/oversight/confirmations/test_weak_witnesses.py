@@ -25,7 +25,7 @@ def rename(conn: Connection, member_id: str) -> None:
     conn.execute(registered_member.update().where(same).values(identity_since=datetime.now(UTC)))
 
 
-async def test_verdict_mentions_card_enrolled_and_disabled_devices(pair: Pair) -> None:
+async def test_verdict_mentions_devices_enrolled_by_card_or_disabled_by_rename(pair: Pair) -> None:
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee)
@@ -50,7 +50,7 @@ async def test_verdict_mentions_card_enrolled_and_disabled_devices(pair: Pair) -
         assert answer["sentence"].startswith("2 đồng chí chưa trả lời được trên máy đã đăng ký")
 
 
-async def test_recently_removed_member_is_asked_to_confirm_session(pair: Pair) -> None:
+async def test_member_who_recently_left_cell_is_still_asked_to_confirm_session(pair: Pair) -> None:
     def strike(conn: Connection) -> None:
         for member_id, days in (("r7", 20), ("r8", 40)):
             row = registered_member.update().where(registered_member.c.id == member_id)

@@ -68,7 +68,7 @@ async def test_new_cell_receives_online_permit_with_enclosed_pdf(pair: Pair):
         assert (await send(officer, "notice", "Họp")).json()["code"] == "dispatch_cell"
 
 
-async def test_only_validly_signed_dispatches_arrive_and_are_resent_after_loss(
+async def test_cell_drops_altered_dispatch_and_refetches_valid_one_after_losing_it(
     pair: Pair, reported: Meeting
 ):
     below, above = (side.services for side in pair)

@@ -10,7 +10,7 @@ from tests.support.installations import Pair, meeting_of, ok
 from tests.support.reported import delivered
 
 
-async def test_petition_answer_reaches_cell_and_calendar_needs_assigned_officer(pair: Pair):
+async def test_cell_gets_petition_answer_and_unassigned_officer_sees_no_calendar(pair: Pair):
     m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().to_vote()
     m.give("p03", "petition", text="Sửa cầu").voted(p01="approve").to_close()
     await pair[0].hold(await delivered(pair, m))

@@ -42,7 +42,9 @@ async def test_cells_explanation_reaches_officer_and_conclusion_must_reference_i
         assert "answered" not in await tasks(officer)
 
 
-async def test_undeliverable_explanation_is_refused_and_not_stored(pair: Pair, reported: Meeting):
+async def test_cells_explanation_is_refused_if_blank_or_committee_runs_old_release(
+    pair: Pair, reported: Meeting
+):
     services = pair[0].services
     (committee,) = await services.database.read(peers.committees)
     async with await of_cell(pair[0], "secretary") as leader:

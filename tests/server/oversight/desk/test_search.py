@@ -39,7 +39,9 @@ FINDS = {
 }
 
 
-async def test_search_handles_diacritics_identically_on_both_databases(database: Database) -> None:
+async def test_database_search_and_in_memory_matcher_agree_on_diacritics(
+    database: Database,
+) -> None:
     now, reach = (
         datetime.now(UTC),
         search_queries.SearchScope(AccessScope("me", {}), set(), set(), set()),
@@ -85,7 +87,7 @@ def test_search_finds_numbers_dates_and_amounts_in_any_format() -> None:
         assert [typed for typed in (*hits, *misses) if matches(text, parse_query(typed))] == [*hits]
 
 
-async def test_document_quoting_log_is_not_duplicate_search_hit(database: Database) -> None:
+async def test_search_omits_document_hit_that_repeats_session_log_hit(database: Database) -> None:
     now = datetime.now(UTC)
     reach = search_queries.SearchScope(AccessScope("me", {}), set(), set(), set())
     session = dict.fromkeys(desk_queries.NAMED, "a") | {"starts_at": now, "version": 1}
@@ -107,7 +109,7 @@ def test_search_excerpt_is_centred_on_match() -> None:
     assert (first[:5], hit, last[-6:]) == ("… mở ", "Nước sạch", " hết …")
 
 
-def test_note_never_read_aloud_is_hidden_from_member_search() -> None:
+def test_note_never_read_aloud_is_indexed_as_not_visible_to_members() -> None:
     m = at_vote().give("p03", "note", text=OPINION, person="p02", item="i2")
     assert [row.text for row in passages_of(m.state, []) if not row.told] == [OPINION]
 

@@ -14,7 +14,7 @@ from tests.support.phone import Phone
 from tests.support.post_office import PostOffice
 
 
-async def test_enrolment_code_is_single_use_and_not_stored(above: Committee) -> None:
+async def test_enrolment_code_is_single_use_and_not_stored_in_plaintext(above: Committee) -> None:
     code, own, other = await above.invite(0, "officer"), MemberPhone(above), MemberPhone(above)
     for typed in (code, code.upper().replace("-", " ")):  # a scanner, then the member
         assert (await own.browser.ok("POST", OFFER, {"code": typed}))["member_name"] == NAMES[0]
@@ -42,7 +42,9 @@ async def test_enrolment_code_is_single_use_and_not_stored(above: Committee) -> 
     assert code.replace("-", "") not in stored
 
 
-async def test_enrolment_codes_expire_are_revocable_and_rate_limited(above: Committee) -> None:
+async def test_enrolment_codes_expire_can_be_revoked_and_guessing_is_rate_limited(
+    above: Committee,
+) -> None:
     phone, on_screen = MemberPhone(above), await above.invite(0, "officer")
     cards = (await above.officer.ok("POST", f"{CELL}/cards"))["cards"]
     assert {card["member_name"] for card in cards} == set(NAMES[1:])
@@ -58,7 +60,9 @@ async def test_enrolment_codes_expire_are_revocable_and_rate_limited(above: Comm
     assert (tried[0], tried[-1]) == (404, 429)
 
 
-async def test_phone_shared_by_three_members_needs_officer_check(above: Committee) -> None:
+async def test_phone_shared_by_three_is_not_independent_until_officer_verifies_it(
+    above: Committee,
+) -> None:
     shared = MemberPhone(above)
     for n in (0, 1):
         await shared.enrol(n, await above.invite(n, "officer"))
@@ -73,7 +77,9 @@ async def test_phone_shared_by_three_members_needs_officer_check(above: Committe
     assert (await above.listed(0))["devices"][0]["doubt"] == "shared"
 
 
-async def test_cards_redeemed_together_from_one_address_are_flagged(above: Committee) -> None:
+async def test_three_enrolment_cards_used_at_once_from_one_ip_are_marked_doubtful(
+    above: Committee,
+) -> None:
     codes = [await above.invite(n) for n in range(5)]
     for n, address in enumerate(("10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2")):
         await MemberPhone(above, address).enrol(n, codes[n])
@@ -84,7 +90,9 @@ async def test_cards_redeemed_together_from_one_address_are_flagged(above: Commi
     assert await above.count_independent() == 2
 
 
-async def test_revoked_device_keeps_confirmations_unless_disowned(above: Committee) -> None:
+async def test_revoked_device_cannot_sign_but_counts_as_independent_unless_disowned(
+    above: Committee,
+) -> None:
     lost, new = MemberPhone(above), MemberPhone(above)
     await lost.enrol(0, await above.invite(0))
     await above.on_device(0, "revoke", {})
@@ -96,7 +104,9 @@ async def test_revoked_device_keeps_confirmations_unless_disowned(above: Committ
     assert await above.count_independent() == 1
 
 
-async def test_renaming_member_disables_their_device_contact_and_card(above: Committee) -> None:
+async def test_renaming_member_disables_device_verified_contact_and_enrolment_card(
+    above: Committee,
+) -> None:
     phone = MemberPhone(above)
     await phone.enrol(0, await above.invite(0))
     await above.officer.ok("POST", f"{CELL}/members/m0/contact", {"contact": "0912 345 678"})

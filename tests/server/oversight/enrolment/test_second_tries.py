@@ -24,7 +24,7 @@ async def test_enrolment_retry_stores_the_newer_passkey(
     assert len((await above.listed(0))["devices"]) == 1
 
 
-async def test_failed_enrolment_link_leaves_printed_card_valid(above: Committee) -> None:
+async def test_failure_to_send_enrolment_link_leaves_printed_card_valid(above: Committee) -> None:
     card = await above.invite(0)
     above.clock.forward(seconds=1)
     await above.officer.ok("POST", f"{CELL}/members/m0/contact", {"contact": "0912345678"})

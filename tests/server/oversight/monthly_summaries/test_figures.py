@@ -77,7 +77,7 @@ def conn_test(database: Database):
     return lambda check: database.write_blocking(lambda conn: (province(conn), check(conn)))
 
 
-def test_monthly_figures_classify_every_cell_and_session(conn_test):
+def test_monthly_figures_give_each_cells_progress_and_session_totals(conn_test):
     def check(conn: Connection) -> None:
         for cell in "abcdefgh":
             add_cell(conn, cell, "A")
@@ -182,7 +182,7 @@ def test_sessions_of_dissolved_body_stay_in_monthly_figures(conn_test, successor
     conn_test(check)
 
 
-def test_province_overview_sorts_by_urgency_without_dossier_access(conn_test):
+def test_province_sees_bodies_sorted_by_urgency_but_cannot_open_dossiers(conn_test):
     def check(conn: Connection) -> None:
         add_body(conn, "C", "root")
         for cell, body in zip("abc", "ABC", strict=True):
@@ -200,7 +200,7 @@ def test_province_overview_sorts_by_urgency_without_dossier_access(conn_test):
     conn_test(check)
 
 
-def test_late_report_or_backdated_move_outdates_signed_summary(conn_test):
+def test_late_report_or_backdated_cell_transfer_outdates_signed_summary(conn_test):
     def check(conn: Connection) -> None:
         for cell in "abc":
             add_cell(conn, cell, "A")

@@ -50,7 +50,9 @@ def code(answer: Any) -> str:
     return answer.json()["code"]
 
 
-async def test_only_reviewed_summary_draft_is_signed_and_shared_upward(committee: Installation):
+async def test_summary_is_signed_only_as_last_previewed_then_visible_to_parent_body(
+    committee: Installation,
+):
     write, root = committee.services.database.write, committee.services.keys.installation_id
     await write(add_body, "base", root, "base")
     await write(two_cells, "base")

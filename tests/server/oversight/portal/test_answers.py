@@ -9,7 +9,9 @@ from tests.support.recorded_report import recorded
 from tests.support.reported import delivered, get_verdict
 
 
-async def test_online_and_offline_verdicts_count_same_witnesses(pair: Pair, tmp_path: Path):
+async def test_portal_verdict_and_offline_verifier_agree_on_presence_and_ballots(
+    pair: Pair, tmp_path: Path
+):
     cell_side, committee = pair
     await delivered(pair, recorded(cell_side))
     online = (await get_verdict(committee))["answers"]

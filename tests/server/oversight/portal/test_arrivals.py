@@ -126,7 +126,7 @@ def sent_at_once(after: timedelta, *off: tuple[int, int]) -> list[Finding]:
     return list(check_arrival_times(classify_arrivals(log, arrived, (), end + after, downtimes)))
 
 
-def test_late_log_during_committee_downtime_is_only_noted() -> None:
+def test_log_delayed_by_committee_downtime_gets_only_informational_notes() -> None:
     end = held()[-1].time
     off, missed = sent_at_once(2 * MINUTE, (-9000, -8000), (-30, 2), (500, 600))
     assert off.level == missed.level == "note"
@@ -140,6 +140,6 @@ def test_late_log_without_recorded_downtime_is_marked_unchecked() -> None:
     assert f"tới {stamp_vi(held()[-1].time + 2 * MINUTE)} máy này mới nhận" in late.sentence
 
 
-def test_downtime_excuses_only_delays_that_it_caused() -> None:
+def test_committee_downtime_does_not_excuse_log_delays_outside_it() -> None:
     assert "unchecked" in {row.level for row in sent_at_once(2 * MINUTE, (-1, 2))}
     assert "unchecked" in {row.level for row in sent_at_once(60 * MINUTE, (-30, 2))}

@@ -82,7 +82,7 @@ def test_report_documents_that_contradict_log_are_flagged(
 
 
 @pytest.mark.parametrize(("law", "levels"), [(0, ["ok"]), (1, ["unchecked"] * 4)])
-def test_first_release_wording_is_accepted_only_for_its_sessions(
+def test_old_report_wording_verifies_only_for_sessions_under_first_law_version(
     law: int, levels: list[str]
 ) -> None:
     entries = with_conclusion(law).entries

@@ -92,7 +92,7 @@ def test_board_marks_report_late_only_after_deadline():
     assert states(never_opened)["Chi bộ 2"] == "late"
 
 
-def test_cell_tile_shows_most_urgent_session():
+def test_cell_tile_shows_upcoming_session_rather_than_reported_one():
     rows = [ROWS[0], row(1, "convened", DAY, session_id="next")]
     tiles = build_board("", PEERS[:1], rows, 2, NOW).tiles
     assert [(tile.state, tile.session_id) for tile in tiles] == [("due", "next")]

@@ -10,7 +10,7 @@ def test_genuine_recording_has_no_contradictions_with_log() -> None:
     assert contradictions_in(room.votes().goes_on(2, "p01", "p02").closes()) == []
 
 
-def test_member_recorded_but_logged_offline_during_vote_is_flagged() -> None:
+def test_media_from_member_logged_offline_during_vote_gives_anonymous_finding() -> None:
     room = Room().goes_on(2, "p01", "p04")
     room.m.drop("p04")
     room.m.item("i1").give("p01", "finish-item", item="i1").item("i2").open_vote()
@@ -24,7 +24,7 @@ def test_member_recorded_but_logged_offline_during_vote_is_flagged() -> None:
     assert "Đảng viên" not in text
 
 
-def test_member_recorded_but_offline_between_votes_is_only_noted() -> None:
+def test_media_from_member_logged_offline_outside_votes_gives_only_a_note() -> None:
     room = Room().goes_on(1, "p01", "p04")
     room.m.drop("p04")
     room.goes_on(3, "p01", "p04")

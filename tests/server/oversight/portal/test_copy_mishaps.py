@@ -41,7 +41,7 @@ def damage(pair: Pair) -> tuple[Path, bytes]:
     return path, true
 
 
-async def test_committees_damaged_recording_copy_is_noted_and_resent(pair: Pair):
+async def test_verdict_notes_committees_damaged_recording_copy_and_cell_resends_it(pair: Pair):
     await reported(pair)
     await handed_over(pair)
     damage(pair)
@@ -56,7 +56,7 @@ async def test_committees_damaged_recording_copy_is_noted_and_resent(pair: Pair)
     assert "bị hỏng" not in sentences(await get_verdict(pair[1]), "note")
 
 
-async def test_only_remaining_recording_copy_is_reread_for_verdict(pair: Pair):
+async def test_verdict_notes_damage_to_only_recording_copy_until_file_is_restored(pair: Pair):
     await reported(pair)
     await handed_over(pair)
     shutil.rmtree(pair[0].config.recording_dir / SESSION)

@@ -43,7 +43,7 @@ def test_recording_gap_from_power_cut_gives_no_findings() -> None:
     assert not room.goes_on(5, "p01").votes().closes().found()
 
 
-def test_short_checkpoint_gap_is_noted_and_long_one_unchecked() -> None:
+def test_gap_in_recorder_checkpoints_is_note_if_short_and_unchecked_if_long() -> None:
     room = Room().goes_on(3, "p01").goes_on(6, "p01", heads=False)
     room.head()
     assert [row.level for row in room.goes_on(2, "p01").votes().closes().found()] == ["note"]
@@ -103,7 +103,7 @@ def test_vote_announced_during_recording_gap_fails_verification() -> None:
     assert "Kết quả biểu quyết được công bố lúc" in room.told("broken")
 
 
-def test_log_continuing_after_recording_end_is_flagged() -> None:
+def test_session_log_outlasting_recording_is_marked_unchecked_or_broken() -> None:
     """A rewritten close would carry a later time, for which no recording exists."""
     room = Room().goes_on(90, "p01").votes().goes_on(20)
     room.m.to_close()

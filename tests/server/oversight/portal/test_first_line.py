@@ -26,7 +26,7 @@ def log_of(m: Meeting) -> Sequence[VerifiedEntry]:
     return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
 
 
-def test_carried_over_tasks_are_checked_against_previous_report() -> None:
+def test_carried_over_tasks_differing_from_previous_session_give_findings() -> None:
     earlier = [log_of(worked())]
 
     def findings(*tasks: TaskLine, days: int = 31, **more: Any) -> str:
@@ -44,7 +44,7 @@ def test_carried_over_tasks_are_checked_against_previous_report() -> None:
     assert "2 việc đưa ra" in findings(*OPEN, BROUGHT[0], replace(GIVEN, id="s9:t1"))
 
 
-def test_cited_online_permit_is_checked_against_issued_permits() -> None:
+def test_cited_online_permit_is_ok_if_issued_and_unchecked_if_expired() -> None:
     def levels(mode: str = "online", **other: Any) -> list[str]:
         fields = {"cell_id": "cell1", "number": "12-CV/ĐU", "until": date(2030, 1, 1)} | other
         sent = Dispatch.model_construct(at=START - timedelta(days=9), **fields)
@@ -59,7 +59,7 @@ def test_cited_online_permit_is_checked_against_issued_permits() -> None:
 
 
 @pytest.mark.parametrize("kind", ["congress", "committee", "group"])
-async def test_in_person_session_verifies_and_subgroup_session_is_noted(pair: Pair, kind: str):
+async def test_in_person_session_verifies_with_note_if_only_part_of_cell_met(pair: Pair, kind: str):
     items = (AGENDA[0], replace(AGENDA[1], decision="ordinary"), *AGENDA[2:])
     m = meeting_of(pair[0], mode="in_room", kind=kind, items=items, cell_members=50)
     m.gather().open().roll_call().to_items().to_vote()

@@ -125,7 +125,7 @@ def forget(conn: Connection) -> None:
     conn.execute(handed_file.delete())
 
 
-async def test_only_video_of_chair_speakers_and_screen_shares_is_uploaded(pair: Pair):
+async def test_silent_members_video_stays_at_cell_until_officer_plays_it(pair: Pair):
     await reported(pair, SILENT, PAGE)
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0], SILENT[0])
@@ -179,7 +179,7 @@ async def test_recording_from_before_upgrade_is_uploaded_on_request(pair: Pair):
     assert stored(pair[1]) == segments(pair[0])
 
 
-async def test_ruling_makes_cell_upload_whole_recording(pair: Pair):
+async def test_committee_ruling_makes_cell_upload_all_recording_tracks(pair: Pair):
     await reported(pair, SILENT)
     day = f"{pair[1].services.clock():%Y-%m-%d}"
     decided = {"settings": [{"key": selection.RULE, "value": "true"}], "effective_from": day}
@@ -223,7 +223,7 @@ async def test_recording_upload_retries_until_committee_has_disk_space(
     assert (await get_verdict(pair[1]))["intact"]
 
 
-async def test_recording_upload_to_older_committee_backs_off_one_day(
+async def test_recording_upload_backs_off_one_day_if_committee_runs_old_release(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     await reported(pair)

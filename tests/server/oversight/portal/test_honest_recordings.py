@@ -39,7 +39,7 @@ def written_in_time(room: Room) -> Room:
     return room
 
 
-def test_camera_reconnects_yield_single_note():
+def test_repeated_camera_reconnects_give_one_informational_note():
     room = Room()
     for number, segments in enumerate(RECONNECTS):
         camera(room, f"TR_{number}", *segments)
@@ -49,7 +49,7 @@ def test_camera_reconnects_yield_single_note():
     assert note.sentence.startswith("Giờ của 4 đoạn ghi")
 
 
-def test_overlapping_segments_fail_only_if_longer_than_recorder_ran():
+def test_overlapping_segments_fail_verification_only_beyond_recorder_uptime():
     def track(written_every: int) -> Room:
         room = Room()
         camera(
@@ -92,7 +92,7 @@ def test_unlogged_recording_gap_is_excused_by_recorder_restart():
     assert "không ghi là gián đoạn" in session(restarts=False).told("broken")
 
 
-def test_unplayable_segment_is_only_noted():
+def test_unplayable_recording_segment_gives_only_informational_note():
     room = Room().goes_on(3, "p01", "p04")
     room.gap(room.ms(-100), room.ms(-50), "TR_p04", told=False)
     room.records[-1]["reason"] = "unplayable"

@@ -219,7 +219,7 @@ async def test_cell_routes_need_assignment_or_cell_wide_grant(
                 assert response.status_code in allowed, (assigned, grant, route.path)
 
 
-def test_no_session_or_cell_route_has_blanket_permission() -> None:
+def test_no_session_or_cell_route_is_open_to_all_users_or_all_officers() -> None:
     """A new route must not escape the access tests above by declaring a wider permission."""
     wide = [row for row in ROUTES if row.who in (Who.ANYONE, Who.SIGNED_IN, Who.OFFICER)]
     assert not [row.path for row in wide if "{session_id}" in row.path or "{cell_id}" in row.path]

@@ -84,7 +84,7 @@ async def test_dossier_serves_documents_of_signed_report(pair: Pair):
         assert gone.status_code == 404
 
 
-async def test_verdict_of_untampered_dossier_flags_only_missing_recording(pair: Pair):
+async def test_verdict_without_recorder_checkpoints_is_unchecked_but_not_broken(pair: Pair):
     """The log says that a recorder ran, but has no checkpoints from it."""
     m = await delivered(pair)
     verdict = await get_verdict(pair[1])
