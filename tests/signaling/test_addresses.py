@@ -50,7 +50,7 @@ def test_loopback_engine_also_announces_lan_address_for_firefox() -> None:
     assert lines("127.0.0.1") == expected + ([f"udp {own} 7882"] if own else [])
 
 
-async def test_loopback_engine_ignores_stun_from_other_addresses() -> None:
+async def test_loopback_engine_answers_stun_only_from_its_own_addresses() -> None:
     mux = Mux(time.monotonic)
     plan = addresses.plan("127.0.0.1", ())
     port = mux.bind(plan.udp_host, 0, plan.admitted)

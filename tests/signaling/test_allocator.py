@@ -35,7 +35,7 @@ def test_inactive_layer_falls_back_to_lower_then_higher() -> None:
     assert layers_of(options((DEAD, DEAD, DEAD), 1, (1.0,), 3)) == [1]
 
 
-def test_options_include_reduced_frame_rates_ordered_by_cost() -> None:
+def test_video_layer_options_include_reduced_frame_rates_ordered_by_bitrate() -> None:
     choices = options(THREE, 1, (0.4, 0.6, 1.0), 3)
     assert [(o.layer, o.temporal) for o in choices] == [(0, 0), (0, 1), (0, 3), (1, 1), (1, 3)]
     assert [round(o.cost / HEADERS) for o in choices] == [60e3, 90e3, 150e3, 300e3, 500e3]

@@ -153,7 +153,7 @@ def test_queueing_delay_stays_short_once_bandwidth_is_estimated() -> None:
     assert narrow.down.longest_queue < 0.4
 
 
-def test_rate_policing_is_distinguished_from_random_loss() -> None:
+def test_rate_policed_link_caps_bandwidth_estimate_and_keeps_media_usable() -> None:
     policed = call(rate=600_000, depth=0.06)
     policed.run(40)
     budget = policed.downlink.budget(policed.world.now)
@@ -262,7 +262,7 @@ def test_requested_frame_rate_is_respected() -> None:
     assert calm.layer() == 2
 
 
-def test_stopped_layer_is_replaced_within_second() -> None:
+def test_viewer_falls_back_within_second_when_top_video_layer_stops() -> None:
     camera = call()
     camera.run(5)
     camera.cameras[0].silent.add(2)

@@ -40,6 +40,6 @@ def test_keyframes_are_recognised_per_codec() -> None:
 
 
 @given(st.sampled_from(["vp8", "vp9", "h264", "av1"]), st.binary(max_size=60))
-def test_random_payload_never_raises(codec: str, payload: bytes) -> None:
+def test_codec_parsers_never_raise_on_random_payload(codec: str, payload: bytes) -> None:
     is_keyframe(codec, payload)
     parse_vp8(payload)

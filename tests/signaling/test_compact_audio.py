@@ -105,7 +105,7 @@ def test_opus_frames_are_not_joined_across_gap_mode_or_silence() -> None:
     assert packets[3].payload == silence
 
 
-def test_random_payloads_produce_no_oversized_packet() -> None:
+def test_opus_repacking_of_random_payloads_produces_no_oversized_packet() -> None:
     chance = random.Random(1)
     sizes = (0, 1, 2, 3, 250, 1200)
     noise = [bytes((n // 8,)) + chance.randbytes(chance.choice(sizes)) for n in range(2048)]
@@ -198,7 +198,7 @@ def test_two_simultaneous_interrupters_are_both_briefly_forwarded() -> None:
 
 
 @pytest.mark.parametrize(("level", "share"), [(LOUD + 7, 1), (LOUD + 15, 0)])
-def test_floor_holder_beats_slightly_louder_source_only_when_speaking(
+def test_floor_holders_audio_wins_over_slightly_but_not_much_louder_source(
     level: int, share: int
 ) -> None:
     call = narrow(listener(), loss=0)
@@ -250,7 +250,7 @@ def test_suppressed_interrupter_is_forwarded_once_speaker_stops() -> None:
     assert heard(call, second, 24.95, 28) == 1
 
 
-def test_quiet_speaker_displaces_quieter_sources() -> None:
+def test_faint_speaker_is_forwarded_once_louder_than_other_microphones() -> None:
     call = listener()
     for number in (1, 2):
         add_voice(call, lambda _: 80, number)

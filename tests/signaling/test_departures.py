@@ -91,7 +91,7 @@ async def test_timed_out_participant_is_removed_and_others_notified(
     await silent.closed()
 
 
-async def test_large_room_tick_yields_to_media_and_departures(
+async def test_large_room_tick_yields_to_event_loop_and_skips_departed_participant(
     engine: Engine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people = [joined(engine, f"m{number}")[0] for number in range(40)]

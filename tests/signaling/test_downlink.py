@@ -149,7 +149,7 @@ def test_intermediate_layer_is_used_while_target_lacks_keyframe() -> None:
         assert rig.layer == shown
 
 
-def test_stopped_layer_is_replaced_and_restored_when_it_resumes() -> None:
+def test_downlink_drops_to_lower_layer_while_top_layer_is_stopped_then_returns() -> None:
     rig = Rig()
     now = rig.run(10, 2)
     assert rig.layer == 2

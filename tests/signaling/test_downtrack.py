@@ -231,7 +231,7 @@ def test_retransmission_skips_evicted_packets_and_is_rate_limited(track: UpTrack
     assert rtp.parse(viewer.wire[-1]).seq == 1000  # type: ignore[union-attr]
 
 
-def test_initial_sequence_number_is_far_from_wraparound(track: UpTrack) -> None:
+def test_outgoing_rtp_sequence_numbers_start_far_from_wraparound(track: UpTrack) -> None:
     """Losing the packets before a wrap breaks SRTP's rollover guess (RFC 3711 §3.3.1)."""
     rtx = 0x7FFF_FFFF
     for first in (65_530, 32_768, 40_000, 0, 65_535):

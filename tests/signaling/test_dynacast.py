@@ -49,7 +49,7 @@ def test_renewed_demand_cancels_pending_layer_pause() -> None:
     assert publisher.sends([0], 15.0 + PAUSE_DELAY) == 0
 
 
-def test_unsubscribed_track_is_paused_unless_never_subscribed() -> None:
+def test_track_is_paused_after_last_subscriber_leaves_but_not_before_first() -> None:
     publisher = Publisher()
     assert publisher.sends([], 10.0) is None
     assert publisher.sends([OFF, OFF], 100.0) is None
@@ -65,7 +65,7 @@ def test_layer_request_is_repeated_with_backoff() -> None:
     assert times == [0, 1, 3, 7, 15, 31, 47, 63]
 
 
-def test_layer_request_is_resent_after_resume() -> None:
+def test_layer_request_to_publisher_is_resent_after_forgetting_track() -> None:
     dynacast = Dynacast()
     assert dynacast.update("TR_1", [1], 10.0) == 1
     assert dynacast.update("TR_1", [1], 10.1) is None

@@ -26,7 +26,7 @@ def seconds(call: Call) -> float:
     return call.picture().start + call.picture().layers[0][0] - call.start
 
 
-def test_first_frame_on_slow_lossy_link_needs_no_retransmission() -> None:
+def test_first_frame_on_slow_lossy_link_usually_arrives_within_400_ms() -> None:
     calls = [first_picture(seed, 0.15, 0.05) for seed in SEEDS]
     times = sorted(seconds(call) for call in calls)
     # One way, one keyframe request, and a copy in the next round of upkeep.
@@ -36,7 +36,9 @@ def test_first_frame_on_slow_lossy_link_needs_no_retransmission() -> None:
 
 
 @pytest.mark.parametrize(("loss", "within"), [(0.0, 2.0), (0.05, 9.0)])
-def test_video_starts_at_lowest_layer_and_upgrades(loss: float, within: float) -> None:
+def test_video_on_high_latency_link_starts_at_lowest_layer_and_upgrades(
+    loss: float, within: float
+) -> None:
     for seed in SEEDS[:5]:
         call = first_picture(seed, 0.15, loss, time=within)
         assert call.picture().layers[0][1] == 0

@@ -143,7 +143,9 @@ async def test_fuzzed_signalling_disconnects_only_its_sender(engine: Engine, see
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_fuzzed_sdp_offers_are_answered_or_refused(engine: Engine, seed: int) -> None:
+async def test_fuzzed_sdp_offers_raise_nothing_and_leak_no_connections(
+    engine: Engine, seed: int
+) -> None:
     chance = random.Random(seed)
     for _ in range(200):
         connection = joined(engine, "lan", single=True)

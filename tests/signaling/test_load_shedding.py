@@ -114,7 +114,7 @@ def test_rooms_are_shed_together_and_restored_one_by_one() -> None:
     assert small() == 0
 
 
-def test_local_delay_in_reading_feedback_is_not_link_failure() -> None:
+def test_servers_own_stall_does_not_zero_bandwidth_estimate() -> None:
     line = BandwidthEstimator()
     line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
     line.note_local_delay(4.0)
@@ -124,7 +124,7 @@ def test_local_delay_in_reading_feedback_is_not_link_failure() -> None:
     assert line.budget == 0
 
 
-def test_feedback_for_packets_before_local_delay_is_not_awaited() -> None:
+def test_feedback_missing_from_before_server_stall_does_not_limit_bandwidth() -> None:
     line = BandwidthEstimator()
     line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
     line.tick(300, 1.5)

@@ -18,7 +18,7 @@ def wrapped(body: bytes, compressed: bool) -> str:
 
 
 @pytest.mark.parametrize("compressed", [True, False])
-def test_join_request_carries_initial_offer(compressed: bool) -> None:
+def test_join_parameters_extract_offer_from_plain_or_gzipped_join_request(compressed: bool) -> None:
     request = JoinRequest(publisher_offer=SessionDescription(type="offer", sdp="v=0", id=3))
     request.connection_settings.auto_subscribe = True
     query = {"join_request": wrapped(request.SerializeToString(), compressed)}
@@ -63,7 +63,7 @@ def test_undecodable_signal_bytes_raise_malformed_message() -> None:
         decode(b"\xff\xff\xff\xff")
 
 
-def test_ids_carry_the_prefix_that_clients_check() -> None:
+def test_new_id_is_unique_and_starts_with_given_prefix() -> None:
     assert new_id("PA").startswith("PA_")
     assert new_id("PA") != new_id("PA")
 

@@ -143,7 +143,7 @@ async def test_media_follows_clients_new_address(mux: tuple[Mux, int]) -> None:
     assert await after.receive() == b"media"
 
 
-async def test_previous_ice_credentials_work_until_next_restart(
+async def test_ice_restart_keeps_previous_credentials_valid_but_not_older_ones(
     mux: tuple[Mux, int],
 ) -> None:
     agent, client = mux[0].new_agent(), Client(mux[1])
@@ -159,7 +159,7 @@ async def test_previous_ice_credentials_work_until_next_restart(
         await client.receive()
 
 
-async def test_addresses_of_one_client_are_limited(mux: tuple[Mux, int]) -> None:
+async def test_ice_agent_remembers_limited_number_of_client_addresses(mux: tuple[Mux, int]) -> None:
     agent = mux[0].new_agent()
     for _ in range(MAX_ADDRESSES + 5):
         client = Client(mux[1])

@@ -27,7 +27,7 @@ def test_nack_interval_grows_with_round_trip_time() -> None:
     assert missing.due(0.3, round_trip=0.3) == [2]
 
 
-def test_duplicate_packets_are_recognised() -> None:
+def test_nack_tracker_returns_false_for_duplicate_or_older_packet() -> None:
     missing = NackTracker()
     assert missing.received(5)
     assert not missing.received(5)

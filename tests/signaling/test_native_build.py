@@ -23,7 +23,7 @@ def test_native_build_without_compiler_succeeds_with_notice(
     assert not list(tmp_path.iterdir())
 
 
-def test_failed_native_compilation_falls_back_to_python(
+def test_failed_native_compilation_exits_zero_with_warning_and_no_library(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     if build.missing():
@@ -51,7 +51,7 @@ def test_native_library_from_stale_sources_is_not_loaded(
     assert native.load(native.library()) is None
 
 
-def test_native_library_for_other_platform_is_not_loaded(tmp_path: Path) -> None:
+def test_loading_invalid_native_library_returns_none(tmp_path: Path) -> None:
     """A wheel may have been built with a newer C library or for another processor."""
     (tmp_path / "other.so").write_bytes(b"\x7fELF of something else")
     assert native.load(tmp_path / "other.so") is None

@@ -154,7 +154,7 @@ def leaderless(by: str, minutes: float, voting: bool = True) -> list[Entry]:
 
 @pytest.mark.parametrize("voting", [True, False])
 @pytest.mark.parametrize(("by", "minutes"), [("p03", 15), ("system", 120)])
-def test_leaderless_session_may_be_ended_only_after_timeout(
+def test_verifier_accepts_ending_leaderless_session_only_after_timeout(
     by: str, minutes: float, voting: bool
 ) -> None:
     assert faults(leaderless(by, minutes, voting)) == []
@@ -164,7 +164,7 @@ def test_leaderless_session_may_be_ended_only_after_timeout(
     assert any("không do người" in fault for fault in faults(leaderless("p05", minutes, voting)))
 
 
-def test_takeover_from_connected_chair_is_detected() -> None:
+def test_verifier_flags_deputy_taking_over_while_chair_is_connected() -> None:
     entries = at_vote().drop("p01").wait(61).give("p02", "take-chair").entries
     assert faults(entries) == []
     stayed = forged(entries, lambda old, data: old.type != "disconnected")
@@ -332,7 +332,7 @@ def test_close_without_agreed_minutes_is_detected() -> None:
     assert "Bế mạc khi biên bản đọc lần cuối chưa được thông qua." in faults(kept)
 
 
-def test_server_may_end_chairless_waiting_room_after_twelve_hours() -> None:
+def test_verifier_accepts_auto_ending_chairless_session_only_after_twelve_hours() -> None:
     def ended_after(minutes: float) -> list[Entry]:
         m = Meeting(convened()).alive("p03")
         m.wait(610 + minutes * 60)  # gathered ten minutes before the hour

@@ -64,7 +64,7 @@ def test_missing_or_expired_permit_is_flagged(change, code: str, tone: str):
 
 
 @pytest.mark.parametrize(("came", "tone"), [(3, "doubt"), (4, "good")])
-def test_attendance_of_half_is_flagged_regardless_of_cells_rule(came: int, tone: str):
+def test_verdict_doubts_quorum_of_exactly_half_even_if_cells_rule_allows_it(came: int, tone: str):
     m = Meeting(convened(official=6, items=AGENDA[:1], rules={"quorum.roll_call_half": False}))
     m.gather(*people(1, came)).open().roll_call().to_items().item("i1")
     m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Xong.")
@@ -116,7 +116,7 @@ def test_vote_closed_before_decisive_members_could_vote_is_flagged():
     assert decided(seven(), split(1, 4)).tone == decided(seven(), split(4, 4), 0).tone == "good"
 
 
-def test_decisive_disconnections_are_noted_without_names():
+def test_verdict_stays_lawful_and_counts_disconnected_voters_without_names():
     lawful = decided(seven().drop("p06", "p07"), split(2, 5), after=0)
     note = ground_of(lawful, "not_voted")
     assert (lawful.tone, note.tone) == ("good", "info")
@@ -147,7 +147,7 @@ def test_lost_motion_passed_again_is_flagged_unless_really_reworded(
     assert ground_of(lawful, code).tone == tone
 
 
-def test_ballot_from_new_device_is_noted_until_member_confirms():
+def test_decisive_ballot_from_new_device_keeps_verdict_open_until_confirmed():
     m = announced(cast(seven().open_vote(), split(3, 3)).certify("p04").cast("p04", YES))
     verdict = answers(m, confirmed(*people(1, 3)))
     assert (verdict.witnesses.tone, verdict.votes[0].stands_without_doubtful) == ("open", False)
@@ -155,7 +155,7 @@ def test_ballot_from_new_device_is_noted_until_member_confirms():
     assert answers(m, confirmed(*people(1, 4))).witnesses.tone == "good"
 
 
-def test_confirmed_verdict_says_when_members_saw_only_result():
+def test_verdict_says_witnesses_of_admission_vote_confirmed_only_the_result():
     first, second, third = convened().items
     m = seven(items=(first, replace(second, decision="admit_member"), third))
     witnesses = answers(m.voted(**split(5)).to_close(), confirmed(*ALL)).witnesses
@@ -187,7 +187,7 @@ def test_verdict_does_not_name_single_departed_member():
 
 
 @pytest.mark.parametrize(("dropped", "tone"), [("p05", "info"), ("p01", "doubt")])
-def test_non_voters_earlier_disconnection_excuses_repeated_vote(dropped, tone: str):
+def test_repeated_vote_is_not_doubted_if_non_voter_had_been_disconnected(dropped, tone: str):
     m = cast(seven().open_vote(), {"p01": YES, "p02": YES, "p03": NO, "p04": NO})
     m.drop(dropped).wait(60).connect(dropped).give("p01", "void-vote", motion="m1", reason="Mạng")
     lawful = answers(repeated(m, split(3) | {"p05": YES})).lawful

@@ -20,7 +20,9 @@ def evidence(tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("content", [b"null", b"[]", b"0", b'""', b"{}", b'{"head":null}'])
-def test_rewritten_log_with_empty_head_signature_is_refused(tmp_path: Path, content: bytes) -> None:
+def test_rewritten_log_with_empty_export_json_fails_verification(
+    tmp_path: Path, content: bytes
+) -> None:
     """A forger without the key cannot sign the log's head, and leaves the signature out."""
     path = altered(tmp_path)
     (path / "export.json").write_bytes(content)
@@ -52,7 +54,7 @@ def test_export_field_of_wrong_type_is_reported_by_path(
     assert broken(evidence) == [f"Tệp {name} không đúng mẫu ở phần “{where}”."]
 
 
-def test_export_of_other_session_fails_and_unknown_format_is_unchecked(
+def test_wrong_session_id_fails_verification_and_unknown_format_is_unchecked(
     evidence: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = evidence / "export.json"

@@ -23,7 +23,9 @@ def at_roll_call() -> Meeting:
         ("remote", "vouch", "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận"),
     ],
 )
-def test_forged_check_in_is_detected(place: Any, how: Any, fault: str) -> None:
+def test_verifier_flags_check_in_with_impossible_method_or_single_voucher(
+    place: Any, how: Any, fault: str
+) -> None:
     m = at_roll_call()
     m.append([Vouched("p04", "secretary"), CheckedIn("p04", place, how)], "p03")
     assert faults(m.entries) == [f"Dòng {m.state.seq} (checked-in) {fault}."]

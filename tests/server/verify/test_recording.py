@@ -99,7 +99,9 @@ def test_recording_without_manifest_is_not_intact(evidence: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["Segments/2.webm", "segments/2.WEBM", "segments/3.webm"])
-def test_recording_file_missing_from_manifest_is_detected(evidence: Path, name: str) -> None:
+def test_recording_file_not_listed_in_manifest_fails_verification(
+    evidence: Path, name: str
+) -> None:
     path = evidence / "recording" / name
     path.parent.mkdir(exist_ok=True)
     path.write_bytes(FALSE)

@@ -68,12 +68,12 @@ def test_log_with_outdated_rule_citations_produces_no_note() -> None:
     assert {finding.level for finding in (*findings.found, *replayed(lines(m.entries)))} == {"ok"}
 
 
-def test_rule_confirmed_at_default_value_is_not_reported_different() -> None:
+def test_rule_confirmed_at_default_value_gets_note_citing_decision_only() -> None:
     rules = rules_at(DAY).adjusted({"eligibility.counts_probationary": True}, "12-QĐ/ĐU")
     assert notes_on(rules) == ["1 quy định được đặt hoặc xác nhận theo văn bản 12-QĐ/ĐU."]
 
 
-def test_changed_fixed_threshold_is_noted_despite_cited_decision() -> None:
+def test_verifier_warns_of_lowered_fixed_threshold_despite_cited_decision() -> None:
     rules = rules_at(DAY)
     decided = rules.adjusted({"floor.seconds": 300}, "12-QĐ/ĐU").rule("floor.seconds").confidence
     lowered = [
@@ -87,7 +87,7 @@ def test_changed_fixed_threshold_is_noted_despite_cited_decision() -> None:
     assert "Đề nghị kết nạp" in note
 
 
-def test_rule_missing_from_log_is_noted() -> None:
+def test_verifier_note_names_rule_missing_from_logged_rule_set() -> None:
     rules = rules_at(DAY)
     kept = [rule for rule in rules.entries if rule.key != "decision.admit_member.threshold"]
     [note] = notes_on(RuleSet.of(rules.label, kept))
@@ -95,13 +95,13 @@ def test_rule_missing_from_log_is_noted() -> None:
     assert "Đề nghị kết nạp" in note
 
 
-def test_later_added_rule_may_be_missing_from_log() -> None:
+def test_verifier_adds_no_note_when_log_lacks_rule_from_later_release() -> None:
     rules = rules_at(DAY)
     kept = [rule for rule in rules.entries if rule.key != "floor.seconds"]
     assert notes_on(RuleSet.of(rules.label, kept)) == []
 
 
-def test_admission_voted_as_ordinary_resolution_is_noted() -> None:
+def test_verifier_warns_when_admission_is_voted_as_ordinary_resolution() -> None:
     """Three of five pass a resolution, but an admission needs two thirds."""
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").item("i3")

@@ -144,7 +144,7 @@ def test_missing_or_altered_ballot_file_is_reported_with_voter(
     assert says in capsys.readouterr().out
 
 
-def test_absent_ballots_are_reported_unchecked_or_erased_by_age(tmp_path: Path) -> None:
+def test_missing_ballot_files_count_as_unchecked_for_a_year_then_as_erased(tmp_path: Path) -> None:
     m = elected()
     lacking = "không kiểm lại được từng phiếu"
     kept = checked(m, ballots={}, now=m.now + timedelta(days=364))
@@ -277,7 +277,7 @@ def test_copy_of_superseded_ballot_is_detected_under_any_credential() -> None:
     assert "Đảng viên 04 mang mã khác" in copied("1" * 64)
 
 
-def test_secret_ballot_must_link_to_voters_previous_open_ballot() -> None:
+def test_verifier_flags_secret_ballot_not_chained_to_voters_previous_ballot() -> None:
     m = at_election().opened()
     smuggle(m, "p02", m.encrypted(KEPT), previous=None)
     assert "Đảng viên 02 ở dòng" in reported(checked(m))
@@ -318,7 +318,7 @@ def test_device_ballot_without_permitting_ruling_is_detected() -> None:
     assert "cấp trên chưa cho phép bỏ phiếu kín trên máy" in reported(checked(m, entries))
 
 
-def test_committee_key_share_is_unchecked_for_unknown_signer_and_broken_for_cell() -> None:
+def test_committee_key_share_is_unchecked_if_signer_unknown_broken_if_cell_own() -> None:
     other = [PrivateKey.generate().public]
     assert "ghi là của máy chủ cấp trên" in reported(
         checked(elected(), committee=other), "unchecked"

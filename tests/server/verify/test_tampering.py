@@ -111,7 +111,7 @@ def manifest_head(data: Data) -> None:
         ("checkpointed", manifest_head, "mà nhật ký đã xác nhận ở dòng {line}"),
     ],
 )
-def test_altering_data_signed_by_others_is_detected(
+def test_verifier_detects_altered_device_committee_or_recorder_signed_entry(
     tmp_path: Path, kind: str, change: Callable[[Data], None], sentence: str
 ) -> None:
     first = line_of(kind)

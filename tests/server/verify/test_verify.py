@@ -184,7 +184,7 @@ def test_dropping_ballot_referenced_by_later_ballot_is_detected(
     assert not verify(written(tmp_path, forged(entries, change))).intact
 
 
-def test_altering_log_before_ballot_breaks_its_signed_head(
+def test_verifier_detects_altered_log_entry_through_head_signed_in_later_ballot(
     tmp_path: Path, entries: list[Entry]
 ) -> None:
     def change(old: Entry, data: dict[str, Any]) -> bool:
@@ -231,7 +231,7 @@ def test_log_head_signed_by_wrong_key_is_detected(evidence: Path) -> None:
     assert "Chữ ký của máy chủ" in first_break(evidence)
 
 
-def test_countersignature_by_unknown_key_is_reported(evidence: Path) -> None:
+def test_verifier_says_countersigning_key_is_missing_from_export(evidence: Path) -> None:
     keys = json.loads((evidence / "keys.json").read_bytes())
     other = PrivateKey.generate()
     keys["committees"][0] = {"spki": to_base64url(other.public.spki)}
@@ -297,7 +297,7 @@ def test_garbage_log_fails_verification_without_exception(tmp_path: Path, conten
     assert main([str(tmp_path / "log.jsonl")]) == 1
 
 
-def test_verifier_imports_no_server_code() -> None:
+def test_verifier_imports_nothing_from_rest_of_server_or_its_frameworks() -> None:
     import ast
 
     folder = Path(__file__).parents[3] / "server/verify"

@@ -76,7 +76,7 @@ def test_ice_role_conflict_switches_role() -> None:
     assert ice.selected == SERVER
 
 
-def test_full_ice_servers_check_is_answered() -> None:
+def test_ice_agent_answers_servers_check_and_selects_that_address() -> None:
     ice = IceAgent(controlling=False, now=0)
     ice.set_remote(UFRAG, PASSWORD)
     request = stun.Message(stun.Method.BINDING, stun.Class.REQUEST)

@@ -54,7 +54,7 @@ def test_offer_parsing_yields_codecs_ssrcs_and_track_ids() -> None:
     assert offer.transport().fingerprints == [("sha-256", "AA:BB")]
 
 
-def test_server_offer_may_have_thousand_media_sections() -> None:
+def test_sdp_parser_accepts_thousand_media_sections() -> None:
     many = "".join(f"m=audio 9 UDP/TLS/RTP/SAVPF 111\na=mid:{n}\n" for n in range(1000))
     assert len(negotiation.parse(many).sections) == 1000
 
@@ -76,7 +76,7 @@ def test_section_with_unsupported_codec_is_answered_inactive() -> None:
     assert (picture.direction, list(picture.codecs)) == ("inactive", [98])
 
 
-def test_offer_names_each_track_by_client_id() -> None:
+def test_sdp_offer_lists_each_track_as_sendonly_with_its_id_and_ssrc() -> None:
     tracks = [
         negotiation.Outgoing("0", "audio", "cid-a", 7),
         negotiation.Outgoing("1", "video", "cid-v", 9),

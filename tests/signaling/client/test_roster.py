@@ -8,7 +8,7 @@ def person(muted: bool = False, state: str = "ACTIVE") -> ParticipantInfo:
     return ParticipantInfo(sid="PA_1", identity="an", state=state, tracks=[track])
 
 
-def test_track_mute_is_reported_once() -> None:
+def test_roster_update_returns_mute_change_only_first_time() -> None:
     roster = Roster("PA_me")
     assert roster.update([person()]) == []
     assert roster.update([person(muted=True)]) == [("TR_1", True)]
