@@ -63,12 +63,12 @@ def matching(pattern: str) -> set[str]:
     return {name for name, text in sources().items() if re.search(pattern, text, re.M)}
 
 
-def test_decoders_are_imported_only_where_listed() -> None:
+def test_file_decoding_libraries_are_imported_only_by_allowlisted_modules() -> None:
     assert matching(rf"^ *(import|from) ({DECODERS})\b") - IN_THE_RUNNER == OUTSIDE
     assert sources().keys() >= IN_THE_RUNNER
 
 
-def test_processes_are_started_only_where_listed() -> None:
+def test_subprocesses_are_started_only_by_allowlisted_modules() -> None:
     assert matching(STARTS_A_PROCESS) == START_PROCESSES
 
 
@@ -77,7 +77,7 @@ def test_only_signature_subprocesses_unpickle() -> None:
     assert matching(r"pickle\.(load|Unpickler)|from pickle") == children
 
 
-def test_the_server_calls_no_function_of_a_confined_decoder() -> None:
+def test_unsandboxed_code_uses_no_function_of_sandboxed_decoder_modules() -> None:
     used_names = set()
     for name in sources().keys() - IN_THE_RUNNER:
         text = sources()[name]

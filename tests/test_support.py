@@ -32,7 +32,7 @@ def imports() -> list[tuple[str, str]]:
     ]
 
 
-def test_each_form_of_import_is_found():
+def test_import_scanner_finds_plain_nested_multiline_and_aliased_imports():
     source = "import tests.a  # why\nif True:\n    from tests.b import (\n c,\n d as e,\n)\n"
     assert imported_names(source) == ["tests.a", "tests.b.c", "tests.b.d"]
 

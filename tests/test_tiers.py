@@ -50,7 +50,9 @@ def test_most_specific_tier_row_applies(
     assert row_of(f"tests/{name}") == row
 
 
-def test_plain_pytest_collects_every_file_and_uses_every_part_and_row(tmp_path: Path) -> None:
+def test_pytest_collects_every_test_file_and_no_suite_part_or_tier_row_is_unused(
+    tmp_path: Path,
+) -> None:
     listing = tmp_path / "parts"
     command = [sys.executable, "-m", "pytest", "-qq", "--collect-only", f"--list-parts={listing}"]
     env = os.environ | {"CHIBO_FAILED_TESTS": ""}

@@ -214,7 +214,7 @@ def test_a_rejected_section_stays_rejected_and_outside_the_bundle() -> None:
     assert answer.bundle == ["0"]
 
 
-def test_h264_profiles_must_agree() -> None:
+def test_h264_codecs_match_only_with_compatible_profile_and_packetization_mode() -> None:
     codec = sdp.Codec(1, "h264", 90000, 1, "packetization-mode=1;profile-level-id=42e01f")
     assert matches(codec, "h264", "profile-level-id=42e034;packetization-mode=1")
     assert not matches(codec, "h264", "profile-level-id=42e01f;packetization-mode=0")

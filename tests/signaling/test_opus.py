@@ -45,7 +45,7 @@ def test_opus_packet_duration_is_read_from_toc_byte(packet: bytes, length: int) 
         b"\xfb\x43\x30" + bytes(3),  # R6: more padding than packet
     ],
 )
-def test_invalid_opus_packets_are_refused(packet: bytes) -> None:
+def test_opus_sample_count_is_none_for_invalid_packet(packet: bytes) -> None:
     assert samples(packet) is None
 
 

@@ -3,7 +3,7 @@
 from signaling.shared.overload import MIN_DURATION, OverloadTracker
 
 
-def test_only_sustained_overload_is_reported_with_its_end_time() -> None:
+def test_overload_tracker_ignores_brief_overload_and_dates_sustained_one() -> None:
     overload = OverloadTracker()
     for second in range(100):
         overload.update(second % MIN_DURATION != 0, second)

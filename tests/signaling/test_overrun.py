@@ -40,7 +40,7 @@ def read_late(client: NativeTransport, *datagrams: bytes) -> int:
 
 
 @pytest.mark.parametrize("count", [100, 2000])
-def test_nearly_full_receive_buffer_forwards_only_to_recorder(client, count) -> None:
+def test_nearly_full_receive_buffer_drops_old_audio_except_for_recorder(client, count) -> None:
     track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, pytest.fail, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {})
@@ -60,7 +60,7 @@ def test_nearly_full_receive_buffer_forwards_only_to_recorder(client, count) -> 
 
 
 @pytest.mark.parametrize("records", [False, True])
-def test_stale_rtcp_is_dropped_except_sender_reports_and_recorders(client, records: bool) -> None:
+def test_stale_rtcp_is_dropped_unless_sender_report_or_from_recorder(client, records: bool) -> None:
     seen = []
     client.on_rtcp = lambda data, now: seen.append(data)
     client.state.records = records

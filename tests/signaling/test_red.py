@@ -140,7 +140,7 @@ def test_uplink_loss_is_recovered_from_red_for_plain_subscribers(depth: int) -> 
     assert len(plain) > len(room.got("whole")) + 200
 
 
-def test_loss_recovered_from_red_is_reported_but_not_nacked() -> None:
+def test_packet_recovered_from_red_counts_as_loss_but_is_not_nacked() -> None:
     room, speech = Room(), Speech()
     for index in range(100):
         packet = speech.packet()

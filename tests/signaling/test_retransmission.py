@@ -17,7 +17,7 @@ def test_proactive_duplicate_counts_as_retransmission_in_flight() -> None:
     assert requests.ask(7, 10.15, FAR) == 1
 
 
-def test_wrapped_sequence_number_counts_as_new_packet() -> None:
+def test_retransmission_count_resets_when_sequence_number_recurs_much_later() -> None:
     requests = RetransmissionLimiter(128)
     for tenth in range(5):
         requests.ask(7, 10 + tenth / 10, FAR)

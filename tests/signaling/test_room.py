@@ -299,7 +299,7 @@ def test_data_packet_names_real_sender_and_reaches_only_recipients(room: Room) -
     assert room.data(hoa.sid, "_reliable", packet) == []
 
 
-def test_participant_state_changes_only_by_allowed_transitions(room: Room) -> None:
+def test_repeated_activation_is_noop_and_departed_participant_state_is_final(room: Room) -> None:
     lan = enter(room, "lan")
     assert lan.info.state == State.ACTIVE
     assert room.activate(lan.sid) == []
@@ -308,7 +308,7 @@ def test_participant_state_changes_only_by_allowed_transitions(room: Room) -> No
         assert not lan.move(state)
 
 
-def test_requests_from_departed_participant_are_ignored(room: Room) -> None:
+def test_room_operations_on_unknown_participant_have_no_effect(room: Room) -> None:
     assert room.leave("PA_none") == []
     assert room.activate("PA_none") == []
     assert room.track_live("PA_none", "TR_x", "0") == []

@@ -84,14 +84,14 @@ def test_decoding_arbitrary_bytes_never_raises(body: bytes) -> None:
     assert feedback is None or 0 < len(feedback.arrivals) <= MAX_STATUSES
 
 
-def test_short_feedback_claiming_many_packets_is_refused() -> None:
+def test_decode_returns_none_for_short_feedback_claiming_many_packets() -> None:
     runs = struct.pack("!HHHH", *[0x1FFF] * 4)
     assert decode(struct.pack("!HHI", 0, 65535, 0) + runs) is None
     assert decode(struct.pack("!HHI", 0, 4000, 0) + struct.pack("!H", 1 << 13 | 0x1FFF)) is None
 
 
 @given(st.integers(0, 1000), st.integers(8, 400))
-def test_truncated_feedback_is_refused(seed: int, cut: int) -> None:
+def test_decode_returns_none_for_truncated_feedback(seed: int, cut: int) -> None:
     chance, arrivals = random.Random(seed), Arrivals()
     for seq in range(300):
         if chance.random() > 0.1:

@@ -76,7 +76,7 @@ def test_resent_ballot_is_acknowledged_after_vote_on_next_motion(room: Room) -> 
     assert room.send(first) == Accepted(first.ballot_hash, Choice.APPROVE, repeated=True)
 
 
-def test_replaying_an_older_choice_changes_nothing(room: Room) -> None:
+def test_replayed_older_ballot_is_rejected_and_latest_choice_stands(room: Room) -> None:
     old = room.ballot("m1", "approve")
     room.send(old)
     room.send(room.ballot("m1", "disapprove"))
@@ -217,7 +217,7 @@ def test_no_field_of_a_signed_ballot_can_be_altered(
     assert isinstance(room.send(altered, signed=signed, key=room.keys["m1"]), Rejected)
 
 
-def test_dropped_ballot_is_detected_by_next_ballot(room: Room) -> None:
+def test_ballot_is_rejected_if_server_dropped_voters_previous_ballot(room: Room) -> None:
     room.send(room.ballot("m1", "disapprove"))
     honest_ledger = room.ledger
     next_ballot = room.ballot("m1", "abstain")
@@ -281,7 +281,7 @@ def test_ballot_statement_round_trips_and_requires_every_field(room: Room) -> No
         Ballot.from_statement(statement)
 
 
-def test_refused_is_alias_of_rejected(room: Room) -> None:
+def test_rejected_ballot_verdict_also_matches_refused_class_alias(room: Room) -> None:
     verdict = room.send(room.ballot("stranger"))
     assert isinstance(verdict, Refused)
     assert verdict == Refused(Refusal.NOT_IN_BASE)

@@ -99,7 +99,7 @@ def test_ballot_signature_covers_answers():
 
 
 @pytest.mark.parametrize("kind", ["individual_proofs", "overall_proof", "blank_proof"])
-def test_every_proof_is_checked(kind):
+def test_ballot_is_refused_if_any_single_proof_is_corrupted(kind):
     for number in range(len(json.loads(honest())["answers"][0][kind])):
 
         def spoil(answer: Any, number: int = number) -> None:

@@ -81,7 +81,7 @@ def test_incomplete_decryption_share_is_refused():
         belenios.check_share(BOX, TALLY, 1, write(short))
 
 
-def test_total_above_ballot_count_is_refused():
+def test_decrypted_total_above_number_of_ballots_is_refused():
     with refused("sum"):
         belenios.result(BOX, TALLY, SHARES, 2)
 

@@ -27,7 +27,7 @@ def with_servers(cell: str, committee: str) -> str:
     return belenios.make_trustees(cell, committee, *board)
 
 
-def test_threshold_is_board_majority_and_at_least_two():
+def test_decryption_threshold_is_counting_board_majority_and_at_least_two():
     assert [belenios.threshold(size) for size in range(2, 8)] == [2, 2, 3, 3, 4, 4]
     with refused("key"):
         keyed(QUESTION, board=1)
@@ -38,7 +38,7 @@ def test_each_voting_attempt_has_distinct_box_id():
     assert [len(box_id) for box_id in ids] == [22] * 4
 
 
-def test_each_trustee_finds_its_part_of_election_key():
+def test_trustee_secret_maps_to_its_index_and_wrong_owner_is_refused():
     assert [OURS.box.owner_of(secret) for secret in OURS.secrets.values()] == [1, 2, 3, 4, 5]
     belenios.check_owner(OURS.box, COMMITTEE, OURS.keys[1])
     with refused("key"):
@@ -97,7 +97,7 @@ def test_election_with_reordered_candidates_is_refused():
 
 
 @pytest.mark.parametrize("order", [(0, 1), (0, 2), (0, 2, 1), (0, 1, 2, 2), ()])
-def test_election_key_needs_all_three_parts_in_order(order):
+def test_trustee_list_is_malformed_unless_cell_committee_and_board_in_order(order):
     parts = json.loads(OURS.box.trustees)
     with refused("malformed"):
         box_of(write([parts[number] for number in order]))

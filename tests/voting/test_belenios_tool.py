@@ -55,12 +55,12 @@ def test_belenios_tool_refuses_dishonest_ballot(make):
         belenios_tool.check(packed([*BALLOTS, make()], BALLOTS))
 
 
-def test_tally_omitting_ballot_is_refused():
+def test_belenios_tool_refuses_tally_that_omits_ballot():
     with pytest.raises(Refused, match=r"^(sum|verify):"):
         belenios_tool.check(packed(BALLOTS, BALLOTS[1:]))
 
 
-def test_wrong_ballot_count_is_refused(monkeypatch):
+def test_belenios_tool_refuses_wrong_number_of_tallied_ballots(monkeypatch):
     def miscounting(value: object) -> str:
         return write(value).replace('"num_tallied":4', '"num_tallied":5')
 
@@ -69,7 +69,7 @@ def test_wrong_ballot_count_is_refused(monkeypatch):
         belenios_tool.check(packed(BALLOTS, BALLOTS))
 
 
-def test_archive_without_result_is_refused():
+def test_belenios_tool_check_refuses_archive_without_result():
     with Archive(packed(BALLOTS, BALLOTS)).folder(until="PartialDecryption") as folder:
         cut = next(folder.iterdir()).read_bytes()
     with pytest.raises(Refused, match=r"^result:"):

@@ -72,7 +72,9 @@ def test_exempt_member_counts_only_when_present(rules: RuleSet) -> None:
     assert voting_base(cell, [], rules).excluded == (("old", Exclusion.EXEMPT_ABSENT),)
 
 
-def test_exempt_member_who_attended_counts_until_leaving(rules: RuleSet) -> None:
+def test_disconnected_exempt_attendee_stays_in_base_except_under_older_rules(
+    rules: RuleSet,
+) -> None:
     roster = [*(MemberStanding(f"m{n}") for n in range(4)), MemberStanding("old", exempt=True)]
     assert voting_base(roster, ["m0"], rules, came=["old"]).size == 5
     assert voting_base(roster, ["m0"], rules).size == 4
@@ -82,7 +84,7 @@ def test_exempt_member_who_attended_counts_until_leaving(rules: RuleSet) -> None
     assert voting_base(roster, ["m0"], older, came=["old"]).size == 4
 
 
-def test_exempt_member_is_excluded_for_screening_or_by_ruling(rules: RuleSet) -> None:
+def test_present_exempt_member_is_excluded_from_base_by_base_kind_or_ruling(rules: RuleSet) -> None:
     cell = [*officials(4), MemberStanding("old", exempt=True)]
     local = rules.adjusted({"base.exempt_present_counted": False}, "cấp ủy")
     screening = voting_base(cell, ["old"], rules, BaseKind.OFFICIAL_NOT_EXEMPT)
@@ -148,7 +150,7 @@ def test_attendance_based_voting_base_holds_only_present_members(rules: RuleSet)
     assert base.members == ("m01", "m03")
 
 
-def test_duplicate_member_raises_error(rules: RuleSet) -> None:
+def test_voting_base_raises_for_member_listed_twice(rules: RuleSet) -> None:
     with pytest.raises(ValueError, match="twice"):
         voting_base([MemberStanding("a"), MemberStanding("a")], [], rules)
 
@@ -234,7 +236,9 @@ def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(
     assert tally(voting_base(cell, ["old"], local), votes, Threshold.MORE_THAN_HALF).base == 5
 
 
-def test_suspended_member_counts_as_official_without_rules_argument(rules: RuleSet) -> None:
+def test_official_member_count_includes_suspended_only_if_no_rules_are_passed(
+    rules: RuleSet,
+) -> None:
     others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
     members = [*officials(3), *others]
     assert (official_members(members), official_members(members, rules)) == (4, 3)

@@ -61,7 +61,7 @@ def test_probationary_members_count_in_numerator_and_denominator(rules: RuleSet)
 
 
 @pytest.mark.parametrize("circumstance", [c for c in Circumstance if c is not Circumstance.NONE])
-def test_every_circumstance_counts_as_away_and_has_label(
+def test_every_reason_for_being_away_counts_toward_online_meeting_and_has_label(
     circumstance: Circumstance, rules: RuleSet
 ) -> None:
     result = eligibility([MemberCircumstance(MemberStanding("a"), circumstance)], rules, JULY)

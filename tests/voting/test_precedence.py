@@ -58,13 +58,13 @@ def test_binding_ruling_allows_only_stricter_overrides(
     assert resolved.yielding == {Placed(2, earlier)}
 
 
-def test_lower_body_may_forbid_but_not_allow_secret_ballots() -> None:
+def test_lower_body_may_ban_secret_ballots_but_not_lift_binding_ban() -> None:
     assert value_of(SECRET, [ruling(SECRET, True, binding=True)], [ruling(SECRET, False)]) is False
     assert value_of(SECRET, [ruling(SECRET, False, binding=True)], [ruling(SECRET, True)]) is False
 
 
 @pytest.mark.parametrize("seconds", [200, 400])
-def test_binding_rule_without_stricter_direction_cannot_be_overridden(seconds: int) -> None:
+def test_binding_ruling_on_rule_with_no_strictness_order_cannot_be_overridden(seconds: int) -> None:
     assert value_of(TURN, [ruling(TURN, 240, binding=True)], [ruling(TURN, seconds)]) == 240
 
 
@@ -79,7 +79,7 @@ def test_ruling_with_unknown_key_or_invalid_value_is_ignored() -> None:
     assert value_of(LENGTH, above, [ruling(LENGTH, 60)]) == 60
 
 
-def test_only_adjustable_rules_have_stricter_direction() -> None:
+def test_rules_with_strictness_order_or_installation_scope_are_all_adjustable() -> None:
     assert {*STRICTER, *OF_INSTALLATION} <= {rule.key for rule in ENTRIES if rule.adjustable}
 
 

@@ -83,7 +83,7 @@ def test_current_rules_cite_documents_in_force(rules: RuleSet) -> None:
     assert wrong == []
 
 
-def test_renewed_rule_keeps_value_without_gap() -> None:
+def test_rule_reissued_by_newer_document_keeps_its_value_without_gap() -> None:
     for renewal in RENEWALS:
         last, first = (
             rules_at(renewal.since - timedelta(days=n)).rule(renewal.key) for n in (1, 0)

@@ -28,7 +28,7 @@ def test_score_groups_have_prescribed_maximum_points(rules: RuleSet) -> None:
         ("papers", 3, {3: 2, 2: 0}),
     ],
 )
-def test_each_scale_step_gives_expected_points(
+def test_measured_session_criteria_earn_expected_points_at_scale_boundaries(
     rules: RuleSet, name: str, whole: int, points: dict[int, int]
 ) -> None:
     assert {n: sheet(rules, **{name: Measure(n, whole)})[name].points for n in points} == points

@@ -29,7 +29,7 @@ from voting.wording import read
         ("Xếp loại buổi sinh hoạt", None, False),
     ],
 )
-def test_wording_reveals_decision_kind_and_named_person(text, kind, named):
+def test_decision_kind_and_named_person_are_detected_from_motion_text(text, kind, named):
     reading = read(text, ["Lò Văn An"])
     assert (reading.kind, bool(reading.person)) == (kind, named)
 

@@ -21,7 +21,9 @@ def test_rtp_from_reference_implementation_is_parsed() -> None:
     st.dictionaries(st.integers(1, 14), st.binary(min_size=1, max_size=16), max_size=5),
     st.binary(max_size=60),
 )
-def test_building_and_parsing_agree(extensions: dict[int, bytes], payload: bytes) -> None:
+def test_rtp_extensions_and_payload_round_trip_through_build_and_parse(
+    extensions: dict[int, bytes], payload: bytes
+) -> None:
     packet = rtp.Packet(111, 0x80, 65535, 2**32 - 1, 5, extensions, payload)
     again = rtp.parse(rtp.build(packet))
     assert again is not None

@@ -91,7 +91,7 @@ def test_invalid_sdp_raises_malformed_message(text: str) -> None:
 
 
 @given(st.data())
-def test_damaged_offers_parse_or_are_malformed(data: st.DataObject) -> None:
+def test_parsing_damaged_sdp_raises_nothing_but_malformed_message(data: st.DataObject) -> None:
     lines = OFFER.splitlines()
     for _ in range(data.draw(st.integers(1, 6))):
         at = data.draw(st.integers(0, len(lines) - 1))

@@ -13,7 +13,7 @@ def pool(workers: int) -> Placement:
     return placement
 
 
-def test_rooms_are_spread_over_workers_and_never_move() -> None:
+def test_rooms_are_spread_over_workers_and_stay_put_when_load_changes() -> None:
     placement = pool(2)
     assert [placement.place(room, 1) for room in "abcd"] == [0, 1, 0, 1]
     placement.reported(0, 0.9, "ac", asked=2)
