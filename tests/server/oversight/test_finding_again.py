@@ -19,7 +19,7 @@ def add_cells(conn: Connection) -> None:
         conn.execute(followed.insert().values(**row | other))
 
 
-async def test_download_filenames_identify_session_and_cells_sort_in_vietnamese(
+async def test_download_names_hold_cell_and_date_and_lists_use_vietnamese_order(
     pair: tuple[Installation, Installation],
 ) -> None:
     cell, upper = pair

@@ -45,7 +45,7 @@ class Database(BaseHTTPRequestHandler):
         ("page", "page", 2, ["Python libraries: NOT CHECKED", "Web libraries: NOT CHECKED"]),
     ],
 )
-def test_dependency_audit_passes_only_if_both_databases_report_clean(
+def test_audit_passes_only_if_python_and_npm_vulnerability_lookups_are_clean(
     python, web, status, words, tmp_path, monkeypatch, capsys
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -31,7 +31,7 @@ def test_installer_creates_every_path_in_systemd_unit() -> None:
         assert created.intersection((path, *path.parents)), path
 
 
-def test_truncated_wheel_is_refused_with_one_line_message(tmp_path: Path) -> None:
+def test_installer_refuses_truncated_wheel_with_one_line_message(tmp_path: Path) -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8")
     begin = script[: script.index("wheel=")]
     looking = script[script.index('"$python" -c \'import sys, zipfile') : script.index("\nbase=")]

@@ -24,7 +24,7 @@ def test_chair_room_and_speaker_are_recorded_full_size() -> None:
     assert large_cameras(m.state) == ["p01", "p04", "room"]
 
 
-def test_all_cameras_are_full_size_until_vote_is_announced() -> None:
+def test_all_cameras_are_recorded_full_size_from_vote_opening_to_announcement() -> None:
     m = meeting(rules={RULE: True}).gather().open().roll_call().to_items()
     m.to_vote()
     m.open_vote()
@@ -35,6 +35,6 @@ def test_all_cameras_are_full_size_until_vote_is_announced() -> None:
     assert large_cameras(m.state) == ["p01", "room"]
 
 
-def test_recording_more_than_committee_requires_is_not_flagged() -> None:
+def test_recording_all_cameras_full_size_despite_ruling_gives_no_finding() -> None:
     rules = meeting().state.rules
     assert list(ruling_grounds(rules, rules.adjusted({RULE: True}, "12-QĐ/ĐU"))) == []

@@ -162,7 +162,7 @@ async def test_committee_fetches_recording_manifest_before_dossier_is_opened(pai
     assert "bỏ tiếng của đồng chí Đảng viên 04" in broken
 
 
-async def test_altered_recording_file_is_not_played_and_speaker_names_stay(pair: Pair):
+async def test_committee_refuses_altered_segment_and_ignores_cells_speaker_renaming(pair: Pair):
     await held(pair)
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
     async with await pair[1].officer() as officer:

@@ -33,7 +33,7 @@ def test_unchanged_roster_between_sessions_gives_no_findings() -> None:
     assert told(log(number=2), log()) == []
 
 
-def test_members_dropped_or_demoted_since_last_session_are_noted() -> None:
+def test_members_dropped_or_made_probationary_since_last_session_give_a_note() -> None:
     first = convened()
     roster = [replace(line, official=False) if line.id == "p04" else line for line in first.roster]
     now = replace(first, roster=tuple(line for line in roster if line.id != "p05"))
@@ -62,7 +62,7 @@ def test_repeated_or_skipped_document_number_is_flagged() -> None:
     assert told(log(number=5), log(number=3))[0][0] == "note"
 
 
-def test_second_session_on_same_day_is_flagged() -> None:
+def test_other_session_on_same_day_is_marked_unchecked_unless_abandoned() -> None:
     def level(stage: str) -> str:
         others = [SameDaySession("Sinh hoạt tháng 12", START, stage)]
         return next(check_against_other_sessions(log(), RelatedSessions(others))).level

@@ -44,7 +44,7 @@ async def own_grounds(officer: httpx.AsyncClient) -> dict[str, str]:
     return {row["code"]: row["tone"] for row in own}
 
 
-async def test_tampered_committee_database_rows_are_reported_and_not_shown(pair: Pair):
+async def test_tampered_committee_rows_raise_doubt_and_signed_values_are_shown(pair: Pair):
     cell, committee = pair
     await delivered(pair, closed(cell, "Đào 40 m3 đất"))
     await Indexer(committee.services).index()

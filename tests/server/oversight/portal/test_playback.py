@@ -111,7 +111,7 @@ def test_recording_urls_from_cell_are_rebased_to_own_origin():
     assert own.thumbnail == "/here/javascript%3Aalert%281%29"
 
 
-def test_peer_recording_response_keeps_fields_of_older_releases():
+def test_peer_recording_response_has_exactly_the_fields_older_releases_know():
     """A committee on an older release refuses unknown fields."""
     known = "session_id title cell_name started_at duration_ms thumbnail tracks marks gaps"
     route = next(row for row in ROUTES if row.path == "/api/peer/sessions/{session_id}/recording")

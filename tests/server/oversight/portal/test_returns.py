@@ -30,7 +30,7 @@ OURS = PrivateKey.generate()
         ("a" * 64, "Thiếu phần giao việc.", "Thiếu phần giao việc.", ""),
     ],
 )
-def test_misquoted_report_return_reason_is_flagged(
+def test_log_misquoting_committees_reason_for_returning_report_gives_finding(
     sha256: str, note: str, signed: str, told: str
 ) -> None:
     at: datetime = from_text(AT)

@@ -74,13 +74,13 @@ def tones(grounds: Iterable[Ground]) -> dict[str, str]:
         ([(-30, MEMBERS), (0.1, MEMBERS[1:])], {"agrees": "good"}),
     ],
 )
-def test_session_roster_is_compared_with_register_history(
+def test_roster_mismatch_or_recent_shrinking_of_register_raises_doubt(
     session: SessionClaims, states: list, expected: dict
 ):
     assert tones(roster_grounds(session, steps(session, *states), WEEK)) == expected
 
 
-def test_subgroup_session_or_restored_cell_raises_no_roster_doubt(session: SessionClaims):
+def test_partial_cell_session_or_backup_restore_raises_no_roster_doubt(session: SessionClaims):
     part = replace(session, whole_cell=False)
     grounds = roster_grounds(part, steps(part, (-30, MEMBERS), (-2, MEMBERS + OTHERS)), WEEK)
     assert tones(grounds) == {"agrees": "good"}
@@ -158,7 +158,7 @@ def test_recently_replaced_contacts_of_several_members_raise_doubt(
         (None, 120, {"not_applied": "doubt"}),
     ],
 )
-def test_rulings_cited_by_cell_are_compared_with_committees_own(
+def test_unknown_differing_or_unapplied_committee_ruling_raises_doubt(
     session: SessionClaims, cited: int | None, ruled: int | None, expected: dict
 ):
     of_cell, of_committee = (

@@ -28,7 +28,7 @@ def appoint(conn: Connection, n: int) -> None:
     apply_change(conn, Actor("leader1", now, new_id, now), change)
 
 
-async def test_secretary_changes_reach_committee_register_once_if_supported(
+async def test_new_secretary_is_registered_once_unless_committee_runs_old_release(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     below, above = pair

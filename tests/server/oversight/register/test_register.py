@@ -89,7 +89,7 @@ async def test_register_resyncs_after_restore_and_detects_tampering(pair: Pair):
         assert (shown["intact"], len(shown["members"]), len(shown["history"])) == (True, 6, 1)
 
 
-async def test_roster_is_not_sent_or_queued_for_older_committee(
+async def test_roster_is_not_sent_or_queued_if_committee_runs_old_release(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     below, above = pair

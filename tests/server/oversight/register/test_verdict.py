@@ -44,7 +44,7 @@ async def test_verdict_flags_renamed_members_new_cell_and_duplicate_cell_name(pa
     assert by_code["first_report"]["tone"] == "info"
 
 
-async def test_committee_ignores_unknown_ruling_on_quorum_and_length(pair: Pair):
+async def test_committee_applies_own_quorum_and_length_despite_cells_invented_ruling(pair: Pair):
     invented = {"quorum.roll_call_half": False, "session.min_minutes": 1}
     m = meeting_of(pair[0], rules=invented).gather().open().roll_call()
     live = told(m, 0)

@@ -102,7 +102,7 @@ async def test_higher_officer_needs_lower_committees_grant_to_read_dossier(
     assert await dossier(east, "base") == 403, "the grant lapses; the figures of its time stay"
 
 
-async def test_officer_assignment_does_not_restrict_moved_cells_new_committee(
+async def test_transferred_cell_is_reviewed_by_new_committee_despite_old_assignment(
     province: Province,
 ) -> None:
     east, colleague, west = officers(province, "east", "merged", "west")
@@ -141,7 +141,9 @@ async def test_search_returns_only_sessions_officer_may_read(
     ]
 
 
-async def test_statistics_attribute_session_to_committee_at_its_date(province: Province) -> None:
+async def test_statistics_list_session_under_committee_its_cell_then_belonged_to(
+    province: Province,
+) -> None:
     """Monthly totals and signed summaries attribute sessions in the same way."""
     (above,) = officers(province, "province")
     years = {vietnam_day(province.clock() - timedelta(days=back)).year for back in (1, 15)}
@@ -198,7 +200,9 @@ async def test_lower_committee_cannot_override_higher_permit_or_revocation(
         assert (await sent(province, "permit"))["east"].issuer == "Đảng ủy east"
 
 
-async def test_province_sees_only_read_totals_of_its_notice(province: Province) -> None:
+async def test_province_sees_read_counts_of_its_notice_but_no_reader_names(
+    province: Province,
+) -> None:
     top, east, west = officers(province, "province", "east", "west")
     path = "/api/officer/notices"
     await east.ok("POST", path, {"title": "Của xã", "cells": [cell("east")]})

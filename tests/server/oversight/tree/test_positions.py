@@ -91,7 +91,9 @@ def _yesterday(province: Province) -> date:
     return vietnam_day(province.clock() - timedelta(days=1))
 
 
-async def test_route_permissions_match_table_for_every_tree_position(province: Province) -> None:
+async def test_every_route_answers_as_expected_for_each_role_and_hierarchy_position(
+    province: Province,
+) -> None:
     """A permission missing from the table must refuse, so new routes are covered by default."""
     wrong, tried = [], set()
     routes = [route for route in ROUTES if route.who not in FOR_EVERY_ACCOUNT]

@@ -39,7 +39,7 @@ async def film(officer: httpx.AsyncClient) -> dict[str, Any]:
 
 
 @pytest.mark.needs("ffmpeg")
-async def test_committee_renders_film_without_cell_and_resumes_after_stop(
+async def test_committee_renders_video_with_cell_server_gone_and_resumes_after_stop(
     finished: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell_side, committee = finished

@@ -14,7 +14,7 @@ def paper(item: str | None, name: str) -> DocumentLine:
     )
 
 
-def test_attachment_timeline_mark_spans_its_agenda_item():
+def test_attachment_mark_on_playback_timeline_spans_its_agenda_item():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().item("i1")
     m.wait(59).give("p01", "finish-item", item="i1")
     start = m.state.waiting_at

@@ -167,7 +167,7 @@ async def test_manifest_path_outside_recording_folder_is_refused(
         await open_recording_file(desk.services, SESSION, "TR_x-0.webm")
 
 
-async def test_recording_thumbnail_is_generated_but_not_stored(
+async def test_recording_thumbnail_is_served_but_leaves_no_jpg_file_on_disk(
     desk: Desk, recorded: Recorded
 ) -> None:
     recording = await shown(desk)

@@ -93,7 +93,7 @@ async def kinds(desk: Desk) -> list[str]:
     return [line.type for line in lines]
 
 
-async def test_running_session_is_listed_with_hidden_participant_token(
+async def test_recorder_job_for_running_session_has_hidden_subscribe_only_token(
     desk: Desk, running: Meeting
 ) -> None:
     [job] = (await desk("GET", "/api/recorder/jobs")).jobs
@@ -154,7 +154,7 @@ async def test_signed_checkpoint_is_stored_verbatim_and_logged(
 
 
 @pytest.mark.parametrize("path", [CHECKPOINTS, FINISHED])
-async def test_statement_with_wrong_key_or_signature_is_refused(
+async def test_recorder_report_with_unknown_key_or_bad_signature_is_forbidden(
     desk: Desk, recorder: Recorder, path: str
 ) -> None:
     facts = status(desk).payload("") if path == CHECKPOINTS else end()
@@ -209,7 +209,7 @@ async def test_checkpoint_with_skewed_clock_is_refused(
 
 
 @pytest.mark.parametrize("session", ["draft", "nothing"])
-async def test_recorder_statement_for_session_without_log_is_refused(
+async def test_recorder_report_for_draft_or_unknown_session_raises_conflict(
     desk: Desk, recorder: Recorder, session: str
 ) -> None:
     with pytest.raises(Conflict):
@@ -219,7 +219,7 @@ async def test_recorder_statement_for_session_without_log_is_refused(
     assert await desk.services.database.read(sessions.checkpoints, session) == []
 
 
-async def test_repeated_finish_report_is_logged_once(
+async def test_recording_finished_report_sent_twice_is_logged_once(
     desk: Desk, running: Meeting, recorder: Recorder
 ) -> None:
     await recorder.checkpoint()

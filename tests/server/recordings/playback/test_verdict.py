@@ -78,7 +78,7 @@ async def test_truncated_log_is_detected_by_stored_head(
     assert "Điểm cuối nhật ký khác với điểm đã lưu." in await broken(desk)
 
 
-async def test_erased_note_is_reported_but_log_stays_intact(
+async def test_verdict_mentions_erased_log_payload_but_stays_intact(
     desk: Desk, held: Meeting, recorded: Recorded
 ) -> None:
     note = next(entry.seq for entry in held.entries if entry.type == "note-added")

@@ -97,7 +97,7 @@ def test_live_video_is_distinguished_from_blank_frozen_dark_and_replayed(tmp_pat
     }
 
 
-def test_sample_size_is_limited_and_prefers_speaking_turns():
+def test_segment_sample_is_capped_covers_everyone_and_prefers_speaking_turns():
     records = [segment(f"p{n}", "microphone", 10 * at) for n in range(200) for at in range(30)]
     turn = SpeakerInterval("p7", 200_000, 210_000)
     sample = choose_sample(records, [turn], lambda record: str(record["start_utc_ms"] % 251))

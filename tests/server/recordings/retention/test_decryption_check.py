@@ -14,7 +14,7 @@ from tests.support.reported import get_verdict, sentences
 from tests.support.retention import Taping, reported
 
 
-async def test_wrong_or_missing_key_leaves_recording_unchecked(
+async def test_verdict_marks_recording_unchecked_if_decryption_key_is_wrong_or_missing(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     taping = await Taping.begun(pair[0])

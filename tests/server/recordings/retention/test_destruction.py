@@ -39,7 +39,7 @@ from tests.support.retention import (
 )
 
 
-async def test_approved_destruction_deletes_and_certifies_on_both_installations(
+async def test_approved_destruction_erases_recording_at_cell_and_committee_verifiably(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair

@@ -51,14 +51,14 @@ async def heard(side: Installation) -> bool:
         return False
 
 
-def test_derived_key_encoding_matches_age_format():
+def test_encoded_secret_key_round_trips_through_age_identity_parser():
     rng = random.Random(14)
     for secret in (bytes(32), b"\xff" * 32, *(rng.randbytes(32) for _ in range(50))):
         written = age_key.encode_identity(secret)
         assert str(x25519.Identity.from_str(written)) == written
 
 
-async def test_each_session_gets_one_key_despite_concurrent_requests(desk: Desk):
+async def test_concurrent_requests_create_one_recording_encryption_key_per_session(desk: Desk):
     recipients = await asyncio.gather(
         *(session_keys.recipient_for(desk.services, "s1") for _ in range(8))
     )
@@ -76,7 +76,9 @@ async def test_each_session_gets_one_key_despite_concurrent_requests(desk: Desk)
     )  # recorded, and sealed
 
 
-async def test_derived_file_supports_byte_range_reads(desk: Desk, monkeypatch: pytest.MonkeyPatch):
+async def test_encrypted_chunked_film_file_supports_byte_range_reads(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+):
     monkeypatch.setattr(derived, "CHUNK_BYTES", 100)
     of, data = (desk.services, "s1", "film.mp4"), random.Random(1).randbytes(250)
     await derived.put(*of, bytes(900))
@@ -114,7 +116,7 @@ async def test_recording_is_encrypted_at_rest_and_verifiable_without_cell(
     assert "khóa của bản ghi" not in sentences(verdict)
 
 
-async def test_session_key_is_recovered_after_upgrade_rotation_and_loss(
+async def test_recording_key_is_escrowed_after_upgrade_and_survives_rotation_and_loss(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair
@@ -169,7 +171,7 @@ async def test_restored_recording_decrypts_after_seal_key_is_lost(
         assert await heard(replace(cell_side, services=services))
 
 
-async def test_audit_key_without_committee_signature_is_ignored(
+async def test_cell_ignores_key_escrow_public_key_not_signed_by_committee(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     genuine, other = (

@@ -53,7 +53,7 @@ def test_allowed_retention_actions_depend_on_role_and_state(
     assert allowed_actions(replace(DUE, **changed), role, account, DAY) == acts.split()
 
 
-def test_retention_hold_requires_reason_and_cancels_approval():
+def test_retention_hold_needs_reason_and_cancels_approval_to_destroy_recording():
     approved = replace(DUE, asked=A, approved=A)
     assert changes_for_action(approved, "hold", "keeper", A, DAY)["approved"] is None
     with pytest.raises(Refused, match="keeping_without_reason"):

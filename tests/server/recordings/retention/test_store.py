@@ -33,7 +33,7 @@ def seed(conn: Connection) -> None:
     status_store.begin(conn, "running", NOW)
 
 
-async def test_queries_report_needed_space_and_unmoved_and_held_recordings(database: Database):
+async def test_queries_give_disk_need_and_recordings_awaiting_upload_or_on_hold(database: Database):
     await database.write(seed)
     read, per_session = database.read, 10 * disk_space.MIN_MINUTES * disk_space.PER_PERSON_MINUTE
     needs = [

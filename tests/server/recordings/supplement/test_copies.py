@@ -98,7 +98,7 @@ def rewritten(data: bytes, statement: Record, **fields: object) -> bytes:
     return Chain().line(line | {"statement": line["statement"] | statement})[0]
 
 
-async def test_late_speech_reaches_committee_and_is_destroyed_with_recording(
+async def test_late_uploaded_audio_reaches_committee_and_is_destroyed_with_recording(
     turn: Turn, committee: Installation, tmp_path: Path
 ) -> None:
     cell = turn.sitting.site
@@ -148,7 +148,7 @@ async def test_late_speech_reaches_committee_and_is_destroyed_with_recording(
     assert not list((tmp_path / "store").rglob("late-*"))
 
 
-async def test_committee_detects_late_speech_forged_by_cell_server(
+async def test_committee_detects_late_uploaded_audio_forged_by_cell_server(
     turn: Turn, committee: Installation
 ) -> None:
     cell, folder = turn.sitting.site, turn.sitting.disk.directory
@@ -179,7 +179,7 @@ async def test_committee_detects_late_speech_forged_by_cell_server(
     assert await refusal(genuine) == "supplement_changed"
 
 
-async def test_late_speech_is_resent_after_committee_upgrades(
+async def test_late_uploaded_audio_is_resent_after_committee_upgrades(
     turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     cell = turn.sitting.site
@@ -199,7 +199,7 @@ async def test_late_speech_is_resent_after_committee_upgrades(
     assert "1 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
 
 
-async def test_export_with_altered_late_speech_fails_verification(
+async def test_export_with_altered_late_uploaded_audio_fails_verification(
     turn: Turn, tmp_path: Path
 ) -> None:
     await finished(turn)
@@ -237,7 +237,9 @@ async def test_export_with_altered_late_speech_fails_verification(
     assert "2 tệp bản ghi nguyên vẹn" in sentences_at_level(findings, "ok")
 
 
-async def test_backup_during_upload_contains_every_listed_late_piece(turn: Turn) -> None:
+async def test_backup_during_late_audio_upload_has_every_file_its_manifest_lists(
+    turn: Turn,
+) -> None:
     await finished(turn)
     ok(await turn.send(turn.piece(3, 6)))
     copied = {}
@@ -260,7 +262,9 @@ async def test_overlapping_live_and_late_audio_is_played_once(turn: Turn, tmp_pa
     )
 
 
-async def test_export_notes_device_key_certified_after_speech(turn: Turn, tmp_path: Path) -> None:
+async def test_verifier_notes_late_audio_signed_by_key_certified_after_the_speech(
+    turn: Turn, tmp_path: Path
+) -> None:
     turn.live(0, counting(0, 1), end="stalled")
     turn.sitting.meeting.wait(5).certify(SPEAKER)
     await turn.over(4)
@@ -270,7 +274,9 @@ async def test_export_notes_device_key_certified_after_speech(turn: Turn, tmp_pa
     )
 
 
-async def test_transcript_waits_for_late_speech_and_marks_it(turn: Turn, ears: ModelLoader) -> None:
+async def test_transcript_waits_for_late_uploaded_audio_and_labels_its_lines(
+    turn: Turn, ears: ModelLoader
+) -> None:
     sitting = turn.sitting
     turn.live(0, silence(1), end="stalled")
     await turn.over(9)

@@ -60,7 +60,9 @@ async def test_player_marks_unfilled_audio_dropouts(turn: Turn) -> None:
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
-async def test_mute_ends_dropout_without_hiding_later_dropouts(turn: Turn) -> None:
+async def test_chairs_mute_ends_audio_dropout_and_later_dropouts_are_still_marked(
+    turn: Turn,
+) -> None:
     turn.live(0, counting(0, 2), end="stalled")
     turn.sitting.meeting.wait(9).give("p01", "mute", person=SPEAKER, source="microphone")
     turn.live(30, counting(30, 42), lost=(32, 40), end="muted")
@@ -93,7 +95,9 @@ async def test_open_segment_or_stopped_recorder_is_not_marked_as_dropout(
     assert {mark["kind"] for mark in marks} & {"floor", "lost"} == {"floor"}
 
 
-async def test_stopped_recorder_is_not_reported_as_unheard_speaker(turn: Turn) -> None:
+async def test_recorder_outage_counts_as_missing_audio_but_not_as_speaker_dropout(
+    turn: Turn,
+) -> None:
     turn.live(0, counting(0, 1))
     turn.sitting.meeting.recorder_stops().recorder_returns()
     await turn.over(1)
@@ -166,7 +170,9 @@ async def test_late_audio_is_refused_too_early_or_after_deadline(
 
 
 @pytest.mark.parametrize("logged", [True, False])
-async def test_dropout_before_first_word_is_reported_and_awaited(turn: Turn, logged: bool) -> None:
+async def test_dropout_before_speakers_first_word_is_listed_and_late_audio_is_expected(
+    turn: Turn, logged: bool
+) -> None:
     meeting, services = turn.sitting.meeting, turn.sitting.site.services
     for event in (events.Disconnected(SPEAKER), events.Connected(SPEAKER)):
         meeting.wait(3).append([event] if logged else [], events.SYSTEM)

@@ -35,7 +35,7 @@ def log_of(types: str, **data: Any) -> list[VerifiedEntry]:
         ("chair-taken vote-opened slip-shown", [(1, 3)], [(0, 1)]),
     ],
 )
-def test_late_speech_is_allowed_only_while_holding_floor(
+def test_speaking_times_of_floor_holder_and_chair_are_derived_from_log_events(
     types: str, member: list, chair: list
 ) -> None:
     times = speaking_times(log_of(types))
@@ -48,7 +48,7 @@ def test_muting_camera_does_not_end_speaking_turn() -> None:
     assert speaking_times(log_of("floor-given muted", source="camera"))["p04"] == [(1000, OPEN)]
 
 
-def test_late_speech_sent_after_key_revocation_is_refused() -> None:
+def test_late_audio_sent_after_device_key_revocation_has_invalid_signature() -> None:
     key, types = PrivateKey.generate(), "device-certified floor-given device-key-revoked"
     rule = PieceRule(log_of(types, key_id=key.key_id, spki=to_base64url(key.public.spki)))
     statement = {"purpose": "late-speech", "session": "s1", "person": "p04", "device": key.key_id}

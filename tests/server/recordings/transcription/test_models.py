@@ -112,7 +112,7 @@ def test_remote_recogniser_ignores_proxy_and_refuses_redirects(
     assert len(own.asked) == 2
 
 
-def test_recogniser_retries_without_scores_if_server_rejects_them(own: Any) -> None:
+def test_recogniser_retries_without_verbose_json_if_server_rejects_it(own: Any) -> None:
     own.answer, own.unknown = {"text": "Nhất trí."}, [b"verbose_json"]
     assert len(RemoteRecogniser(own.named).recognise(clip(), [])) == 2
     assert [b"verbose_json" in body for *_, body in own.asked] == [True, False]

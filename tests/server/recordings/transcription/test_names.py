@@ -46,7 +46,7 @@ def test_restoring_original_text_undoes_learned_name_correction() -> None:
     assert [line.said for line in undone.utterances] == ["bản Nà Lúa", "đây là lúa", "kia là lúa"]
 
 
-def test_utterances_are_classified_by_keywords() -> None:
+def test_keywords_classify_utterance_as_petition_task_or_opinion() -> None:
     expected = {
         "tôi đề nghị Đảng uỷ cấp thêm giống": "petition",
         "giao đồng chí sen làm xong trước tết": "task",

@@ -44,7 +44,9 @@ def test_sentence_spanning_segments_is_transcribed_once_despite_restarts(
     assert len(utterance.sure) == len(utterance.text.split())
 
 
-def test_silent_and_recess_segments_are_not_fetched(disk: SessionDisk, ears: ModelLoader) -> None:
+def test_transcriber_does_not_fetch_silent_segments_or_those_from_recess(
+    disk: SessionDisk, ears: ModelLoader
+) -> None:
     speak(disk, "p01", silence(25), BEGIN)
     speak(disk, "p02", clip(), BEGIN + 40_000)
     book = Notebook(disk.directory, finished=True, spans=[(BEGIN, BEGIN + 30_000)])

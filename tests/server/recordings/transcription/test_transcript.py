@@ -118,7 +118,7 @@ async def test_minute_taker_reads_plays_and_corrects_transcript_during_session(
     assert {"read", "played"} <= {json.loads(entry.body)["act"] for entry in accesses}
 
 
-async def test_transcript_is_logged_sent_searchable_and_stored_encrypted(
+async def test_transcript_is_hashed_in_log_sent_to_committee_searchable_and_encrypted(
     sitting: Sitting, committee: Installation, tmp_path: Path
 ) -> None:
     site = sitting.site
@@ -175,7 +175,9 @@ def holding(folder: Path, text: str) -> list[Path]:
     ]
 
 
-async def test_transcription_requires_prior_notice_and_stops_after_ruling(sitting: Sitting) -> None:
+async def test_transcription_needs_rule_in_session_log_and_stops_if_ruling_disables_it(
+    sitting: Sitting,
+) -> None:
     state, now = sitting.meeting.state, datetime.now(UTC)
     older = RuleSet.of("older", (rule for rule in state.rules.entries if rule.key != consent.RULE))
     untold = replace(state, rules=rules_of_log(older.to_data()))
