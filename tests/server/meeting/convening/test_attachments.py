@@ -130,7 +130,9 @@ async def test_refused_upload_leaves_no_files(cell: Cell, pdf: Make) -> None:
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
-async def test_late_attachment_needs_reason(cell: Cell, pdf: Make) -> None:
+async def test_attachment_uploaded_under_one_day_before_session_needs_reason(
+    cell: Cell, pdf: Make
+) -> None:
     session = await cell.draft()
     cell.desk.now = STARTS - timedelta(days=1)
     assert (await cell.upload(session.id, pdf(1))).late_reason is None

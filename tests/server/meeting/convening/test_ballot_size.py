@@ -10,7 +10,7 @@ from tests.support.convening import Cell
 @pytest.mark.parametrize(
     ("mode", "marks", "warned"), [("online", 167, 1), ("online", 168, 0), ("in_room", 167, 0)]
 )
-async def test_online_draft_warns_when_secret_ballot_exceeds_size_limit(
+async def test_draft_online_session_warns_if_cell_is_too_large_for_secret_ballot(
     cell: Cell, ruled: Callable[..., None], mode: str, marks: int, warned: int
 ) -> None:
     values = {"secret_ballot_allowed": "true", "barred_contents": "", "paper_only": ""}

@@ -122,7 +122,7 @@ class Walk:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_fuzzed_sessions_close_without_lost_or_duplicate_commands(
+async def test_randomly_driven_sessions_close_with_valid_log_and_no_lost_commands(
     cell: Cell, member: Callable[..., dict[str, Any]], seed: int
 ) -> None:
     chance, ids = random.Random(seed), [row.id for row in cell.members[2:5]]

@@ -57,7 +57,7 @@ def test_monthly_session_counts_as_missed_after_first_week(day: int, urgency: st
     assert [level for level, _ in told("month", at(12, day))] == ["due", urgency]
 
 
-def test_thematic_session_is_missed_only_after_full_quarter() -> None:
+def test_quarterly_thematic_session_is_due_until_quarter_ends_then_missed() -> None:
     duties = told("theme", at(10), held(2), held(5, kind="monthly_thematic"))
     assert [(urgency, text[:5]) for urgency, text in duties] == [
         ("due", "Quý 4"),
@@ -120,7 +120,7 @@ def test_calendar_names_public_holiday_on_regular_session_day(now: datetime, tex
     assert any(text in sentence for _, sentence in told("month", now))
 
 
-def test_session_moved_for_ruled_day_off_needs_no_reason() -> None:
+def test_session_delayed_by_committee_declared_day_off_needs_no_reason() -> None:
     def november(rules: RuleSet) -> str:
         return calendar_duties([held(11, 4)], rules, at(11, 20))[1].sentence
 

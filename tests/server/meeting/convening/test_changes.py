@@ -54,7 +54,7 @@ async def test_rescheduling_resends_summons_and_resets_replies(cell: Cell, held:
     assert (listed.starts_at, listed.place) == (LATER, "Trực tuyến")
 
 
-async def test_rescheduling_to_same_time_notifies_nobody(cell: Cell, held: str) -> None:
+async def test_rescheduling_to_same_time_and_place_notifies_nobody(cell: Cell, held: str) -> None:
     place = (await cell.desk("GET", SESSION, session_id=held)).place
     assert (await move(cell, held, STARTS, place=place)).rescheduled == []
     assert await told(cell, 3) == []
@@ -105,7 +105,7 @@ async def test_schedule_notice_does_not_replace_unrelated_notices(
         (datetime(2027, 2, 1, 12, tzinfo=STARTS.tzinfo), {}, "cannot_reschedule"),
     ],
 )
-async def test_invalid_reschedule_is_refused(
+async def test_reschedule_needs_reason_place_and_future_authorised_date(
     cell: Cell, held: str, to: datetime, more: dict[str, Any], code: str
 ) -> None:
     with pytest.raises(Refused) as refusal:
@@ -117,7 +117,7 @@ async def test_invalid_reschedule_is_refused(
     assert await told(cell, 3) == []
 
 
-async def test_reschedule_that_makes_attachments_late_is_refused(
+async def test_moving_session_to_within_one_day_of_attachment_upload_is_refused(
     cell: Cell, held: str, pdf: Make
 ) -> None:
     await cell.upload(held, pdf(1))
@@ -137,7 +137,7 @@ async def test_roster_change_blocks_rescheduling_but_not_cancelling(cell: Cell, 
     assert (await cancel(cell, held)).cancelled
 
 
-async def test_roster_lists_convened_sessions_affected_by_new_member(
+async def test_member_list_names_convened_sessions_whose_summons_lacks_new_member(
     cell: Cell, held: str, member: Make
 ) -> None:
     members = "/api/cells/{cell_id}/members"
@@ -191,7 +191,9 @@ async def test_reschedule_is_refused_if_new_rules_forbid_agenda(
     assert await log_of(cell, held) == ["convened"]
 
 
-async def test_reschedule_is_refused_once_members_gather(cell: Cell, held: str) -> None:
+async def test_open_waiting_room_blocks_rescheduling_but_not_cancelling(
+    cell: Cell, held: str
+) -> None:
     session = cell.desk.services.session
     cell.desk.now = STARTS - timedelta(minutes=20)
     await session.log.append(
@@ -238,7 +240,9 @@ async def test_draft_session_cannot_be_rescheduled_or_cancelled(cell: Cell) -> N
         assert refusal.value.code == "not_convened"
 
 
-async def test_adjournment_notifies_absent_members(cell: Cell, held: str) -> None:
+async def test_adjournment_sends_members_reason_and_new_date_and_tells_committee(
+    cell: Cell, held: str
+) -> None:
     body = {"command_id": "a-command-1", "reason": "Mất điện", "until": LATER.isoformat()}
     await cell.desk("POST", SESSION + "/commands/adjourn", body, session_id=held)
     [text] = await told(cell, 5)

@@ -140,7 +140,7 @@ async def test_running_session_refuses_uploads(cell: Cell, pdf: Any) -> None:
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
-async def test_online_convening_is_refused_when_only_half_cannot_gather(
+async def test_online_session_is_refused_if_only_half_of_members_cannot_come_in_person(
     cell: Cell, log: Log
 ) -> None:
     await cell.authorise()
@@ -193,7 +193,7 @@ async def test_cell_without_leader_cannot_convene(cell: Cell, log: Log) -> None:
     assert "chủ trì" in await refused(cell, draft.id)
 
 
-async def test_attachment_made_late_by_earlier_start_blocks_convening(
+async def test_convening_is_refused_if_start_moves_within_day_of_attachment_upload(
     cell: Cell, log: Log, pdf: Any
 ) -> None:
     await cell.authorise()
@@ -225,7 +225,9 @@ async def test_suspended_and_detained_members_are_listed_but_not_summoned(
     assert all(lines[row.member_id].id == row.person for row in rows)
 
 
-async def test_schedule_is_sent_only_to_confirmed_committees(cell: Cell, log: Log) -> None:
+async def test_convening_queues_schedule_only_for_committee_with_confirmed_pairing(
+    cell: Cell, log: Log
+) -> None:
     def peers(conn: Any) -> None:
         for name, kind, confirmed in (
             ("a", "committee", NOW),
@@ -266,7 +268,9 @@ async def test_interrupted_convening_succeeds_on_retry(cell: Cell, log: Log) -> 
     assert len((await convene(cell, draft.id)).summons) == 7
 
 
-async def test_convening_retry_does_not_start_log_twice(cell: Cell, log: Log) -> None:
+async def test_retry_of_crashed_convening_does_not_create_session_log_twice(
+    cell: Cell, log: Log
+) -> None:
     await cell.authorise()
     draft = await cell.draft()
     log.dies = True
@@ -378,7 +382,9 @@ async def test_agenda_item_forbidden_online_is_refused_with_reason(
         {"items": [{"kind": "report", "title": "Báo cáo", "minutes": 5}] * 41},
     ],
 )
-async def test_invalid_draft_session_is_refused(cell: Cell, more: dict[str, Any]) -> None:
+async def test_draft_session_with_invalid_title_place_time_or_agenda_is_not_saved(
+    cell: Cell, more: dict[str, Any]
+) -> None:
     with pytest.raises(BadInput):
         await cell.draft(**more)
     assert (await cell.desk("GET", "/api/sessions")).sessions == []
@@ -395,7 +401,9 @@ async def test_editing_draft_keeps_agenda_item_ids(cell: Cell) -> None:
         await cell.desk("PUT", SESSION, body, session_id="nothing")
 
 
-async def test_session_list_shows_upcoming_first_and_ended_last(cell: Cell) -> None:
+async def test_session_list_orders_running_then_upcoming_then_ended_newest_first(
+    cell: Cell,
+) -> None:
     ids = []
     for day, stage in ((5, "convened"), (3, "closed"), (4, "closed"), (2, "items")):
         draft = await cell.draft(starts_at=f"2026-12-0{day}T12:00:00Z")

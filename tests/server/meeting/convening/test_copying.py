@@ -67,7 +67,9 @@ async def test_copied_session_keeps_agenda_and_attachments(cell: Cell, pdf: Make
     assert line.subject == old.title
 
 
-async def test_editing_session_copy_leaves_original_unchanged(cell: Cell, pdf: Make) -> None:
+async def test_deleting_attachment_of_session_copy_leaves_original_intact(
+    cell: Cell, pdf: Make
+) -> None:
     old = await cancelled(cell, pdf(pages=1))
     new = await copy(cell, old.id)
     [paper] = new.documents
@@ -79,7 +81,9 @@ async def test_editing_session_copy_leaves_original_unchanged(cell: Cell, pdf: M
     assert await cell.desk.services.blobs.get(file_blob(old.documents[0].id))
 
 
-async def test_session_copy_with_late_attachments_needs_reason(cell: Cell, pdf: Make) -> None:
+async def test_copying_session_with_attachments_to_start_within_day_needs_reason(
+    cell: Cell, pdf: Make
+) -> None:
     old = await cancelled(cell, pdf(pages=1))
     soon = (NOW + timedelta(hours=12)).isoformat()
     with pytest.raises(Conflict) as refused:
@@ -105,7 +109,7 @@ async def test_draft_or_convened_session_cannot_be_copied(cell: Cell) -> None:
     assert refused.value.code == "not_called_off"
 
 
-async def test_session_copy_is_atomic(
+async def test_failed_session_copy_leaves_no_session_or_files(
     cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = await cancelled(cell, pdf(pages=1))

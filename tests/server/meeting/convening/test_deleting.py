@@ -22,7 +22,7 @@ async def last_audited(cell: Cell) -> str:
     return str((await cell.desk("GET", "/api/admin/audit")).lines[0].action)
 
 
-async def test_draft_is_deleted_with_files_but_convened_session_is_not(
+async def test_deleting_draft_session_removes_its_files_but_convened_one_is_refused(
     cell: Cell, pdf: Callable[..., bytes]
 ) -> None:
     desk, services = cell.desk, cell.desk.services

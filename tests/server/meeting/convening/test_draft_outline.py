@@ -101,7 +101,7 @@ def test_text_resembling_numbering_or_letterhead_is_kept_verbatim(line: str) -> 
     assert shown(read(f"{line}\n1. Làm đường.")) == [f"[] {line}", "[1.] Làm đường."]
 
 
-def test_nested_list_keeps_numbers_and_renumbering_is_noted() -> None:
+def test_parser_keeps_sublist_numbers_and_warns_when_it_renumbers_point() -> None:
     outline = read(
         "I. Việc\n1. Làm đường:\n1) đổ đá;\n2) rải nhựa.\n2. Nước\nII. Nữa\n3. Điện lưới"
     )
@@ -180,7 +180,7 @@ def test_tasks_are_parsed_from_appendix_but_not_results_table() -> None:
     )
 
 
-def test_docx_draft_import_handles_auto_numbering_and_merged_cells() -> None:
+def test_docx_import_keeps_auto_numbers_and_shares_merged_assignee_cell() -> None:
     document, data = docx.Document(), io.BytesIO()
     document.add_heading("Nghị quyết tháng 12", 0)
     document.add_heading("Nhiệm vụ", 1)

@@ -60,7 +60,9 @@ async def circulated(cell: Cell) -> str:
     return session
 
 
-async def test_draft_import_only_previews_and_explains_bad_input(cell: Cell) -> None:
+async def test_resolution_text_import_saves_nothing_and_refuses_empty_or_long_text(
+    cell: Cell,
+) -> None:
     session = (await cell.draft()).id
 
     async def imported(words: str) -> Any:
@@ -126,7 +128,7 @@ async def test_draft_resolution_stays_attached_to_vote_item_through_agenda_edits
     assert await cell.desk.services.database.read(draft_store.texts, session) == {}
 
 
-async def test_saving_draft_with_stale_revision_is_refused(cell: Cell) -> None:
+async def test_saving_draft_resolution_with_stale_revision_is_refused(cell: Cell) -> None:
     await cell.authorise()
     session = (await cell.draft()).id
     first = await save(cell, session, revision="")
@@ -138,7 +140,7 @@ async def test_saving_draft_with_stale_revision_is_refused(cell: Cell) -> None:
         await save(cell, session, "Khác.", revision=first.revision)
 
 
-async def test_draft_version_is_logged_at_convening_and_each_change(
+async def test_draft_resolution_is_logged_at_convening_and_on_each_later_change(
     cell: Cell, circulated: str
 ) -> None:
     await save(cell, circulated)
@@ -157,7 +159,7 @@ async def test_draft_version_is_logged_at_convening_and_each_change(
         await save(cell, circulated)
 
 
-async def test_draft_saved_during_convening_is_not_lost(
+async def test_resolution_edit_during_convening_is_kept_and_convening_fails(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await cell.authorise()
@@ -176,7 +178,7 @@ async def test_draft_saved_during_convening_is_not_lost(
     assert (draft.version, draft.text.parts[1].text) == (0, LABOUR)
 
 
-async def test_draft_task_assignee_must_be_summoned(cell: Cell) -> None:
+async def test_resolution_task_for_suspended_member_blocks_saving_and_convening(cell: Cell) -> None:
     await cell.authorise()
     session = (await cell.draft()).id
     await save(cell, session)
@@ -223,7 +225,9 @@ async def test_comment_survives_deletion_of_its_point_or_draft(cell: Cell, circu
     assert await comments(cell, circulated, 3) == [("Xin giảm.", LEVY, "deleted")]
 
 
-async def test_draft_and_comments_carry_over_after_adjournment(cell: Cell, circulated: str) -> None:
+async def test_resolution_and_comments_of_adjourned_session_carry_over_to_new_one(
+    cell: Cell, circulated: str
+) -> None:
     await comment(cell, circulated, 3, "levy", "Xin giảm.")
     last = await save(cell, circulated, LABOUR)
     later = STARTS + timedelta(days=7)

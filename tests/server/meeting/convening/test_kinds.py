@@ -23,7 +23,7 @@ async def test_in_person_session_needs_no_online_authorisation_or_eligibility(ce
 
 @pytest.mark.parametrize("mode", ["online", "hybrid"])
 @pytest.mark.parametrize("content", ["state_secret", "discipline", "personnel"])
-async def test_sensitive_topic_cannot_be_discussed_online(
+async def test_sensitive_agenda_item_is_refused_in_online_and_hybrid_sessions(
     cell: Cell, mode: str, content: str
 ) -> None:
     with pytest.raises(Conflict, match="item_barred"):
@@ -69,7 +69,7 @@ async def test_cell_committee_session_summons_leaders_and_named_members(cell: Ce
         await cell.draft(kind="committee", items=[TALK], participants=["stranger"])
 
 
-async def test_group_sessions_need_fifty_members_and_are_limited_yearly(
+async def test_group_sessions_need_cell_of_fifty_and_at_most_three_months_a_year(
     cell: Cell, member: Callable[..., dict[str, Any]]
 ) -> None:
     group = {"kind": "group", "participants": [cell.members[n].id for n in (4, 2, 3)]}

@@ -94,7 +94,7 @@ async def test_message_with_old_time_is_not_sent_after_reschedule(sent: Sent) ->
     assert all("07/11/2026" in sms["text"] for sms in sent.gateway.taken)
 
 
-async def test_only_urgent_messages_are_sent_at_night(sent: Sent) -> None:
+async def test_night_messages_wait_until_morning_unless_session_is_imminent(sent: Sent) -> None:
     night = datetime(2026, 11, 2, 16, tzinfo=UTC)  # 23:00 in Vietnam
     sent.cell.desk.now = night
     session_id = await sent.convened()
@@ -159,7 +159,9 @@ async def test_summons_is_retried_after_mail_quota_error(
     assert len(await sent.at(NOW + timedelta(days=1))) == 3
 
 
-async def test_bounced_summons_is_shown_and_resent_to_corrected_address(sent: Sent) -> None:
+async def test_bounced_summons_shows_mail_error_and_is_resent_to_corrected_address(
+    sent: Sent,
+) -> None:
     sent.config = replace(sent.config, sms=None)
     sent.office.refused = {"nguoi1@example.vn": "550 5.1.1 no such user"}
     session_id = await sent.convened()
@@ -199,7 +201,9 @@ async def test_demo_displays_messages_instead_of_sending_them(
     assert all("05/11/2026" in words and link in words for words in shown.messages)
 
 
-async def test_message_of_killed_worker_is_unconfirmed_and_can_be_resent(sent: Sent) -> None:
+async def test_email_claimed_by_dead_worker_shows_unknown_delivery_and_can_be_resent(
+    sent: Sent,
+) -> None:
     session_id = await sent.convened()
     database = sent.cell.desk.services.database
     taken, *_ = await database.read(store.due, "email", NOW, 1)
@@ -214,7 +218,7 @@ async def test_message_of_killed_worker_is_unconfirmed_and_can_be_resent(sent: S
     assert [mail["Message-ID"] for mail in again] == [f"<{taken}@example.vn>"]
 
 
-async def test_unconfirmed_message_is_resent_only_on_request(sent: Sent) -> None:
+async def test_message_with_unknown_delivery_outcome_is_resent_only_on_request(sent: Sent) -> None:
     sent.gateway.unanswered, sent.office.unanswered = {"84912000003"}, {"nguoi0@example.vn"}
     session_id = await sent.convened()
     await sent.at(NOW)
@@ -276,7 +280,9 @@ async def test_summons_is_sent_by_sms_and_gateway_errors_are_recorded(
     assert "bi-mat" not in output.out + output.err + json.dumps(refusal)
 
 
-async def test_unconfirmed_cancellation_can_be_resent_until_session_time(sent: Sent) -> None:
+async def test_cancellation_sms_of_unknown_delivery_is_resendable_until_session_time(
+    sent: Sent,
+) -> None:
     session_id, desk = await sent.convened(), sent.cell.desk
     await sent.at(NOW)
     sent.gateway.unanswered = {"84912000003"}

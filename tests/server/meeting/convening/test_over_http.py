@@ -110,7 +110,7 @@ async def test_suspended_member_cannot_access_session(site: Site, administrator:
     assert (await member.ok("GET", "/api/sessions"))["sessions"] == []
 
 
-async def test_only_leaders_and_administrators_can_access_roster(
+async def test_member_gets_403_on_roster_and_secretary_gets_403_on_admin_actions(
     site: Site, administrator: Browser
 ) -> None:
     cell_id, secretary, member = await a_cell(site, administrator)
@@ -128,7 +128,9 @@ async def test_only_leaders_and_administrators_can_access_roster(
     assert (lines[0]["who"], lines[0]["action"]) == (NAMES[0], "member.import")
 
 
-async def test_opening_recording_needs_step_up(site: Site, administrator: Browser) -> None:
+async def test_access_to_recording_needs_recently_entered_second_factor(
+    site: Site, administrator: Browser
+) -> None:
     """Someone who finds the secretary's signed-in phone must not get the recording."""
     cell_id, secretary, _ = await a_cell(site, administrator)
     path = f"/api/sessions/{await a_draft(site, secretary, cell_id)}"

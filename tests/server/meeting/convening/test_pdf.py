@@ -80,7 +80,7 @@ async def test_truncated_pdf_is_refused_as_broken(pdf: Make) -> None:
     assert refusal.value.code == "pdf_broken"
 
 
-async def test_password_protected_pdf_is_refused_but_restricted_pdf_accepted() -> None:
+async def test_pdf_needing_password_is_refused_but_print_restricted_pdf_is_accepted() -> None:
     with pytest.raises(BadInput) as refusal:
         await render_attachment([locked_pdf(owner_only=False)])
     assert refusal.value.code == "pdf_locked"
@@ -113,7 +113,7 @@ async def test_photos_are_combined_into_one_upright_pdf() -> None:
     assert len(pages) == 3
 
 
-async def test_heic_photo_is_accepted() -> None:
+async def test_heic_photo_is_rendered_as_one_page_image() -> None:
     [page] = (await render_attachment([(Path(__file__).parent / "photo.heic").read_bytes()]))[1]
     assert Image.open(io.BytesIO(page)).width == WIDTH
 
@@ -142,7 +142,9 @@ async def test_very_tall_page_is_split_into_full_width_images() -> None:
     assert (len(sizes), sum(height for _, height in sizes)) == (6, 6000)
 
 
-def test_splitting_tall_pages_respects_page_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tall_page_is_shrunk_instead_of_split_if_page_limit_would_be_exceeded(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(render_subprocess, "MAX_PAGES", 8)
     pdf = render_subprocess.open_pdf(by_hand(2, box="0 0 390 2000"))
     widths = [page.width for page in render_subprocess.render_pages(pdf, cut=True)]
@@ -191,7 +193,7 @@ async def test_oversized_pdf_is_refused_before_parsing(monkeypatch: pytest.Monke
         await page_pictures(b"%PDF-" + bytes(1000))
 
 
-async def test_renderer_timeout_is_reported_as_busy_not_broken_file(
+async def test_renderer_timeout_raises_renderer_busy(
     monkeypatch: pytest.MonkeyPatch, pdf: Make
 ) -> None:
     monkeypatch.setattr(module, "LIMITS", Limits(waiting=0))

@@ -147,7 +147,7 @@ def test_long_screenshot_is_split_between_text_lines(paper: int, ink: int) -> No
     assert letters == lines
 
 
-def test_screenshot_stays_one_page_and_panorama_is_also_split() -> None:
+def test_phone_screenshot_gives_one_page_and_panorama_gives_overview_plus_parts() -> None:
     assert len(shown(saved(Image.new("L", (540, 1260)), "PNG"))) == 1
     panorama = Image.new("L", (3000, 600), 200)
     panorama.paste(50, (2900, 0, 3000, 600))
@@ -167,14 +167,18 @@ def test_tiff_with_damaged_last_page_is_refused() -> None:
     assert refusal(whole[:-1000]) == "picture_broken"
 
 
-def test_image_page_limit_is_checked_before_decoding(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_image_with_too_many_pages_is_refused_before_decoding(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     pages = tiff(*[(Image.new("1", (8, 8)), {})] * (pictures.MAX_PAGES + 1))
     strip = saved(Image.new("1", (8, 300_000)), "PNG")
     monkeypatch.delattr(pictures, "_pages")
     assert refusal(pages) == refusal(strip) == "pictures_too_long"
 
 
-def test_pdf_made_from_images_respects_upload_size_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_images_are_refused_if_resulting_pdf_exceeds_size_limit(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(pictures, "MAX_PDF", 3000)
     assert refusal(tiff(*[(halves("L", 200, 50), {})] * 9)) == "pictures_too_long"
 

@@ -33,7 +33,7 @@ def traces(cell: Cell, *needles: bytes) -> list[str]:
 @pytest.mark.parametrize(
     "converted", [False, pytest.param(True, marks=pytest.mark.needs("soffice"))]
 )
-async def test_office_file_is_previewed_published_and_withdrawn_without_trace(
+async def test_office_file_is_published_after_preview_and_withdrawal_erases_all_copies(
     cell: Cell, converted: bool
 ) -> None:
     desk, blobs = cell.desk, cell.desk.services.blobs
@@ -101,7 +101,7 @@ async def test_office_upload_without_preview_is_refused(cell: Cell) -> None:
         await cell.upload((await cell.draft()).id, word_file())
 
 
-async def test_unpublishable_file_is_refused_before_conversion(cell: Cell) -> None:
+async def test_preview_is_refused_for_state_secret_or_late_file_without_reason(cell: Cell) -> None:
     session = await cell.draft()
     with pytest.raises(Conflict, match="secret_paper"):
         await cell.upload(session.id, word_file(), to="previews", content="state_secret")
@@ -111,7 +111,7 @@ async def test_unpublishable_file_is_refused_before_conversion(cell: Cell) -> No
 
 
 @pytest.mark.needs("landlock")
-async def test_missing_libreoffice_or_sandbox_is_reported_to_uploader(
+async def test_without_libreoffice_or_sandbox_xlsx_is_refused_and_docx_is_text_only(
     cell: Cell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     session = await cell.draft()

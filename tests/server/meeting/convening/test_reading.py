@@ -27,7 +27,7 @@ async def text_of(cell: Cell, ids: dict[str, str]) -> Any:
     return await cell.desk("GET", f"{PAPER}/text", **ids)
 
 
-async def test_missing_attachment_text_is_extracted_only_outside_sessions(
+async def test_job_extracts_missing_attachment_text_only_while_no_session_runs(
     cell: Cell,
 ) -> None:
     ids, services = await attached(cell, report_pdf()), cell.desk.services

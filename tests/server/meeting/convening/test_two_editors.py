@@ -16,7 +16,7 @@ def desk_url(database_url: str) -> str:
     return database_url
 
 
-async def test_only_one_of_concurrent_saves_succeeds(
+async def test_concurrent_saves_of_session_or_member_conflict_except_for_one(
     cell: Cell,
 ) -> None:
     desk, draft, member = cell.desk, await cell.draft(), cell.members[3]
@@ -62,7 +62,7 @@ async def test_stale_form_does_not_overwrite_newer_change(cell: Cell) -> None:
     assert (await desk("PUT", SESSION, draft_body(), session_id=draft.id)).items[0].minutes == 15
 
 
-async def test_stale_reschedule_form_does_not_revert_place(cell: Cell) -> None:
+async def test_reschedule_with_stale_revision_conflicts_and_keeps_newer_venue(cell: Cell) -> None:
     await cell.authorise()
     desk, ids = cell.desk, {"session_id": (await cell.draft()).id}
     read = await desk("POST", f"{SESSION}/convene", **ids)

@@ -26,7 +26,7 @@ def sign_out(conn: Connection, sign_in_id: str) -> None:
     conn.execute(update(sign_in).filter_by(id=sign_in_id).values(revoked_at=sign_in.c.created_at))
 
 
-async def test_batched_authorisation_gives_each_caller_own_result(
+async def test_concurrent_session_access_checks_each_return_their_callers_result(
     tmp_path: Path, database_url: str
 ) -> None:
     config = Config.load(settings(tmp_path, database_url))

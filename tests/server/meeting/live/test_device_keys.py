@@ -162,7 +162,7 @@ async def administrator(services: Services, like: dict[str, str]) -> dict[str, s
     return like | {"Cookie": f"chibo={token}", "X-CSRF": csrf}
 
 
-async def test_device_keys_per_member_and_session_are_limited(town: Any):
+async def test_member_exceeding_device_key_limit_in_session_gets_409(town: Any):
     """Each key adds a log entry, which the upper committee also stores."""
     people, _ = town
     member = people["p02"]

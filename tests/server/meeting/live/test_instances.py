@@ -105,7 +105,7 @@ async def test_revocation_on_one_instance_closes_socket_on_another(
     assert socket.close_code == 4401
 
 
-async def test_connection_pooler_that_drops_listen_is_detected(
+async def test_postgres_listener_raises_if_startup_ping_never_arrives(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Otherwise the clients of other instances would silently miss updates."""
@@ -117,7 +117,7 @@ async def test_connection_pooler_that_drops_listen_is_detected(
     database.close()
 
 
-async def test_postgres_listener_that_goes_silent_is_detected(
+async def test_postgres_listener_raises_if_its_pings_stop_arriving(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def falls_silent() -> None:

@@ -32,7 +32,7 @@ def lapse(m: Meeting) -> Meeting:
     return m
 
 
-def test_secretary_can_end_leaderless_session_after_fifteen_minutes():
+def test_minute_taker_can_end_session_after_15_minutes_without_chair_or_deputy():
     m = alone()
     early = m.refused("p03", "end-leaderless", reason="Mất điện cả xã")
     assert (early.code, early.params["left"]) == ("leaderless_too_short", 15)
@@ -49,7 +49,7 @@ def test_secretary_can_end_leaderless_session_after_fifteen_minutes():
     assert gone.isoformat()[:19] == m.state.leaderless_since[:19]
 
 
-def test_ending_leaderless_session_needs_present_secretary_and_absent_leaders():
+def test_only_checked_in_minute_taker_can_end_session_while_leaders_are_away():
     m = alone().wait(15 * MINUTE)
     assert m.refused("p04", "end-leaderless", reason="Thôi").code == "not_secretary"
     m.connect("p02")
@@ -109,7 +109,7 @@ def test_open_vote_continues_while_leaderless_and_is_voided_at_timeout():
     assert m.state.motions["m1"].stage == "void"
 
 
-def test_speaking_turn_ends_with_session():
+def test_ending_leaderless_session_also_ends_current_speaking_turn():
     m = at_vote().give("p04", "ask-floor").give("p01", "give-floor", person="p04")
     m.drop("p01", "p02").wait(15 * MINUTE).give("p03", "end-leaderless", reason="Mất điện")
     assert m.state.floor is None

@@ -173,7 +173,7 @@ async def test_ending_session_closes_media_room(town: dict[str, Person]) -> None
         await room.disconnect()
 
 
-async def test_media_engine_outage_is_shown_and_session_continues(
+async def test_media_outage_sets_media_down_flag_and_commands_still_work(
     town: dict[str, Person], engine: EngineProcess
 ) -> None:
     chair = town["p01"]

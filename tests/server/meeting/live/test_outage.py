@@ -198,7 +198,7 @@ def test_view_shows_recorder_stopped_even_if_log_is_unwritable() -> None:
     assert m.view("p01").recorder.state == "stopped"
 
 
-def test_countersignature_status_lapses_and_recovers_with_committee() -> None:
+def test_recently_countersigned_status_expires_and_returns_with_next_signature() -> None:
     """The session continues meanwhile; the chair's screen shows that nobody countersigns."""
     m = meeting().gather().open()
 

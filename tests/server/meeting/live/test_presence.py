@@ -34,7 +34,7 @@ async def test_presence_lease_expires_after_fifteen_seconds(config: Config) -> N
     database.close()
 
 
-async def test_disconnect_from_dead_instance_is_logged_once_by_another(
+async def test_member_is_logged_disconnected_once_when_last_device_lease_expires(
     config: Config,
 ) -> None:
     dead, other = build_services(config), build_services(config)
@@ -77,7 +77,7 @@ async def test_instance_notifies_subscribers_of_other_instances_writes(config: C
         services.database.close()
 
 
-async def test_presence_lease_is_renewed_while_hub_loop_is_slow(
+async def test_presence_lease_is_renewed_even_while_main_session_loop_hangs(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     services = build_services(config)

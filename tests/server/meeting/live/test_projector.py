@@ -24,7 +24,7 @@ async def upload(leader: Person, name: str, words: str) -> str:
     return answer.json()["id"]
 
 
-async def test_projector_gets_shown_attachment_and_no_private_data(tmp_path: Path):
+async def test_projector_can_read_only_presented_attachment_and_no_private_data(tmp_path: Path):
     async with inhabited(Config.load(settings(tmp_path))) as (town, services):
         chair, base = town["p01"], f"http://{town['p01'].address}"
 

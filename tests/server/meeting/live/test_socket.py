@@ -146,7 +146,7 @@ async def test_reconnecting_client_gets_exactly_missed_log_entries(town: Town):
     assert len(missed) == 2
 
 
-async def test_client_with_diverged_head_gets_whole_log(town: Town):
+async def test_client_reconnecting_with_wrong_log_hash_gets_log_from_start(town: Town):
     async with town["p01"].live(after=(1, "f" * 64)) as socket:
         headers = (await heard(socket, "snapshot"))["headers"]
     assert headers[0]["seq"] == 1
@@ -230,7 +230,7 @@ async def test_refused_command_returns_409_with_message_and_remedy(town: Town):
     assert wrong.status_code == 403
 
 
-async def test_media_token_lasts_one_minute_and_grants_only_media(town: Town):
+async def test_media_token_lasts_one_minute_and_grants_no_data_or_admin_rights(town: Town):
     response = await town["p02"].post("media-token", {})
     claims = jwt.decode(response.json()["token"], options={"verify_signature": False})
     assert claims["sub"].startswith("p02.")
