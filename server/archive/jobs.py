@@ -191,5 +191,5 @@ def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
     return [
         Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
         Job("disposals", partial(dispose_due, services, client), ["disposal"]),
-        Job("old_ballots", partial(destroy_old_ballots, services, client), [], 3600),
+        Job("old_ballots", partial(destroy_old_ballots, services, client), max_interval=3600),
     ]

@@ -18,6 +18,6 @@ def jobs(services: CoreServices, reports: ReportPreparer, log_heads: LogHeadSend
     return [
         Job("reports", reports.advance_all, ["session", "outbox", "peer", *TREE], 60, 0.2),
         Job("witness", log_heads.send_due, ["session", "peer", *TREE], 60, 0.5, committees),
-        Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
-        Job("old_nonces", partial(forget_old_nonces, services), [], 600),
+        Job("stale_chunks", partial(drop_stale_chunks, services), max_interval=3600),
+        Job("old_nonces", partial(forget_old_nonces, services), max_interval=600),
     ]

@@ -21,6 +21,6 @@ def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
         return services.clock() + STORAGE_INTERVAL if any(unfinished) else None
 
     return [
-        Job("manifests", ManifestCollector(services, client).poll, [], 30),
+        Job("manifests", ManifestCollector(services, client).poll, max_interval=30),
         Job("recordings", store_recordings, ["recording", "kept_recording"], 300, 2),
     ]

@@ -8,4 +8,4 @@ from server.store.core import CoreServices
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("stale_previews", partial(drop_stale_previews, services), [], 600)]
+    return [Job("stale_previews", partial(drop_stale_previews, services), max_interval=600)]

@@ -8,4 +8,4 @@ from server.store.core import CoreServices
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("old_opinions", partial(erase_old_opinions, services), [], 3600)]
+    return [Job("old_opinions", partial(erase_old_opinions, services), max_interval=3600)]

@@ -8,4 +8,4 @@ from server.store.core import CoreServices
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("old_assessments", partial(erase_old_assessments, services), [], 3600)]
+    return [Job("old_assessments", partial(erase_old_assessments, services), max_interval=3600)]

@@ -9,6 +9,6 @@ from server.store.core import CoreServices
 
 def jobs(services: CoreServices) -> list[Job]:
     return [
-        Job("backup", partial(back_up_when_due, services), [], 60),
+        Job("backup", partial(back_up_when_due, services), max_interval=60),
         Job("backup_changes", partial(note_change, services), CONTENT_TABLES, 30 * 86400, 30),
     ]
