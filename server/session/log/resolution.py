@@ -6,7 +6,6 @@ docs/specifications/log-format.md specifies the hash.
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, replace
-from itertools import count
 from typing import Literal
 
 from voting.signing import statement_hash
@@ -99,12 +98,6 @@ def _roman(number: int) -> str:
         times, number = divmod(number, value)
         digits += letters * times
     return digits
-
-
-def free_id(prefix: str, taken: Iterable[str]) -> str:
-    """The first of `prefix1`, `prefix2`, ... that is not taken."""
-    used = set(taken)
-    return next(name for n in count(1) if (name := f"{prefix}{n}") not in used)
 
 
 def without_part(text: ResolutionText, part_id: str) -> ResolutionText:

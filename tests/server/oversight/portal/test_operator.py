@@ -2,7 +2,6 @@
 
 import hashlib
 import shutil
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -16,10 +15,6 @@ from server.store.tables.recordings import received_file
 from tests.support.installations import SESSION, Pair, as_it_ran, meeting_of, ok
 from tests.support.recorded_report import Record, anew, held, without_end
 from tests.support.reported import delivered, get_verdict, sentences
-
-
-def of_tracks(folder: Path, change: Callable[[Record], Record]) -> None:
-    anew(folder, lambda records: [r | change(r) if "track" in r else r for r in records])
 
 
 def swapped(folder: Path) -> None:
