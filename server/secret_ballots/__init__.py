@@ -1,5 +1,6 @@
 """Secret ballots on members' devices: the cell's and the committee's work as trustees.
 
-A ballot box holds the encrypted ballots of one vote. The pure parts are in their layers: the
-cryptography in `voting/belenios`, the rules in `session/law`, and the checks in `verify`.
+A ballot box holds the encrypted ballots of one vote. The cryptography is in `voting/belenios`. The
+pure layers `session/` and `verify/` have their parts in modules named `secret_ballots` or with
+`box` in the name, as have `oversight/verdict` and `store/meeting`.
 """
