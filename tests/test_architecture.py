@@ -102,9 +102,7 @@ def test_only_store_queries_and_tables_import_sqlalchemy() -> None:
 @pytest.mark.parametrize(
     ("file", "root"), [("routes", "routes"), ("jobs", "worker"), ("replicas", "replicas")]
 )
-def test_route_job_and_replica_registries_import_every_features_module(
-    file: str, root: str
-) -> None:
+def test_route_job_and_replica_registries_import_every_features_module(file: str, root: str):
     source = (ROOT / f"server/{root}.py").read_text()
     joined = re.findall(rf"from (\S+) import {file} as", source)
     declared = (path.parent.relative_to(ROOT) for path in ROOT.glob(f"server/*/**/{file}.py"))

@@ -53,7 +53,7 @@ def test_generated_tables_are_up_to_date() -> None:
     assert not stale, "run: make docs"
 
 
-def test_federation_specifies_every_peer_route() -> None:
+def test_federation_spec_lists_exactly_the_peer_api_routes() -> None:
     page = (ROOT / "docs/specifications/federation.md").read_text("utf-8")
     assert set(re.findall(r"^\| `([A-Z]+) (/api/peer/[^`]+)` \|", page, re.M)) == {
         (method.upper(), path)
@@ -63,7 +63,7 @@ def test_federation_specifies_every_peer_route() -> None:
     }
 
 
-def test_every_direct_dependency_has_a_row() -> None:
+def test_dependencies_page_lists_every_direct_dependency() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     python = project["dependencies"] + project["optional-dependencies"]["dev"]
     web = json.loads((ROOT / "web/package.json").read_text("utf-8"))

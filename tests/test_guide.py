@@ -19,7 +19,7 @@ def sources(*patterns: str) -> str:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
-def test_words_in_italics_are_on_a_screen(page: Path) -> None:
+def test_italic_labels_in_user_guide_exist_in_ui_texts(page: Path) -> None:
     texts = sources(*TEXT_FILES).replace("\\u00a0", " ")
     labels = {
         re.sub(r" \d+$", " {number}", label) for label in LABEL.findall(page.read_text("utf-8"))

@@ -42,17 +42,13 @@ def test_parts_of_long_test_tier_are_numbered_consecutively_from_one() -> None:
         ("ab/b.py::test", ""),
     ],
 )
-def test_most_specific_tier_row_applies(
-    monkeypatch: pytest.MonkeyPatch, name: str, row: str
-) -> None:
+def test_most_specific_tier_row_applies(monkeypatch: pytest.MonkeyPatch, name: str, row: str):
     rows = ("a", "a/b.py", "a/b.py::test", "a/b.py::test[2]")
     monkeypatch.setattr(parts, "SECTION_OF_ROW", dict.fromkeys(rows, "slow"))
     assert row_of(f"tests/{name}") == row
 
 
-def test_pytest_collects_every_test_file_and_no_suite_part_or_tier_row_is_unused(
-    tmp_path: Path,
-) -> None:
+def test_pytest_collects_every_test_file_and_no_suite_part_or_tier_row_is_unused(tmp_path: Path):
     listing = tmp_path / "parts"
     command = [sys.executable, "-m", "pytest", "-qq", "--collect-only", f"--list-parts={listing}"]
     env = os.environ | {"CHIBO_FAILED_TESTS": ""}

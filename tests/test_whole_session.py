@@ -43,9 +43,7 @@ def decodable_tracks(export: Path) -> dict[str, set[str]]:
 
 
 @pytest.mark.timeout(600)
-async def test_session_is_held_recorded_reported_and_acknowledged(
-    stack: Stack, tmp_path: Path
-) -> None:
+async def test_session_is_held_recorded_reported_and_acknowledged(stack: Stack, tmp_path: Path):
     async with gathered(stack, tmp_path, Random(1)) as meeting:
         chair = meeting.chair
 

@@ -238,9 +238,7 @@ async def discipline_called_ordinary(s: Sitting) -> None:
     await s.chair.look("ballots-ordinary")
 
 
-async def test_hybrid_congress_votes_on_election_member_ratings_and_admission(
-    tmp_path: Path,
-) -> None:
+async def test_hybrid_congress_votes_on_election_member_ratings_and_admission(tmp_path: Path):
     agenda = {
         "elect_committee": "Bầu chi ủy nhiệm kỳ mới",
         "classify_member": "Xếp loại đảng viên",

@@ -82,9 +82,7 @@ async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: Headl
     await expect(field).to_have_value("Đang viết dở")
 
 
-async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(
-    stack: Stack,
-) -> None:
+async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(stack: Stack):
     async with chromium(CALM) as browser, joined(stack) as members:
         watcher = members[0]  # the secretary's second device
         path = f"/phien/{watcher.session_id}"

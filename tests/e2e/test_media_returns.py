@@ -145,9 +145,7 @@ async def ended_without_a_resolution(chair: Screen, sen: Screen, thinh: Screen) 
     await chair.look("123-after-abandoning")
 
 
-async def test_audio_and_video_recover_after_media_engine_is_killed(
-    tmp_path: Path,
-) -> None:
+async def test_audio_and_video_recover_after_media_engine_is_killed(tmp_path: Path):
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make browser"
     stack = Stack(tmp_path / "data", CHIBO_MEDIA_WORKERS="1")
     stack.start()

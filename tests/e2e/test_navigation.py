@@ -94,9 +94,7 @@ async def test_members_guide_prints_on_one_page(page: Page) -> None:
         assert needed in words
 
 
-async def test_tabs_and_room_button_fit_small_phone_with_large_text(
-    page: Page,
-) -> None:
+async def test_tabs_and_room_button_fit_small_phone_with_large_text(page: Page):
     browser = await page.context.new_cdp_session(page)
     await browser.send("Page.setFontSizes", {"fontSizes": {"standard": 24}})
     await with_roles(page)

@@ -65,9 +65,7 @@ def no_complaints(*screens: Screen) -> None:
     assert not problems, "\n".join(problems)
 
 
-async def test_roster_import_saves_nothing_until_every_row_is_valid(
-    stack: Stack, browser: Browser
-) -> None:
+async def test_roster_import_saves_nothing_until_every_row_is_valid(stack: Stack, browser: Browser):
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
     await chung.look("20-sessions")
     await chung.go_to("Buổi họp")
@@ -487,9 +485,7 @@ async def test_two_leaders_edit_session_draft_concurrently_and_delete_it(
     no_complaints(chung, men)
 
 
-async def test_public_and_not_found_pages_work_without_sign_in(
-    stack: Stack, browser: Browser
-) -> None:
+async def test_public_and_not_found_pages_work_without_sign_in(stack: Stack, browser: Browser):
     page = await Screen.open(stack, browser, SEN, PHONE, "/khong-co-trang-nay")
     await page.sees("Không có trang này")
     await page.look("60-not-found")
@@ -504,9 +500,7 @@ async def test_public_and_not_found_pages_work_without_sign_in(
     no_complaints(page)
 
 
-async def test_sign_in_page_loads_quickly_on_slow_connection(
-    stack: Stack, browser: Browser
-) -> None:
+async def test_sign_in_page_loads_quickly_on_slow_connection(stack: Stack, browser: Browser):
     """Throttles to 400 kbit/s and 100 ms of latency. The target is 2 s on an idle machine."""
     context = await browser.new_context(viewport=PHONE)
     page = await context.new_page()

@@ -12,9 +12,7 @@ from tests.support.stack import Stack
 pytestmark = [pytest.mark.browser]
 
 
-async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(
-    stack: Stack,
-) -> None:
+async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(stack: Stack):
     account = await stack.account(CHAIR)
     for session in (await account.get("/api/sessions"))["sessions"]:
         if session["stage"] in ("convened", "waiting"):  # the demo's session, which has precedence

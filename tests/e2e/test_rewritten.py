@@ -93,9 +93,7 @@ async def test_session_pages_undo_browser_translation(visits: tuple[Browser, str
     await asyncio.gather(*map(visit, stages))
 
 
-async def test_ballot_is_not_sent_if_button_label_was_rewritten(
-    visits: tuple[Browser, str],
-) -> None:
+async def test_ballot_is_not_sent_if_button_label_was_rewritten(visits: tuple[Browser, str]):
     browser, url = visits
     async with visitor(browser, url) as page:
         sent: list[str] = []
@@ -117,9 +115,7 @@ async def test_ballot_is_not_sent_if_button_label_was_rewritten(
         assert not any("cast-ballot" in address for address in sent)
 
 
-async def test_vote_count_keeps_updating_after_browser_translation(
-    visits: tuple[Browser, str],
-) -> None:
+async def test_vote_count_keeps_updating_after_browser_translation(visits: tuple[Browser, str]):
     browser, url = visits
     async with visitor(browser, url) as page:
         lines: list[WebSocketRoute] = []
@@ -143,9 +139,7 @@ async def test_vote_count_keeps_updating_after_browser_translation(
         await expect(votes).not_to_contain_text("[")
 
 
-async def test_continually_rewritten_page_is_hidden_behind_warning(
-    visits: tuple[Browser, str],
-) -> None:
+async def test_continually_rewritten_page_is_hidden_behind_warning(visits: tuple[Browser, str]):
     browser, url = visits
     async with visitor(browser, url) as page:
         await page.goto("/phien/dang-vien-hop/phong")

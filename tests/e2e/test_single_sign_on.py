@@ -45,9 +45,7 @@ async def give_code(page: Page, code: str) -> None:
     await page.get_by_role("button", name="Đăng nhập", exact=True).click()
 
 
-async def test_single_sign_on_works_and_password_still_works_when_provider_is_down(
-    tmp_path: Path,
-) -> None:
+async def test_single_sign_on_works_and_password_still_works_when_provider_is_down(tmp_path: Path):
     port = free_port()
     origin = f"http://localhost:{port}"
     with openid_provider(origin) as provider:

@@ -171,9 +171,7 @@ async def test_issuing_sign_in_code_card_first_saves_edits_to_members_record(pag
     await expect(page.get_by_role("dialog", name="Đồng chí chưa lưu")).to_be_visible()
 
 
-async def test_roster_warns_when_change_prevents_convened_session_from_opening(
-    page: Page,
-) -> None:
+async def test_roster_warns_when_change_prevents_convened_session_from_opening(page: Page):
     touched = {"id": "da-trieu-tap", "title": "Họp tháng 12", "names": ["Vi Văn Mới"]}
     touched["starts_at"] = "2026-12-20T12:30:00Z"
     await changed(page, "**/members", lambda payload: payload.update(sessions_touched=[touched]))

@@ -76,9 +76,7 @@ async def visitor(demo: Stack) -> AsyncIterator[Visitor]:
         assert errors == []
 
 
-async def test_officer_tour_plays_recorded_vote_within_three_presses(
-    visitor: Visitor, demo: Stack
-) -> None:
+async def test_officer_tour_plays_recorded_vote_within_three_presses(visitor: Visitor, demo: Stack):
     page = visitor.page
     await visitor.start("officer")
     await visitor.follow_to("verdict")

@@ -72,9 +72,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     running.stop()
 
 
-async def test_hybrid_session_survives_disruptions_and_its_report_reaches_committee(
-    stack: Stack,
-) -> None:
+async def test_hybrid_session_survives_disruptions_and_its_report_reaches_committee(stack: Stack):
     async with gathered(stack) as meeting:
         await the_room_is_paired(meeting)
         await a_keyboard_is_enough_to_come(meeting)

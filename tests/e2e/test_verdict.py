@@ -94,9 +94,7 @@ async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]
         assert officer.troubles + officer.complaints == []
 
 
-async def test_officer_is_warned_of_altered_rules_and_only_one_recorded_attendee(
-    pair: Pair,
-) -> None:
+async def test_officer_is_warned_of_altered_rules_and_only_one_recorded_attendee(pair: Pair):
     await in_register(pair, p06="Lò Văn Sáu", p07="Vi Thị Bảy")
     namesake = {"c2": "Chi bo ban Thu"}
     await pair[1].services.database.write(dispatches.put_cells, "installation1", namesake)
@@ -126,9 +124,7 @@ async def test_officer_is_warned_of_replaced_ballot_and_removed_members(pair: Pa
     await officer_reads(pair, "replaced", {LAWFUL: lawful, **UNCHANGED, WITNESSES: replaced})
 
 
-async def test_officer_is_warned_of_in_room_hand_votes_of_members_listed_as_far_away(
-    pair: Pair,
-) -> None:
+async def test_officer_is_warned_of_in_room_hand_votes_of_members_listed_as_far_away(pair: Pair):
     room = ["p02", *people(4, 7)]
 
     def vote(m: Meeting) -> None:

@@ -10,9 +10,7 @@ GROWTH = 16.0  # megabytes in which caches and rings may settle
 
 
 @pytest.mark.timeout(400)
-def test_video_flows_and_memory_is_stable_while_members_rejoin(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_video_flows_and_memory_is_stable_while_members_rejoin(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(soak, "STAYS", (0.5, 1.5))
     monkeypatch.setattr(soak, "AWAY", (0.3, 1.5))
     results = soak.measure(minutes=0.5, seed=1, browser=False)

@@ -225,9 +225,7 @@ async def test_media_continues_after_signalling_reconnect(
         assert not await page.evaluate("events.some(e => e.name === 'participantDisconnected')")
 
 
-async def test_browsers_reconnect_after_engine_is_killed(
-    page_url: str, browser: BrowserContext
-) -> None:
+async def test_browsers_reconnect_after_engine_is_killed(page_url: str, browser: BrowserContext):
     with running_engine() as engine:
         lan = await joined(browser, page_url, engine, "crash", "lan", drawn=True)
         minh = await joined(browser, page_url, engine, "crash", "minh", drawn=True)

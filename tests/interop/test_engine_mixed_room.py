@@ -89,9 +89,7 @@ def headless(engine: EngineProcess, folder: Path) -> dict[str, tuple[HeadlessCli
 
 
 @pytest.mark.timeout(300)
-async def test_all_client_types_exchange_audio_and_video(
-    engine: EngineProcess, tmp_path: Path
-) -> None:
+async def test_all_client_types_exchange_audio_and_video(engine: EngineProcess, tmp_path: Path):
     files = media(tmp_path)
     everybody = {*REAL, *SPEAKING}
     members = headless(engine, tmp_path)

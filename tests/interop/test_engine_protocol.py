@@ -140,9 +140,7 @@ async def test_resume_renews_ice_credentials_of_every_connection(
         await page.close()
 
 
-async def test_updating_own_metadata_requires_permission(
-    engine: EngineProcess,
-) -> None:
+async def test_updating_own_metadata_requires_permission(engine: EngineProcess):
     lan, minh = Watcher(), Watcher()
     await lan.room.connect(engine.url, token("lan", "own", can_update_own_metadata=True))
     await minh.room.connect(engine.url, token("minh", "own"))
@@ -161,9 +159,7 @@ async def test_updating_own_metadata_requires_permission(
         await member.close()
 
 
-async def test_data_packets_support_lossy_reliable_and_targeted_delivery(
-    engine: EngineProcess,
-) -> None:
+async def test_data_packets_support_lossy_reliable_and_targeted_delivery(engine: EngineProcess):
     people = {name: Watcher() for name in ("lan", "minh", "hoa")}
     got: dict[str, list[tuple[bytes, str]]] = {name: [] for name in people}
     for name, member in people.items():
@@ -233,9 +229,7 @@ async def silent(counter: Counter, identity: str) -> None:
     raise AssertionError(f"{identity} never fell silent")
 
 
-async def test_disconnect_events_carry_reason(
-    engine: EngineProcess, service: api.LiveKitAPI
-) -> None:
+async def test_disconnect_events_carry_reason(engine: EngineProcess, service: api.LiveKitAPI):
     lan, minh = Watcher(), Watcher()
     ended: list[object] = []
     gone: list[object] = []
@@ -292,9 +286,7 @@ async def test_token_is_refreshed_on_join_and_permission_change(
         await heard(socket, "pong")
 
 
-async def test_publisher_can_restrict_and_reallow_subscribers(
-    engine: EngineProcess,
-) -> None:
+async def test_publisher_can_restrict_and_reallow_subscribers(engine: EngineProcess):
     lan, minh, hoa = Speaker(), Watcher(), Watcher()
     await lan.room.connect(engine.url, token("lan", "restricted"))
     await minh.room.connect(engine.url, token("minh", "restricted"))

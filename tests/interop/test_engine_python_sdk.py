@@ -56,9 +56,7 @@ async def test_twenty_five_participants_receive_twelve_video_tracks(
     await late.close()
 
 
-async def test_hidden_recorder_is_invisible_and_receives_restricted_tracks(
-    engine: EngineProcess,
-) -> None:
+async def test_hidden_recorder_is_invisible_and_receives_restricted_tracks(engine: EngineProcess):
     lan, minh, recorder = Speaker(), Watcher(), Watcher()
     await lan.room.connect(engine.url, token("lan", "record"))
     lan.room.local_participant.set_track_subscription_permissions(

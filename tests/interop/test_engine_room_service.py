@@ -236,9 +236,7 @@ async def test_metadata_of_room_and_participant_reach_everybody(
     await minh.disconnect()
 
 
-async def test_second_join_with_same_identity_replaces_first(
-    engine: EngineProcess,
-) -> None:
+async def test_second_join_with_same_identity_replaces_first(engine: EngineProcess):
     first, seen = await join(engine, "twice", "lan")
     second, _ = await join(engine, "twice", "lan")
     await until(lambda: "disconnected" in names(seen), 60)

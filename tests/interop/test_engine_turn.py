@@ -103,9 +103,7 @@ async def joined(
 
 
 @pytest.mark.parametrize("way", ["udp", "tcp", "tls"])
-async def test_media_passes_through_turn_relay(
-    engine: EngineProcess, chromium: Browser, way: str
-) -> None:
+async def test_media_passes_through_turn_relay(engine: EngineProcess, chromium: Browser, way: str):
     with page_server() as url:
         lan = await joined(chromium, url, engine, way, "lan", relayed=way)
         minh = await joined(chromium, url, engine, way, "minh")
@@ -138,9 +136,7 @@ async def allocates(port: int, username: str, password: str) -> bool:
     return True
 
 
-async def test_turn_relay_refuses_forged_and_expired_credentials(
-    engine: EngineProcess,
-) -> None:
+async def test_turn_relay_refuses_forged_and_expired_credentials(engine: EngineProcess):
     async with connect(f"{engine.url}/rtc?access_token={token('lan', 'r')}") as socket:
         first = SignalResponse.FromString(bytes(await socket.recv(decode=False)))
     (server,) = first.join.ice_servers

@@ -258,9 +258,7 @@ async def test_workers_exit_when_control_process_is_killed(engine: EngineProcess
     await until(lambda: not any(runs(pid) for pid in family), BOUND)
 
 
-async def test_engine_shutdown_tells_clients_to_reconnect(
-    engine: EngineProcess,
-) -> None:
+async def test_engine_shutdown_tells_clients_to_reconnect(engine: EngineProcess):
     assert engine.process is not None
     family = [*children(engine.process.pid), *worker_pids(engine)]
     sockets = [
@@ -302,9 +300,7 @@ async def test_hung_worker_is_replaced(engine: EngineProcess, assets: tuple[Path
         await until(lambda: hit.since(lost), BOUND)
 
 
-async def test_engine_starts_if_at_least_one_worker_binds_its_port(
-    assets: tuple[Path, Path],
-) -> None:
+async def test_engine_starts_if_at_least_one_worker_binds_its_port(assets: tuple[Path, Path]):
     base = free_port()
     settings = {"CHIBO_MEDIA_WORKERS": "2", "CHIBO_MEDIA_UDP_PORT": str(base)}
     with socket.socket(type=socket.SOCK_DGRAM) as taken:
@@ -352,9 +348,7 @@ CALL = (
 )
 
 
-async def test_malformed_oversized_and_unauthorised_requests_get_4xx_status(
-    engine: EngineProcess,
-) -> None:
+async def test_malformed_oversized_and_unauthorised_requests_get_4xx_status(engine: EngineProcess):
     foreign = (
         api.AccessToken("other", SECRET)
         .with_identity("an")
@@ -380,9 +374,7 @@ async def test_malformed_oversized_and_unauthorised_requests_get_4xx_status(
     assert rooms_by_worker(engine) == [0, 0]
 
 
-async def test_slow_request_headers_neither_block_clients_nor_exhaust_memory(
-    engine: EngineProcess,
-) -> None:
+async def test_slow_request_headers_neither_block_clients_nor_exhaust_memory(engine: EngineProcess):
     assert engine.process is not None
     before = resident(engine.process.pid)
     slow = []
@@ -414,9 +406,7 @@ def certificate(folder: Path) -> tuple[Path, Path]:
     return made
 
 
-async def test_control_process_terminates_tls_and_flooding_client_is_disconnected(
-    tmp_path: Path,
-) -> None:
+async def test_control_process_terminates_tls_and_flooding_client_is_disconnected(tmp_path: Path):
     cert, key = certificate(tmp_path)
     settings = {"CHIBO_MEDIA_WORKERS": "2", "CHIBO_MEDIA_TLS_CERT": str(cert)}
     trusting = ssl.create_default_context(cafile=str(cert))

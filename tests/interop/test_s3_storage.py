@@ -32,9 +32,7 @@ def keys(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("holds", CONTRACT, ids=lambda f: f.__name__)
-async def test_s3_bucket_meets_blob_store_contract(
-    holds: Callable[[Blobs], Awaitable[None]],
-) -> None:
+async def test_s3_bucket_meets_blob_store_contract(holds: Callable[[Blobs], Awaitable[None]]):
     await holds(open_blobs(BUCKET))
 
 

@@ -57,9 +57,7 @@ async def test_model_suggestions_only_quote_transcript(
     assert await sitting.site.events("note-added") == []
 
 
-async def test_model_excerpts_with_words_absent_from_transcript_are_dropped(
-    model: ModelServer,
-) -> None:
+async def test_model_excerpts_with_words_absent_from_transcript_are_dropped(model: ModelServer):
     """The response is prefilled, because alone the model fails at the format already."""
     invented = kept = 0
     for seed in range(24):

@@ -146,9 +146,7 @@ def test_journal_truncated_by_crash_keeps_written_media(asset: Path, tmp_path: P
             assert resumed.next_index == {line.tracks[0].track: 1}
 
 
-def test_crash_before_journal_cleanup_does_not_duplicate_segment(
-    asset: Path, tmp_path: Path
-) -> None:
+def test_crash_before_journal_cleanup_does_not_duplicate_segment(asset: Path, tmp_path: Path):
     disk = opened(tmp_path)
     disk.apply(segment(asset, close=False))
     (path,) = (disk.directory / "open").iterdir()
@@ -270,9 +268,7 @@ def test_verification_names_altered_segment_or_manifest_line(
     assert verify(disk.directory) == expected
 
 
-def test_truncated_manifest_is_detected_against_known_head_hash(
-    asset: Path, tmp_path: Path
-) -> None:
+def test_truncated_manifest_is_detected_against_known_head_hash(asset: Path, tmp_path: Path):
     disk = opened(tmp_path)
     disk.apply(segment(asset))
     disk.end(True)

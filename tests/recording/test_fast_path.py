@@ -81,9 +81,7 @@ def test_batched_and_single_packets_give_same_segments_and_gaps(
         assert len(at_once) < 0.8 * len(singly), "the fast path was hardly taken"
 
 
-def test_audio_stall_inside_batch_ends_segment(
-    flash_and_beep: tuple[Path, Path],
-) -> None:
+def test_audio_stall_inside_batch_ends_segment(flash_and_beep: tuple[Path, Path]):
     asset = flash_and_beep[1]
     packets = [timed for batch in sent(asset, 0, trouble=0)[:10] for timed in batch]
     batches = [[(data, at + 2 * SECOND * (at > EPOCH + SECOND)) for data, at in packets]]

@@ -139,9 +139,7 @@ async def test_gaps_stay_in_job_status_until_acknowledged(room: Room) -> None:
     assert room.job.status().gaps == ()
 
 
-async def test_segment_is_not_closed_as_stalled_on_first_tick_after_recorder_froze(
-    room: Room,
-) -> None:
+async def test_segment_is_not_closed_as_stalled_on_first_tick_after_recorder_froze(room: Room):
     room.join()
     await room.speak(2)
     ticks, flush = asyncio.Queue(), room.job.flush

@@ -79,9 +79,7 @@ def test_recorder_reports_why_it_cannot_record(app: Application, tmp_path: Path)
     assert problems["lonely"] == "not joined yet"
 
 
-def test_recorder_finalises_anothers_recording_only_after_it_died(
-    app: Application, tmp_path: Path
-) -> None:
+def test_recorder_finalises_anothers_recording_only_after_it_died(app: Application, tmp_path: Path):
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
     disk.open()
     app.elsewhere = ["s1"]

@@ -141,9 +141,7 @@ def test_skipped_sequence_numbers_without_missing_audio_are_not_loss(
     assert starts == pytest.approx([30, 10_030], abs=25)
 
 
-def test_loss_after_skipped_sequence_numbers_is_counted_exactly(
-    flash_and_beep: tuple[Path, Path],
-) -> None:
+def test_loss_after_skipped_sequence_numbers_is_counted_exactly(flash_and_beep: tuple[Path, Path]):
     stage = Stage(flash_and_beep[1])
     stage.play(0.5)
     stage.skipped += 60
@@ -212,9 +210,7 @@ def test_static_screen_share_is_recorded_without_gap(
     )
 
 
-def test_screen_share_without_packets_or_reports_is_stalled(
-    flash_and_beep: tuple[Path, Path],
-) -> None:
+def test_screen_share_without_packets_or_reports_is_stalled(flash_and_beep: tuple[Path, Path]):
     stage = Stage(flash_and_beep[0], source="screen_share")
     stage.play(4)
     stage.silence(20)
@@ -303,9 +299,7 @@ def test_pause_with_stopped_sender_clock_is_reported_as_gap(
 
 
 @pytest.mark.parametrize("seconds", [2, 8])
-def test_audio_delayed_by_network_causes_no_gap(
-    flash_and_beep: tuple[Path, Path], seconds: int
-) -> None:
+def test_audio_delayed_by_network_causes_no_gap(flash_and_beep: tuple[Path, Path], seconds: int):
     stage = Stage(flash_and_beep[1])
     stage.play(4)
     stage.silence(seconds)

@@ -68,9 +68,7 @@ def test_padding_and_blank_closing_frames_are_left_out(frames: list[bytes]) -> N
 
 
 @given(st.lists(st.tuples(st.binary(max_size=40), st.booleans(), st.integers(0, 3))))
-def test_random_packets_yield_no_frame_before_keyframe(
-    junk: list[tuple[bytes, bool, int]],
-) -> None:
+def test_random_packets_yield_no_frame_before_keyframe(junk: list[tuple[bytes, bool, int]]):
     items: list[Packet | Lost] = [packet(stamp, last, data) for data, last, stamp in junk]
     pictures = assembled(items)
     assert not pictures or pictures[0].header.key

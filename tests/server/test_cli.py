@@ -15,9 +15,7 @@ def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "data"
 
 
-def test_migrate_creates_database_and_is_idempotent(
-    data: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_migrate_creates_database_and_is_idempotent(data: Path, capsys: pytest.CaptureFixture[str]):
     assert main(["migrate"]) == 0
     assert "đã được nâng lên" in capsys.readouterr().out
     assert main(["migrate"]) == 0
@@ -38,18 +36,14 @@ def test_backup_and_restore_need_no_media_settings(
     assert "không trống" in capsys.readouterr().err
 
 
-def test_app_command_lists_every_missing_setting(
-    data: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_app_command_lists_every_missing_setting(data: Path, capsys: pytest.CaptureFixture[str]):
     assert main(["app"]) == 1
     errors = capsys.readouterr().err
     for name in ("LIVEKIT_API_KEY", "LIVEKIT_API_SECRET", "CHIBO_SERVICE_KEY"):
         assert name in errors
 
 
-def test_media_command_reports_missing_api_key(
-    data: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_media_command_reports_missing_api_key(data: Path, capsys: pytest.CaptureFixture[str]):
     assert main(["media"]) == 1
     assert "LIVEKIT_API_KEY is empty" in capsys.readouterr().err
 

@@ -74,9 +74,7 @@ async def test_cell_edit_with_stale_revision_is_refused(desk: Desk, cell_id: str
     assert (await desk("GET", "/api/cells")).cells[0].code == "07"
 
 
-async def test_stale_edits_of_peer_details_and_cells_assigned_officers_are_refused(
-    desk: Desk,
-) -> None:
+async def test_stale_edits_of_peer_details_and_cells_assigned_officers_are_refused(desk: Desk):
     def enrol(conn: Connection) -> None:
         row = {"name": "Bản Nà Lúa", "kind": "cell", "url": "https://a.example", "key_id": "k"}
         conn.execute(

@@ -447,9 +447,7 @@ def test_no_path_matches_two_routes_with_the_same_method() -> None:
         assert len(matches) == 1, route.path
 
 
-async def test_session_view_gives_404_to_outsiders_403_if_removed_401_if_signed_out(
-    world: World,
-) -> None:
+async def test_session_view_gives_404_to_outsiders_403_if_removed_401_if_signed_out(world: World):
     show = next(r for r in ROUTES if r.path == "/api/sessions/{session_id}/view")
     for caller, session, expected in (
         ("sibling", "held", 404),

@@ -84,9 +84,7 @@ def test_sudden_jitter_is_not_mistaken_for_congestion(seed: int) -> None:
 
 
 @pytest.mark.parametrize(("delay", "settled"), [(0.02, 4), (0.15, 4), (0.5, 6)])
-def test_bitrate_adapts_to_200_kbit_and_recovers_within_ten_seconds(
-    delay: float, settled: float
-) -> None:
+def test_bitrate_adapts_to_200_kbit_and_recovers_within_ten_seconds(delay: float, settled: float):
     squeezed = call(delay=delay)
     squeezed.run(8)
     squeezed.down.rate = 200_000
@@ -134,9 +132,7 @@ def test_top_layer_returns_within_nine_seconds_despite_failed_probes(
 @pytest.mark.parametrize(
     ("rate", "depth", "layer"), [(600_000, 0.5, 1), (1_000_000, 0.2, 1), (300_000, 2.0, 0)]
 )
-def test_limited_link_settles_on_stable_layer(
-    seed: int, rate: float, depth: float, layer: int
-) -> None:
+def test_limited_link_settles_on_stable_layer(seed: int, rate: float, depth: float, layer: int):
     narrow = call(seed, rate=rate, depth=depth)
     narrow.run(40)
     assert narrow.layer() == layer
@@ -276,9 +272,7 @@ def test_viewer_falls_back_within_second_when_top_video_layer_stops() -> None:
 
 
 @pytest.mark.parametrize("seed", [1, 3])
-def test_bitrate_adapts_without_transport_wide_feedback(
-    seed: int,
-) -> None:
+def test_bitrate_adapts_without_transport_wide_feedback(seed: int):
     old = Call(seed, feedback=False)
     old.run(5)
     old.down.rate = 300_000

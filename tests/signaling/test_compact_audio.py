@@ -198,9 +198,7 @@ def test_two_simultaneous_interrupters_are_both_briefly_forwarded() -> None:
 
 
 @pytest.mark.parametrize(("level", "share"), [(LOUD + 7, 1), (LOUD + 15, 0)])
-def test_floor_holders_audio_wins_over_slightly_but_not_much_louder_source(
-    level: int, share: int
-) -> None:
+def test_floor_holders_audio_wins_over_slightly_but_not_much_louder_source(level: int, share: int):
     call = narrow(listener(), loss=0)
     call.microphone.level = lambda: LOUD
     floor = add_voice(call, lambda at: level if at >= 20 else NOISE, 1)

@@ -59,9 +59,7 @@ def farewells(send_queue: SendQueue) -> list[ParticipantInfo]:
 
 
 @pytest.mark.parametrize("cause", ["consent", "signalling", "never connected"])
-async def test_timed_out_participant_is_removed_and_others_notified(
-    engine: Engine, cause: str
-) -> None:
+async def test_timed_out_participant_is_removed_and_others_notified(engine: Engine, cause: str):
     (silent, silent_box), (_, observer) = joined(engine, "lan"), joined(engine, "minh")
     runtime, now = engine.rooms["r"], engine.clock()
     runtime.state.activate(silent.sid)

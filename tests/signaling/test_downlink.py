@@ -83,9 +83,7 @@ def test_quality_or_size_preference_selects_layer(preference: VideoPreference, i
     assert rig.layer == (None if index == OFF else index)
 
 
-def test_bandwidth_is_reallocated_rarely_unless_something_changes(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_bandwidth_is_reallocated_rarely_unless_something_changes(monkeypatch: pytest.MonkeyPatch):
     """Otherwise allocation alone would take half of the engine's time with sixty members."""
     rig = Rig()
     times: list[int] = []

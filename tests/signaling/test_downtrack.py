@@ -315,9 +315,7 @@ def test_lost_audio_is_retransmitted_only_while_still_playable() -> None:
     assert [packet.seq for packet in listener.packets] == list(range(74, 98))
 
 
-def test_repeated_nacks_double_retransmission_then_request_keyframe(
-    track: UpTrack,
-) -> None:
+def test_repeated_nacks_double_retransmission_then_request_keyframe(track: UpTrack):
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
@@ -406,9 +404,7 @@ def test_muted_video_stops_and_resumes_at_keyframe(track: UpTrack) -> None:
     assert seqs == [500, 501, 502, 503]
 
 
-def test_mute_during_layer_switch_duplicates_no_packets(
-    track: UpTrack,
-) -> None:
+def test_mute_during_layer_switch_duplicates_no_packets(track: UpTrack):
     low, high = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 9, 77)
     viewer = Subscriber(track)
     viewer.down.set_target(track.layers[0])

@@ -121,9 +121,7 @@ async def answer(datagrams: list[bytes]) -> bytes:
 
 @in_any_order
 @pytest.mark.parametrize("size", [100, 231, 1150])
-async def test_fragmented_post_quantum_client_hello_gets_server_hello(
-    size: int, order: Order
-) -> None:
+async def test_fragmented_post_quantum_client_hello_gets_server_hello(size: int, order: Order):
     reply = await answer(order(pieces(browser_hello(), size)))
     assert reply[flights.RECORD_HEADER] == SERVER_HELLO
     body = reply[flights.RECORD_HEADER + HEADER :]

@@ -36,9 +36,7 @@ def test_first_frame_on_slow_lossy_link_usually_arrives_within_400_ms() -> None:
 
 
 @pytest.mark.parametrize(("loss", "within"), [(0.0, 2.0), (0.05, 9.0)])
-def test_video_on_high_latency_link_starts_at_lowest_layer_and_upgrades(
-    loss: float, within: float
-) -> None:
+def test_video_on_high_latency_link_starts_at_lowest_layer_and_upgrades(loss: float, within: float):
     for seed in SEEDS[:5]:
         call = first_picture(seed, 0.15, loss, time=within)
         assert call.picture().layers[0][1] == 0

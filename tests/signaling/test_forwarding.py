@@ -106,9 +106,7 @@ async def test_every_subscriber_gets_every_packet(hall: Hall) -> None:
     assert hall.uplink.tracks == [hall.camera]
 
 
-async def test_retransmitted_srtp_packet_is_identical_and_decrypts(
-    hall: Hall,
-) -> None:
+async def test_retransmitted_srtp_packet_is_identical_and_decrypts(hall: Hall):
     participant, downlink = await hall.subscriber()
     hall.publish(10)
     kept: list[bytes] = []
@@ -142,9 +140,7 @@ async def test_forged_and_replayed_packets_are_counted_and_dropped(hall: Hall) -
     assert not participant.received()
 
 
-async def test_media_follows_subscribers_new_address_and_stops_after_close(
-    hall: Hall,
-) -> None:
+async def test_media_follows_subscribers_new_address_and_stops_after_close(hall: Hall):
     participant, _ = await hall.subscriber()
     hall.publish(1)
     await gathered(participant, 1)

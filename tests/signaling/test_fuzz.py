@@ -143,9 +143,7 @@ async def test_fuzzed_signalling_disconnects_only_its_sender(engine: Engine, see
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_fuzzed_sdp_offers_raise_nothing_and_leak_no_connections(
-    engine: Engine, seed: int
-) -> None:
+async def test_fuzzed_sdp_offers_raise_nothing_and_leak_no_connections(engine: Engine, seed: int):
     chance = random.Random(seed)
     for _ in range(200):
         connection = joined(engine, "lan", single=True)

@@ -109,9 +109,7 @@ async def test_resume_of_unknown_participant_is_told_to_reconnect(url: str) -> N
         await closed(socket)
 
 
-async def test_malformed_message_disconnects_only_its_sender(
-    url: str,
-) -> None:
+async def test_malformed_message_disconnects_only_its_sender(url: str):
     async with await join(url, "minh") as bystander, await join(url, "lan") as socket:
         await socket.send(b"\xff\xff\xff\xff")
         await closed(socket)
@@ -263,9 +261,7 @@ def test_access_log_is_disabled() -> None:
 
 
 @pytest.mark.parametrize("first", ["add_track", "offer"])
-async def test_track_publishes_with_offer_and_add_track_in_either_order(
-    url: str, first: str
-) -> None:
+async def test_track_publishes_with_offer_and_add_track_in_either_order(url: str, first: str):
     add = SignalRequest(add_track=AddTrackRequest(cid="mic", type=TrackType.AUDIO))
     offer = SignalRequest(offer=SessionDescription(type="offer", sdp=OFFER))
     async with await join(url, "minh") as observer, await join(url, "lan") as socket:

@@ -13,9 +13,7 @@ CLOCK, HANDSHAKE = rtcp.sender_report(1, 2, 3, 4, 5), b"\x16" + bytes(900)
 ROUNDS = 400
 
 
-async def test_overloaded_port_drops_video_and_keeps_audio(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+async def test_overloaded_port_drops_video_and_keeps_audio(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("CHIBO_MEDIA_NATIVE", "0")
     monkeypatch.setattr("signaling.sfu.mux.BATCH", BATCH // 8)
     monkeypatch.setattr("signaling.sfu.mux.RECEIVE_BUFFER", 200_000)

@@ -169,9 +169,7 @@ def bursts(chance: random.Random) -> list[list[bytes]]:
 @pytest.mark.usefixtures("native_library", "setting_kept")
 @settings(max_examples=120)
 @given(st.lists(st.binary(max_size=120), min_size=1, max_size=8), st.integers(0, 2**32))
-def test_python_and_native_forwarding_treat_malformed_packets_alike(
-    noise: list[bytes], seed: int
-) -> None:
+def test_python_and_native_forwarding_treat_malformed_packets_alike(noise: list[bytes], seed: int):
     chance = random.Random(seed)
     sent = []
     for path in PATHS:

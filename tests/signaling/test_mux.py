@@ -84,9 +84,7 @@ async def test_dual_stack_port_answers_ipv6_and_ipv4_clients() -> None:
     dual.close()
 
 
-async def test_authenticated_stun_check_returns_mapped_address(
-    mux: tuple[Mux, int],
-) -> None:
+async def test_authenticated_stun_check_returns_mapped_address(mux: tuple[Mux, int]):
     agent, client = mux[0].new_agent(), Client(mux[1])
     client.send(check(agent.ufrag, agent.password))
     answer = reference.parse_message(await client.receive())
@@ -95,9 +93,7 @@ async def test_authenticated_stun_check_returns_mapped_address(
 
 
 @pytest.mark.parametrize("media_path", ["native"], indirect=True)
-async def test_packet_arrival_time_comes_from_kernel_timestamp(
-    mux: tuple[Mux, int],
-) -> None:
+async def test_packet_arrival_time_comes_from_kernel_timestamp(mux: tuple[Mux, int]):
     agent, client = mux[0].new_agent(), Client(mux[1])
     got = media_of(agent)
     client.send(check(agent.ufrag, agent.password))
@@ -291,9 +287,7 @@ def stranger_addresses(mux: Mux, agent: object) -> list[object]:
     return [address for address, owner in mux._by_address.items() if owner is not agent]
 
 
-async def test_port_delivers_all_packets_through_busy_and_idle_periods(
-    mux: tuple[Mux, int],
-) -> None:
+async def test_port_delivers_all_packets_through_busy_and_idle_periods(mux: tuple[Mux, int]):
     agent, client = mux[0].new_agent(), Client(mux[1])
     got = media_of(agent)
     client.send(check(agent.ufrag, agent.password))
@@ -354,9 +348,7 @@ async def test_ice_over_tcp_frames_packets_in_both_directions(mux: tuple[Mux, in
     server.close()
 
 
-async def test_tcp_connection_without_initial_stun_check_is_closed(
-    mux: tuple[Mux, int],
-) -> None:
+async def test_tcp_connection_without_initial_stun_check_is_closed(mux: tuple[Mux, int]):
     server = TcpServer(mux[0], time.monotonic)
     port = await server.bind(HOST, 0)
     reader, writer = await asyncio.open_connection(HOST, port)

@@ -142,9 +142,7 @@ def test_a_hidden_participant_cannot_publish(room: Room) -> None:
         {"cid": ""},
     ],
 )
-def test_a_track_that_is_not_allowed_is_refused_with_a_reason(
-    room: Room, fields: dict[str, Any]
-) -> None:
+def test_a_track_that_is_not_allowed_is_refused_with_a_reason(room: Room, fields: dict[str, Any]):
     lan = enter(room, "lan", canPublishSources=["camera"])
     request = AddTrackRequest(
         **({"cid": "c", "type": TrackType.VIDEO, "source": TrackSource.CAMERA} | fields)

@@ -59,9 +59,7 @@ def test_native_encryption_matches_libsrtp(size: int, rtx: bool) -> None:
     assert [n for n, packet in enumerate(ours) if packet != theirs[n]] == []
 
 
-def test_encryption_falls_back_to_libsrtp_without_openssl_symbols(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_encryption_falls_back_to_libsrtp_without_openssl_symbols(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(srtp_encrypt, "_openssl", srtp_encrypt._openssl.__wrapped__)
     monkeypatch.setattr(srtp_encrypt, "openssl_function", lambda name: None)
     assert sent(28, False, True) == sent(28, False, False)

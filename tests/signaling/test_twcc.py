@@ -53,9 +53,7 @@ def test_feedback_for_burst_is_split_into_small_packets() -> None:
 
 
 @given(st.lists(st.tuples(st.integers(0, 65535), st.floats(0, 1000)), max_size=80))
-def test_arbitrary_sequence_numbers_give_feedback_of_bounded_size(
-    items: list[tuple[int, float]],
-) -> None:
+def test_arbitrary_sequence_numbers_give_feedback_of_bounded_size(items: list[tuple[int, float]]):
     arrivals = Arrivals()
     for seq, now in items:
         arrivals.add(seq, now)

@@ -117,9 +117,7 @@ def test_audio_level_is_reported_unless_muted() -> None:
 
 
 @pytest.mark.parametrize(("crowded", "reports"), [(False, 40), (True, 20)])
-def test_crowded_room_halves_feedback_rate_but_covers_all_packets(
-    crowded: bool, reports: int
-) -> None:
+def test_crowded_room_halves_feedback_rate_but_covers_all_packets(crowded: bool, reports: int):
     sent = []
     track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, sent.append)
     uplink.configure([Source("0", track, 111, None, [7])], {rtp.TRANSPORT_CC: 3})

@@ -203,9 +203,7 @@ def test_resent_ballot_with_bad_signature_is_refused(room: Room) -> None:
     name=st.sampled_from(["choice", "motion", "session", "counter", "member", "previous"]),
     data=st.data(),
 )
-def test_no_field_of_a_signed_ballot_can_be_altered(
-    name: str, data: st.DataObject, room: Room
-) -> None:
+def test_no_field_of_a_signed_ballot_can_be_altered(name: str, data: st.DataObject, room: Room):
     honest = room.ballot("m1")
     value = data.draw(
         st.sampled_from(["disapprove", "abstain", "motion-9", "m2", "x"])
@@ -266,9 +264,7 @@ def test_fork_and_decreasing_counter_break_ballot_chain(room: Room) -> None:
         {"extra": 1},
     ],
 )
-def test_statement_with_invalid_or_extra_field_is_malformed(
-    change: dict[str, Any], room: Room
-) -> None:
+def test_statement_with_invalid_or_extra_field_is_malformed(change: dict[str, Any], room: Room):
     with pytest.raises(MalformedStatement):
         Ballot.from_statement({**room.ballot("m1").to_statement(), **change})
 

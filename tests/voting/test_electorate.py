@@ -72,9 +72,7 @@ def test_exempt_member_counts_only_when_present(rules: RuleSet) -> None:
     assert voting_base(cell, [], rules).excluded == (("old", Exclusion.EXEMPT_ABSENT),)
 
 
-def test_disconnected_exempt_attendee_stays_in_base_except_under_older_rules(
-    rules: RuleSet,
-) -> None:
+def test_disconnected_exempt_attendee_stays_in_base_except_under_older_rules(rules: RuleSet):
     roster = [*(MemberStanding(f"m{n}") for n in range(4)), MemberStanding("old", exempt=True)]
     assert voting_base(roster, ["m0"], rules, came=["old"]).size == 5
     assert voting_base(roster, ["m0"], rules).size == 4
@@ -185,9 +183,7 @@ def test_second_devices_and_guests_do_not_count_toward_quorum(rules: RuleSet) ->
 
 
 @pytest.mark.parametrize(("floor", "needed"), [("2/3", 14), ("1/2", 10), ("3/4", 15), ("1", 20)])
-def test_attendance_below_minimum_blocks_every_vote(
-    floor: str, needed: int, rules: RuleSet
-) -> None:
+def test_attendance_below_minimum_blocks_every_vote(floor: str, needed: int, rules: RuleSet):
     local = rules.adjusted({"quorum.attendance_floor": floor}, "cấp ủy")
     cell = officials(20)
     base = voting_base(cell, [], local)
@@ -221,9 +217,7 @@ def test_barred_members_do_not_count_toward_minimum_cell_size(
     assert can_decide(cell, rules.adjusted({"cell.min_counts_barred": True}, "12-QĐ/ĐU"))
 
 
-def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(
-    rules: RuleSet,
-) -> None:
+def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(rules: RuleSet):
     cell = [*officials(4), MemberStanding("old", exempt=True)]
     votes = [Vote(m, Choice.APPROVE, Origin.DEVICE, 1) for m in ("m00", "m01")]
     local = rules.adjusted({"base.exempt_silent_counted": False}, "12-QĐ/ĐU")
@@ -236,9 +230,7 @@ def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(
     assert tally(voting_base(cell, ["old"], local), votes, Threshold.MORE_THAN_HALF).base == 5
 
 
-def test_official_member_count_includes_suspended_only_if_no_rules_are_passed(
-    rules: RuleSet,
-) -> None:
+def test_official_member_count_includes_suspended_only_if_no_rules_are_passed(rules: RuleSet):
     others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
     members = [*officials(3), *others]
     assert (official_members(members), official_members(members, rules)) == (4, 3)

@@ -24,9 +24,7 @@ def test_online_meeting_needs_more_than_half_of_members_away(rules: RuleSet) -> 
 
 
 @given(away=st.integers(0, 200), here=st.integers(0, 200))
-def test_eligibility_equals_strict_majority_of_members_away(
-    away: int, here: int, rules: RuleSet
-) -> None:
+def test_eligibility_equals_strict_majority_of_members_away(away: int, here: int, rules: RuleSet):
     result = eligibility(cell(away, here), rules, JULY)
     assert result.eligible == (result.cannot_meet * 2 > result.denominator)
     assert (result.cannot_meet, result.denominator) == (away, away + here)

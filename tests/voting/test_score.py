@@ -56,8 +56,6 @@ def test_ruling_can_define_own_score_criteria(rules: RuleSet) -> None:
         ("scale.present", "Đủ: 4"),
     ],
 )
-def test_malformed_or_inflated_score_ruling_is_refused(
-    rules: RuleSet, key: str, value: str
-) -> None:
+def test_malformed_or_inflated_score_ruling_is_refused(rules: RuleSet, key: str, value: str):
     with pytest.raises(RuleNotAdjustable):
         rules.adjusted({f"score.{key}": value}, "29-QĐ/TU")

@@ -45,9 +45,7 @@ def test_rotation_chain_leads_from_any_key_to_latest() -> None:
         "to itself",
     ],
 )
-def test_forged_or_foreign_key_rotation_is_refused(
-    forged: Rotation,
-) -> None:
+def test_forged_or_foreign_key_rotation_is_refused(forged: Rotation):
     with pytest.raises(BrokenSuccession):
         successors(A.public, "here", [forged])
 

@@ -18,9 +18,7 @@ def test_votes_needed_match_worked_examples(base: int, half: int, two_thirds: in
 
 
 @given(st.integers(1, 100_000).flatmap(lambda b: st.tuples(st.just(b), st.integers(0, b))))
-def test_threshold_uses_exact_fraction_without_rounding(
-    pair: tuple[int, int],
-) -> None:
+def test_threshold_uses_exact_fraction_without_rounding(pair: tuple[int, int]):
     base, count = pair
     share = Fraction(count, base)
     assert HALF.compare(count, base).met == (share > Fraction(1, 2))

@@ -43,9 +43,7 @@ async def left(site: Installation, days: int) -> set[str]:
     return await services.database.read(read)
 
 
-async def test_counted_ballots_are_kept_for_retention_period_and_legal_hold(
-    tmp_path: Path,
-) -> None:
+async def test_counted_ballots_are_kept_for_retention_period_and_legal_hold(tmp_path: Path):
     cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
     async with AsyncExitStack() as leaving:

@@ -15,9 +15,7 @@ from server.base.user_text import distinct_name, shorten
         ("x" * 30, 4, "x" * 15 + "…xxxx"),
     ],
 )
-def test_shortening_cuts_between_words_and_adds_ellipsis(
-    text: str, keep_end: int, short: str
-) -> None:
+def test_shortening_cuts_between_words_and_adds_ellipsis(text: str, keep_end: int, short: str):
     assert shorten(text, 20, keep_end) == short
 
 

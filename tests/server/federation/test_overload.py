@@ -85,9 +85,7 @@ async def test_report_to_overloaded_committee_honours_retry_after(pair: Pair) ->
     assert await committee.services.database.read(peers.received, SESSION)
 
 
-async def test_overloaded_committee_refuses_other_requests_before_live_session_ones(
-    pair: Pair,
-) -> None:
+async def test_overloaded_committee_refuses_other_requests_before_live_session_ones(pair: Pair):
     cell, committee = pair
     meeting = meeting_of(cell).gather().open().roll_call()
     await cell.hold(meeting)
@@ -105,9 +103,7 @@ async def test_overloaded_committee_refuses_other_requests_before_live_session_o
     assert (await cell.events("head-witnessed"))[0].event.seq >= meeting.state.seq
 
 
-async def test_cell_fetches_report_status_only_if_sync_shows_new_review_decision(
-    pair: Pair,
-) -> None:
+async def test_cell_fetches_report_status_only_if_sync_shows_new_review_decision(pair: Pair):
     cell, committee = pair
     await cell.hold(closed(cell))
     await report_delivered(cell)

@@ -276,9 +276,7 @@ async def test_replaced_credentials_stay_revoked_after_both_sides_restore(cell: 
     assert ok(await admin("GET", "admin/resets"))["resets"] == []
 
 
-async def test_imported_member_departure_and_role_end_are_reapplied_after_restore(
-    cell: Cell,
-) -> None:
+async def test_imported_member_departure_and_role_end_are_reapplied_after_restore(cell: Cell):
     backup, writes = await backed_up(cell.site), RosterWrites()
     writes.changed_members["thinh"] = {"left_at": vietnam_day(now()), "left_reason": "died"}
     writes.ended_roles.add("men")

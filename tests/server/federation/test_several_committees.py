@@ -220,9 +220,7 @@ async def test_each_committee_receives_only_its_own_cells_data(
         await manifest(hill)
 
 
-async def test_commune_without_chosen_committee_raises_alarm_and_sends_nothing(
-    unchosen: Province,
-) -> None:
+async def test_commune_without_chosen_committee_raises_alarm_and_sends_nothing(unchosen: Province):
     cells = unchosen.cells
     await synchronise(cells)
     for side in (unchosen.hill, unchosen.valley):
@@ -248,9 +246,7 @@ async def test_commune_without_chosen_committee_raises_alarm_and_sends_nothing(
         assert (await unchosen.choose("valley", None)).json()["code"] == "committee_needed"
 
 
-async def test_moved_cell_reports_already_convened_session_to_former_committee(
-    chosen: Province,
-) -> None:
+async def test_moved_cell_reports_already_convened_session_to_former_committee(chosen: Province):
     cells, hill, valley = chosen.cells, chosen.hill, chosen.valley
     read, today = cells.services.database.read, vietnam_day(datetime.now(UTC))
     permit = {"number": "1", "until": today + timedelta(days=30)}

@@ -87,9 +87,7 @@ async def test_every_response_has_security_headers(browser: Browser) -> None:
     assert (await browser("GET", "/api/installation")).headers["cache-control"] == "no-store"
 
 
-async def test_https_enables_secure_host_prefixed_cookie_and_hsts(
-    tmp_path: Path,
-) -> None:
+async def test_https_enables_secure_host_prefixed_cookie_and_hsts(tmp_path: Path):
     url = "https://hop.muongtha.example"
     site = Site(tmp_path, CHIBO_PUBLIC_URL=url, LIVEKIT_URL="wss://media.example")
     async with site.running():

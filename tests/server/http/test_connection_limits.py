@@ -68,9 +68,7 @@ async def test_silent_connection_is_closed_after_timeout(port: int, passing: Pas
 
 
 @pytest.mark.parametrize("answered", [False, True])
-async def test_trickled_headers_do_not_extend_timeout(
-    port: int, passing: Passing, answered: bool
-) -> None:
+async def test_trickled_headers_do_not_extend_timeout(port: int, passing: Passing, answered: bool):
     async with opened(port) as (reader, writer):
         if answered:
             writer.write(ASKING + b"\r\n")
@@ -83,9 +81,7 @@ async def test_trickled_headers_do_not_extend_timeout(
         await ended((reader, writer))
 
 
-async def test_idle_keep_alive_connection_outlasts_header_timeout(
-    port: int, passing: Passing
-) -> None:
+async def test_idle_keep_alive_connection_outlasts_header_timeout(port: int, passing: Passing):
     """By default uvicorn would close the connection after five seconds."""
     async with opened(port) as (reader, writer):
         for _ in range(2):

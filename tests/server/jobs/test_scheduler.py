@@ -128,9 +128,7 @@ async def test_job_writes_wake_other_jobs_but_not_itself(services: CoreServices)
     assert len(writes) == 1
 
 
-async def test_burst_of_changes_is_debounced_without_missing_last(
-    services: CoreServices,
-) -> None:
+async def test_burst_of_changes_is_debounced_without_missing_last(services: CoreServices):
     runs, wrote = Runs(), 0.0
     async with running(services, Job("cells", runs, ["cell"], min_interval=0.3)):
         await runs.settle()

@@ -45,9 +45,7 @@ async def check(cell: Cell, key: str = KEY) -> Any:
     return await cell.desk("POST", "/api/app/check", {"key": key})
 
 
-async def test_each_subscribed_device_gets_generic_push_for_summons_and_reminders(
-    pushes: Pushes,
-) -> None:
+async def test_each_subscribed_device_gets_generic_push_for_summons_and_reminders(pushes: Pushes):
     phone, tablet = await pushes.subscribe(2), await pushes.subscribe(2)
     page = f"/phien/{await convene(pushes.cell)}"
     late = await pushes.subscribe(3)
@@ -101,9 +99,7 @@ def test_both_chrome_push_hosts_are_allowed(host: str) -> None:
     assert PushSettings(KNOWN_HOSTS).service_of(f"https://{host}/fcm/send/a") == f"https://{host}"
 
 
-async def test_push_neither_replaces_email_nor_marks_member_reached(
-    pushes: Pushes, sent: Sent
-) -> None:
+async def test_push_neither_replaces_email_nor_marks_member_reached(pushes: Pushes, sent: Sent):
     phone = await pushes.subscribe(2)
     session_id = await convene(pushes.cell)
     await pushes.at(NOW)
@@ -143,9 +139,7 @@ async def test_cancellation_is_pushed_once_and_stops_reminders(pushes: Pushes) -
 
 
 @pytest.mark.parametrize("ending", ["sign-out", "revocation", "reset", "another person", "choice"])
-async def test_push_subscription_ends_on_sign_out_reset_or_opt_out(
-    ending: str, pushes: Pushes
-) -> None:
+async def test_push_subscription_ends_on_sign_out_reset_or_opt_out(ending: str, pushes: Pushes):
     cell, desk = pushes.cell, pushes.cell.desk
     phone = await pushes.subscribe(2)
     first = desk.principal
@@ -215,9 +209,7 @@ async def test_unresponsive_push_service_is_tried_once_per_batch(
     assert [len(phone.received()) for phone in phones] == [1, 1, 1]
 
 
-async def test_subscribing_fails_with_unknown_service_bad_key_or_push_disabled(
-    pushes: Pushes,
-) -> None:
+async def test_subscribing_fails_with_unknown_service_bad_key_or_push_disabled(pushes: Pushes):
     desk, phone = pushes.cell.desk, Subscriber(pushes.service)
     await sign_in(pushes.cell, 2)
     async with PushService().open() as unlisted:

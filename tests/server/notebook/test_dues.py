@@ -114,9 +114,7 @@ def test_dues_announcement_in_minutes_needs_law_version_2() -> None:
         old.give("p01", "note", kind="information", text=words)
 
 
-async def test_draft_session_score_accepts_only_manually_judged_criteria(
-    desk: Desk, cell: str
-) -> None:
+async def test_draft_session_score_accepts_only_manually_judged_criteria(desk: Desk, cell: str):
     database, sheet = desk.services.database, await desk("GET", SCORE, session_id="s")
     assert sheet.source == "none"
     points = {row.key: row.most for row in sheet.lines if row.how == "judged"}

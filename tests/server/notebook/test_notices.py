@@ -90,9 +90,7 @@ async def test_notice_is_visible_only_to_recipients_until_withdrawn(
     assert len(await new_mail(village, office)) == 3  # one each, however many wait
 
 
-async def test_notice_push_omits_title_and_skips_members_who_already_read_it(
-    pushes: Pushes,
-) -> None:
+async def test_notice_push_omits_title_and_skips_members_who_already_read_it(pushes: Pushes):
     desk = pushes.cell.desk
     waiting, reading = await pushes.subscribe(2), await pushes.subscribe(3)
     cell_id = pushes.cell.become(0).cell_id or ""
@@ -104,9 +102,7 @@ async def test_notice_push_omits_title_and_skips_members_who_already_read_it(
     assert (pushed["page"], "Mương" in str(pushed), reading.received()) == ("/thong-bao", False, [])
 
 
-async def test_committee_notice_reaches_members_and_read_receipts_return(
-    pair: Pair,
-) -> None:
+async def test_committee_notice_reaches_members_and_read_receipts_return(pair: Pair):
     below, above = (side.services for side in pair)
 
     async def exchange() -> None:

@@ -100,9 +100,7 @@ def row_counts(conn: Connection) -> dict[str, int]:
     }
 
 
-async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(
-    above: Committee,
-) -> None:
+async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(above: Committee):
     phone, other, database = MemberPhone(above), MemberPhone(above), above.services.database
     await phone.enrol(0, await above.invite(0, "officer"))
     await other.enrol(1, await above.invite(1, "officer"))

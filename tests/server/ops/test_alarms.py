@@ -430,9 +430,7 @@ async def test_alarm_email_is_retried_only_for_failed_recipients(tmp_path: Path)
     assert "Việc nền không chạy" in office.taken[1].get_content()
 
 
-async def test_alarm_email_unacknowledged_by_mail_server_is_sent_three_times(
-    tmp_path: Path,
-) -> None:
+async def test_alarm_email_unacknowledged_by_mail_server_is_sent_three_times(tmp_path: Path):
     office = PostOffice()
     office.unanswered = {"an@example.vn"}
     env = {
@@ -457,9 +455,7 @@ async def test_clock_jump_raises_warning(tmp_path: Path) -> None:
         assert "clock_jumped" in (await readiness(site))[1]["warnings"]
 
 
-async def test_recorder_overload_warning_is_stored_and_lasts_overnight(
-    tmp_path: Path,
-) -> None:
+async def test_recorder_overload_warning_is_stored_and_lasts_overnight(tmp_path: Path):
     async with installation(tmp_path) as site:
         for nonsense in ("-1", "x", "²", "9" * 5000):
             await site.browser().ok("GET", f"/api/recorder/jobs?overloaded={nonsense}", headers=KEY)

@@ -102,9 +102,7 @@ async def test_backup_of_running_installation_restores_data_and_keys(
     assert segment.read_bytes() == b"sound" * 1000
 
 
-def test_restore_migrates_backup_with_older_schema(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_restore_migrates_backup_with_older_schema(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     old, new, version = fresh_config(tmp_path / "old"), fresh_config(tmp_path / "new"), "0008"
     old.data_dir.mkdir()
     database = Database(old.database_url)
@@ -187,9 +185,7 @@ async def test_backup_follows_symlinks(tmp_path: Path, passphrase: Path) -> None
         make_backup(old, tmp_path / "without.tar", None)
 
 
-async def test_backup_with_passphrase_fails_if_keys_are_missing(
-    tmp_path: Path, passphrase: Path
-) -> None:
+async def test_backup_with_passphrase_fails_if_keys_are_missing(tmp_path: Path, passphrase: Path):
     site = Site(tmp_path / "old")
     async with site.running():
         elsewhere = replace(site.config, keys_dir=tmp_path / "no keys")

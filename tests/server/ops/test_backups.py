@@ -259,9 +259,7 @@ def test_interim_backups_restore_fully_and_are_deleted_by_nightly_backup(
     assert [path.stem[-4:] for path in folder.glob("*.tar")] == ["0230", "0230"]
 
 
-def test_interim_backup_neither_verifies_old_files_nor_clears_alarm(
-    config: Config, tmp_path: Path
-) -> None:
+def test_interim_backup_neither_verifies_old_files_nor_clears_alarm(config: Config, tmp_path: Path):
     back_up(config, NIGHT)
     pooled = max((tmp_path / "one/backups").glob("*-files/*/*"), key=os.path.getsize)
     stats = pooled.stat()
@@ -345,9 +343,7 @@ def test_backup_fails_if_session_event_log_was_altered_in_database(config: Confi
         back_up(config, NIGHT)
 
 
-def test_future_dated_backups_do_not_block_or_displace_new_ones(
-    config: Config, tmp_path: Path
-) -> None:
+def test_future_dated_backups_do_not_block_or_displace_new_ones(config: Config, tmp_path: Path):
     config = replace(config, upkeep=replace(config.upkeep, backup_keep=2))
     for days in (365, 366):
         back_up(config, NIGHT + days * DAY)

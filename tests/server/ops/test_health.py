@@ -67,9 +67,7 @@ async def test_readyz_tracks_recorder_and_worker_heartbeats(site: Site) -> None:
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
 
 
-async def test_readyz_for_supervisor_lists_only_database_recorder_and_worker_if_ok(
-    site: Site,
-) -> None:
+async def test_readyz_for_supervisor_lists_only_database_recorder_and_worker_if_ok(site: Site):
     browser, write = site.browser(), site.services.database.write
     key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
 
@@ -89,9 +87,7 @@ async def test_readyz_for_supervisor_lists_only_database_recorder_and_worker_if_
     assert (await checks())["recorder"] == "away"
 
 
-async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healthz(
-    tmp_path: Path,
-) -> None:
+async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healthz(tmp_path: Path):
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
@@ -110,9 +106,7 @@ async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healt
         assert (await browser("GET", "/healthz")).status_code == 200
 
 
-async def test_unresponsive_or_workerless_media_engine_fails_readiness(
-    tmp_path: Path,
-) -> None:
+async def test_unresponsive_or_workerless_media_engine_fails_readiness(tmp_path: Path):
     with socket.create_server(("127.0.0.1", 0)) as held:
         async with answering(503) as idle:
             for n, address in enumerate((f"http://127.0.0.1:{held.getsockname()[1]}", idle)):

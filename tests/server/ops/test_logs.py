@@ -96,9 +96,7 @@ async def test_sign_in_logs_no_private_data(site: Site, lines: io.StringIO) -> N
         assert private not in log
 
 
-async def test_unknown_http_method_is_not_echoed_in_log_or_metrics(
-    site: Site, lines: io.StringIO
-) -> None:
+async def test_unknown_http_method_is_not_echoed_in_log_or_metrics(site: Site, lines: io.StringIO):
     assert (await site.browser()("SESAME", "/api/me")).status_code == 405
     assert "SESAME" not in lines.getvalue() + site.services.metrics.render().decode()
 

@@ -15,9 +15,7 @@ from tests.support.village import ADMINISTRATOR, SECRETARY, Village
 NEW_PASSWORD = "mat khau moi 2"
 
 
-async def test_replacing_lost_keys_keeps_installation_id_and_resets_credentials(
-    tmp_path: Path,
-) -> None:
+async def test_replacing_lost_keys_keeps_installation_id_and_resets_credentials(tmp_path: Path):
     before = Village(tmp_path)
     async with before.running():
         await before.settle()

@@ -23,9 +23,7 @@ def test_backup_passphrase_ignores_encoding_and_unicode_form(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("then", [APART, f"\ufeff{WORDS}"], ids=["accents apart", "marked"])
-def test_keys_encrypted_with_unnormalised_passphrase_still_decrypt(
-    tmp_path: Path, then: str
-) -> None:
+def test_keys_encrypted_with_unnormalised_passphrase_still_decrypt(tmp_path: Path, then: str):
     file = tmp_path / "passphrase"
     file.write_text(WORDS)
     assert decrypt_keys(pyrage.passphrase.encrypt(b"keys", then), file) == b"keys"

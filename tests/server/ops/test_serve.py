@@ -59,9 +59,7 @@ def test_serve_names_port_in_use(tmp_path: Path) -> None:
         assert f"{port} (CHIBO_PORT)" in refusal(tmp_path, CHIBO_PORT=port)
 
 
-def test_privileged_port_is_not_reported_as_in_use(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_privileged_port_is_not_reported_as_in_use(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(launch, "bind_errno", lambda host, port, kind: EACCES * (port == 443))
     monkeypatch.setattr(machine, "UNITS", (tmp_path,))
     plan = plan_from_environment({"CHIBO_PORT": "443"}, at_work=False)
@@ -114,9 +112,7 @@ def test_public_media_defaults_bind_all_interfaces_and_advertise_local_ip_too(
 
 
 @pytest.mark.parametrize(("host", "ours"), [("0.0.0.0", True), ("", False)])
-def test_application_knows_whether_media_engine_is_bundled_or_external(
-    host: str, ours: bool
-) -> None:
+def test_application_knows_whether_media_engine_is_bundled_or_external(host: str, ours: bool):
     env = {"LIVEKIT_URL": "wss://media.example.vn", "CHIBO_MEDIA_HOST": host}
     plan = plan_from_environment(env, at_work=False)
     app = launch.Plan(launch.programs(plan)[0].env, plan.media, at_work=False).config

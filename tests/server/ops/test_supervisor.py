@@ -227,9 +227,7 @@ def test_bind_errno_returns_error_only_for_port_in_use() -> None:
     assert not bind_errno("127.0.0.1", free_port())
 
 
-def test_port_probe_distinguishes_permission_denied_from_in_use(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_port_probe_distinguishes_permission_denied_from_in_use(monkeypatch: pytest.MonkeyPatch):
     free = free_port()
     with socket.create_server(("127.0.0.1", 0)) as other:
 

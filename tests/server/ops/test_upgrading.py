@@ -73,9 +73,7 @@ def test_upgrade_and_rollback_are_refused_during_session_unless_forced(
     assert version(database) == "0008"
 
 
-def test_second_rollback_is_refused_and_keeps_new_data(
-    old: tuple[Config, Database],
-) -> None:
+def test_second_rollback_is_refused_and_keeps_new_data(old: tuple[Config, Database]):
     config, database = old
     for _ in range(2):  # within one second
         upgrade_database(config, database)
@@ -104,9 +102,7 @@ def test_upgrade_on_full_disk_leaves_no_partial_rollback_copy(
     assert not list(config.data_dir.glob("scratch/*/files"))
 
 
-def test_rollback_refuses_corrupt_database_copy(
-    old: tuple[Config, Database],
-) -> None:
+def test_rollback_refuses_corrupt_database_copy(old: tuple[Config, Database]):
     config, database = old
     upgrade_database(config, database)
     (copy,) = (config.data_dir / "before-upgrade").iterdir()

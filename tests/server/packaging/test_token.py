@@ -26,9 +26,7 @@ UNIT = (PACKAGING / "chibo.service").read_text("utf-8")
         (None, False),
     ],
 )
-def test_installer_grants_signing_token_access_only_if_configured(
-    tmp_path, settings, joins
-) -> None:
+def test_installer_grants_signing_token_access_only_if_configured(tmp_path, settings, joins):
     script = (PACKAGING / "install.sh").read_text("utf-8")
     part = re.search(r"(?ms)^# Signing tokens.*?^fi$", script)[0].replace("/etc/", f"{tmp_path}/")
     (tmp_path / "chibo").mkdir()

@@ -11,9 +11,7 @@ from server.store.meeting import cell_boxes
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 
 
-async def test_ballot_box_secret_is_write_once_until_erased(
-    database: Database, tmp_path: Path
-) -> None:
+async def test_ballot_box_secret_is_write_once_until_erased(database: Database, tmp_path: Path):
     keys = Keyring.open(tmp_path / "keys")
     for box, text, stored in (("a", "1", "1"), ("a", "2", "1"), ("b", "3", "3")):
         assert await database.write(secrets.put, keys, "s1", box, "part", text, NOW) == stored

@@ -51,9 +51,7 @@ def post(cell: VotingCell, person: str, route: str, body: dict[str, Any]) -> Awa
     return cell.phones[person].member.send(f"boxes/{cell.box}/{route}", None, body)
 
 
-async def test_invalid_keys_ballots_and_shares_do_not_disrupt_secret_vote(
-    tmp_path: Path,
-) -> None:
+async def test_invalid_keys_ballots_and_shares_do_not_disrupt_secret_vote(tmp_path: Path):
     async with voting_cell(tmp_path) as cell:
         await cell.propose("classify", "p01", "p02")
         await wrong_key_rounds(cell)

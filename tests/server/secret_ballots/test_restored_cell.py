@@ -41,9 +41,7 @@ async def problem(cell: VotingCell) -> str | None:
     return message
 
 
-async def test_restore_that_loses_countersigned_log_entries_blocks_secret_votes(
-    tmp_path: Path,
-) -> None:
+async def test_restore_that_loses_countersigned_log_entries_blocks_secret_votes(tmp_path: Path):
     async with voting_cell(tmp_path) as cell, AsyncExitStack() as leaving:
         await cell.propose("classify", "p01", "p02")
         await cell.make_key()

@@ -94,9 +94,7 @@ def points(count: int, length: int) -> tuple[Part, ...]:
         ({"tasks": (replace(TEXT.tasks[0], person="p99"),)}, "draft_task_stranger"),
     ],
 )
-def test_invalid_or_oversized_draft_is_refused_with_remedy(
-    change: dict[str, Any], code: str
-) -> None:
+def test_invalid_or_oversized_draft_is_refused_with_remedy(change: dict[str, Any], code: str):
     m = circulated().gather().open()
     refusal = m.refused("p03", "edit-draft", **seen(m), text=asdict(replace(TEXT, **change)))
     assert (refusal.code, bool(refusal.remedy)) == (code, True)

@@ -203,9 +203,7 @@ def test_replay_accepts_older_minutes_wording_and_marks_altered_text_unchecked()
 
 
 @pytest.mark.parametrize("later", [{"law": events.LAW + 1}, {"wording": events.WORDING + 1}])
-def test_replay_marks_breach_unchecked_if_session_is_from_newer_release(
-    later: dict[str, int],
-) -> None:
+def test_replay_marks_breach_unchecked_if_session_is_from_newer_release(later: dict[str, int]):
     m = Meeting(replace(convened(), **later)).gather("p01", "p03").open()
     m.append([events.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
     assert [level for level, _ in judged(m)] == ["unchecked"]

@@ -68,9 +68,7 @@ def test_verifier_detects_task_or_petition_missing_from_report(left_out: str) ->
         ("reserve-opinion", {"item": "i2", "text": "Không"}, "item_not_current"),
     ],
 )
-def test_invalid_task_and_item_commands_are_refused(
-    command: str, body: dict[str, Any], code: str
-) -> None:
+def test_invalid_task_and_item_commands_are_refused(command: str, body: dict[str, Any], code: str):
     assert at_work().refused("p01", command, **body).code == code
 
 

@@ -41,9 +41,7 @@ async def test_failed_write_is_rolled_back_without_affecting_batch(database: Dat
     assert stored == [True, True, False, True]
 
 
-async def test_batched_read_sees_commit_made_during_earlier_batch(
-    database: Database,
-) -> None:
+async def test_batched_read_sees_commit_made_during_earlier_batch(database: Database):
     has_read, go_on = threading.Event(), threading.Event()
 
     def slowly(conn: Connection, names: list[str]) -> list[bool]:

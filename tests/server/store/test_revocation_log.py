@@ -10,9 +10,7 @@ from server.store.federation import peers, subjects
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 
 
-def test_revocations_shared_with_peer_exclude_those_held_for_other_peers(
-    database: Database,
-) -> None:
+def test_revocations_shared_with_peer_exclude_those_held_for_other_peers(database: Database):
     def check(conn: Connection) -> None:
         times = {"enrolled_at": NOW, "confirmed_at": NOW}
         peers.put_peer(conn, {"id": "a", "kind": "cell", "key_id": "k", **times})

@@ -48,9 +48,7 @@ async def test_ruling_of_any_value_type_applies_from_effective_date(
     assert before.rule(key).source != rule.source
 
 
-async def test_withdrawing_latest_ruling_restores_previous_value(
-    database: Database, officer: str
-) -> None:
+async def test_withdrawing_latest_ruling_restores_previous_value(database: Database, officer: str):
     for n, seconds in enumerate((600, 200), 1):
         await database.write(enter, n, "floor.seconds", seconds)
     assert (await database.read(rulings.rules_on, DAY)).number("floor.seconds") == 200

@@ -16,9 +16,7 @@ from server.store.database import Connection, Database
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
 
 
-async def test_migrated_schema_matches_table_definitions(
-    database: Database,
-) -> None:
+async def test_migrated_schema_matches_table_definitions(database: Database):
     def differences(conn: Connection) -> object:
         def declared(name: str | None, *_: object) -> bool:
             return not (name or "").startswith(FULL_TEXT)  # each database's own
@@ -40,9 +38,7 @@ async def test_database_with_outdated_schema_is_refused(bare_database: Database)
     assert not upgrade(database)
 
 
-async def test_overlong_string_insert_raises_on_sqlite_and_postgresql(
-    database: Database,
-) -> None:
+async def test_overlong_string_insert_raises_on_sqlite_and_postgresql(database: Database):
     """SQLite ignores length limits, so the error would otherwise show only on PostgreSQL."""
 
     def put(conn: Connection, code: str) -> None:

@@ -26,9 +26,7 @@ def merge_west_into_east(conn: Connection) -> None:
     store.place_cell(conn, CELL, "east", MERGER)
 
 
-async def test_merger_of_party_bodies_moves_their_cells_from_effective_date(
-    database: Database,
-) -> None:
+async def test_merger_of_party_bodies_moves_their_cells_from_effective_date(database: Database):
     await database.write(plant)
     await database.write(merge_west_into_east)
     for day, commune in ((BEFORE, "west"), (MERGER, "east")):

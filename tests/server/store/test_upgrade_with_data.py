@@ -100,9 +100,7 @@ def fill_histories(conn: Connection) -> None:
                 put(conn, "approval", kind="return", state="approved", **ids, **asked)
 
 
-async def test_migration_keeps_memberships_and_assigns_managing_cell(
-    bare_database: Database,
-) -> None:
+async def test_migration_keeps_memberships_and_assigns_managing_cell(bare_database: Database):
     upgrade(bare_database, "0058")
     await bare_database.write(fill_histories)
     upgrade(bare_database)

@@ -15,9 +15,7 @@ from voting.signing import PrivateKey
 
 
 @pytest.mark.parametrize("level", ["note", "unchecked", "broken"])
-def test_unknown_countersigning_key_gives_finding_of_severity_chosen_by_caller(
-    level: Level,
-) -> None:
+def test_unknown_countersigning_key_gives_finding_of_severity_chosen_by_caller(level: Level):
     """An export may lack a key of the committee; the committee itself has all of its own."""
     line = line_of("head-witnessed")
 

@@ -28,9 +28,7 @@ def test_ballot_signature_cannot_be_reused_as_check_in() -> None:
     assert fault == f"Điểm danh ở dòng {m.state.seq}: chữ ký trên một việc khác."
 
 
-def test_unsigned_log_is_not_reported_intact(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_unsigned_log_is_not_reported_intact(tmp_path: Path, capsys: pytest.CaptureFixture[str]):
     path = altered(tmp_path)
     assert "Chữ ký" not in "".join(broken(path))  # signed anew, to show that all else holds
     (path / "export.json").unlink()

@@ -20,9 +20,7 @@ def evidence(tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("content", [b"null", b"[]", b"0", b'""', b"{}", b'{"head":null}'])
-def test_rewritten_log_with_empty_export_json_fails_verification(
-    tmp_path: Path, content: bytes
-) -> None:
+def test_rewritten_log_with_empty_export_json_fails_verification(tmp_path: Path, content: bytes):
     """A forger without the key cannot sign the log's head, and leaves the signature out."""
     path = altered(tmp_path)
     (path / "export.json").write_bytes(content)

@@ -99,9 +99,7 @@ def test_recording_without_manifest_is_not_intact(evidence: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["Segments/2.webm", "segments/2.WEBM", "segments/3.webm"])
-def test_recording_file_not_listed_in_manifest_fails_verification(
-    evidence: Path, name: str
-) -> None:
+def test_recording_file_not_listed_in_manifest_fails_verification(evidence: Path, name: str):
     path = evidence / "recording" / name
     path.parent.mkdir(exist_ok=True)
     path.write_bytes(FALSE)

@@ -150,9 +150,7 @@ def test_altered_recorder_statement_is_detected(evidence: Path) -> None:
     assert "máy ghi có chữ ký không đúng" in first_break(evidence)
 
 
-def test_changed_ballot_is_detected_despite_recomputed_chain(
-    tmp_path: Path, entries: list[Entry]
-) -> None:
+def test_changed_ballot_is_detected_despite_recomputed_chain(tmp_path: Path, entries: list[Entry]):
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "ballot-cast" and data["ballot"]["choice"] == "abstain":
             data["ballot"]["choice"] = "approve"
@@ -240,9 +238,7 @@ def test_verifier_says_countersigning_key_is_missing_from_export(evidence: Path)
     assert any("không có khóa trong bản xuất" in text for text in texts)
 
 
-def test_erased_content_is_reported_as_erased_not_altered(
-    evidence: Path, entries: list[Entry]
-) -> None:
+def test_erased_content_is_reported_as_erased_not_altered(evidence: Path, entries: list[Entry]):
     rows = [json.loads(line) for line in (evidence / "log.jsonl").read_bytes().splitlines()]
     for row in rows:
         if row["type"] == "vouched" or row["type"] == "item-finished":
@@ -278,9 +274,7 @@ def test_checks_needing_erased_entries_are_reported_erased_not_broken(
         assert told in capsys.readouterr().out
 
 
-def test_forgery_before_erased_entry_is_still_detected(
-    tmp_path: Path, entries: list[Entry]
-) -> None:
+def test_forgery_before_erased_entry_is_still_detected(tmp_path: Path, entries: list[Entry]):
     def change(old: Entry, data: dict[str, Any]) -> bool:
         if old.type == "roll-call-finished":
             data["present"] = 99

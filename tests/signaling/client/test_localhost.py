@@ -40,9 +40,7 @@ def public(tmp_path: Path) -> ssl.SSLContext:
     return context
 
 
-async def test_certificate_check_is_skipped_only_for_loopback(
-    public: ssl.SSLContext,
-) -> None:
+async def test_certificate_check_is_skipped_only_for_loopback(public: ssl.SSLContext):
     server = await asyncio.start_server(lambda _, w: w.close(), "127.0.0.1", 0, ssl=public)
     port = server.sockets[0].getsockname()[1]
     async with server:

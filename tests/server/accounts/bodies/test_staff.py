@@ -92,9 +92,7 @@ async def test_staff_cannot_reset_member_account_without_the_cell(province: Prov
     assert await refusal(admin, "POST", f"{STAFF}/{account}/reset", lost) == "staff_reset_by_cell"
 
 
-async def test_cell_is_notified_that_returning_member_had_password_reset(
-    province: Province,
-) -> None:
+async def test_cell_is_notified_that_returning_member_had_password_reset(province: Province):
     admin, cell = province.admin, await province.cell("Chi bộ 1", province.tha)
     leader = await province.member(cell, "Lò Văn Chung", "0900000101")
     await admin.ok("PUT", f"/api/members/{leader['id']}/roles", {"roles": ["secretary"]})

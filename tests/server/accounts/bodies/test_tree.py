@@ -26,9 +26,7 @@ def own(*cells: str) -> list[dict[str, str]]:
     return [{"cell_id": cell_id} for cell_id in cells]
 
 
-async def test_invalid_body_tree_change_is_refused_without_effect(
-    province: Province,
-) -> None:
+async def test_invalid_body_tree_change_is_refused_without_effect(province: Province):
     root, tha, nhung, decided = province.root, province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
     moved, twin = await province.cell("Chi bộ 1", nhung), await province.cell("Chi bộ 2", tha)
@@ -62,9 +60,7 @@ async def test_invalid_body_tree_change_is_refused_without_effect(
     assert base not in await listed(province)
 
 
-async def test_commune_history_survives_rename_merge_and_split(
-    province: Province,
-) -> None:
+async def test_commune_history_survives_rename_merge_and_split(province: Province):
     admin, tha, nhung, decided = province.admin, province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
     cell, other = await province.cell("Chi bộ 1", tha), await province.cell("Chi bộ 2", nhung)
@@ -104,9 +100,7 @@ async def test_commune_history_survives_rename_merge_and_split(
     assert "thôi nhiệm vụ" in await province.told(keeper)
 
 
-async def test_tree_change_that_widens_own_access_needs_approval(
-    province: Province,
-) -> None:
+async def test_tree_change_that_widens_own_access_needs_approval(province: Province):
     admin, tha, nhung, now = province.admin, province.tha, province.nhung, province.clock()
     me = {"role": "officer", "name": "Mùa A Phong", "phone": "0900000100"}
     assert not (await admin.ok("POST", f"{BODIES}/{nhung}/staff", me))["awaits_approval"]

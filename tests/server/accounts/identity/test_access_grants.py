@@ -242,9 +242,7 @@ def requests(
     }
 
 
-async def test_access_grants_need_step_up_and_notify_recipient(
-    hands: Hands,
-) -> None:
+async def test_access_grants_need_step_up_and_notify_recipient(hands: Hands):
     people_ = [await hands.target(kind) for kind in ("", "settled", "gone")]
     gone = people_[2].account
     await hands.services.database.write(accounts.set_password, gone, HASHED)

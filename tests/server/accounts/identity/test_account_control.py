@@ -32,9 +32,7 @@ def test_only_roster_and_role_grants_need_no_authority_over_recipients_account()
 
 
 @pytest.mark.parametrize("tie", ["former", "guest", "older guest"])
-async def test_other_commune_cannot_issue_credentials_for_account(
-    communes: Communes, tie: str
-) -> None:
+async def test_other_commune_cannot_issue_credentials_for_account(communes: Communes, tie: str):
     a, home = communes.a, communes.b
     if tie == "former":
         await a.add()
@@ -86,9 +84,7 @@ async def test_cell_listing_member_without_consent_cannot_issue_credentials_late
     assert (await sen.ok("GET", "/api/me"))["cell_id"] == c.id
 
 
-async def test_members_approved_return_voids_resets_issued_by_other_commune(
-    communes: Communes,
-) -> None:
+async def test_members_approved_return_voids_resets_issued_by_other_commune(communes: Communes):
     a, b = communes.a, communes.b
     await communes.enrolled_in(b)
     await b.dismiss()
@@ -109,9 +105,7 @@ async def test_members_approved_return_voids_resets_issued_by_other_commune(
     assert await communes.opened_by(await communes.come_in(await b.reset())) == "b"
 
 
-async def test_former_cell_needs_members_consent_to_issue_credentials_again(
-    communes: Communes,
-) -> None:
+async def test_former_cell_needs_members_consent_to_issue_credentials_again(communes: Communes):
     a, b = communes.a, communes.b
     sen = await communes.enrolled_in(a)
     await a.dismiss()
@@ -150,9 +144,7 @@ async def test_credentials_from_home_cell_open_host_cell_only_after_its_approval
     assert await communes.opened_by(holder) == "ab"
 
 
-async def test_impostor_account_with_members_phone_cannot_read_their_cell(
-    communes: Communes,
-) -> None:
+async def test_impostor_account_with_members_phone_cannot_read_their_cell(communes: Communes):
     impostor, b = await communes.enrolled_in(communes.a), communes.b
     await b.add()
     await decide(impostor)
@@ -182,9 +174,7 @@ async def test_transfer_revokes_unused_links_and_code_cards(communes: Communes) 
     assert await use(communes, link) == 400
 
 
-async def test_new_cell_can_reset_transferred_members_account(
-    communes: Communes,
-) -> None:
+async def test_new_cell_can_reset_transferred_members_account(communes: Communes):
     a, b = communes.a, communes.b
     await communes.enrolled_in(a)
     await a.dismiss()
@@ -264,9 +254,7 @@ async def test_officer_appointment_revokes_link_and_card_issued_by_cell(communes
     assert not (await communes.admin.ok("PUT", communes.a.entry, SEN))["has_factor"]
 
 
-async def test_cell_needs_officers_consent_to_request_reset_of_their_account(
-    communes: Communes,
-) -> None:
+async def test_cell_needs_officers_consent_to_request_reset_of_their_account(communes: Communes):
     a = communes.a
     _, officer = await communes.staff(communes.nhung, **OFFICER)
     await a.add()
@@ -275,9 +263,7 @@ async def test_cell_needs_officers_consent_to_request_reset_of_their_account(
     await a.secretary.ok("POST", f"{a.entry}/reset", LOST)
 
 
-async def test_password_reset_needs_approval_of_other_cell_that_member_leads(
-    communes: Communes,
-) -> None:
+async def test_password_reset_needs_approval_of_other_cell_that_member_leads(communes: Communes):
     b, c = communes.b, communes.c
     sen = await communes.enrolled_in(b)
     await communes.admin.ok("PUT", f"{b.entry}/roles", {"roles": ["deputy"]})
@@ -289,9 +275,7 @@ async def test_password_reset_needs_approval_of_other_cell_that_member_leads(
     assert await communes.opened_by(await communes.come_in(link)) == "bc"
 
 
-async def test_password_reset_of_sole_leader_needs_deputy_appointed_first(
-    communes: Communes,
-) -> None:
+async def test_password_reset_of_sole_leader_needs_deputy_appointed_first(communes: Communes):
     a = communes.a
     sen = await communes.enrolled_in(a)
     secretary = f"/api/members/{(await a.secretary.ok('GET', '/api/me'))['member_id']}"

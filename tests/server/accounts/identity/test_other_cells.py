@@ -34,9 +34,7 @@ async def entered(hostile: Browser, phone: str) -> str:
     return str((await hostile.ok("POST", path, body))["id"])
 
 
-async def test_secretary_cannot_invite_member_of_other_cell(
-    village: Village, hostile: Browser
-) -> None:
+async def test_secretary_cannot_invite_member_of_other_cell(village: Village, hostile: Browser):
     """An account that has no password yet must not be claimed by another cell first."""
     mine = await entered(hostile, MEMBER)
     refused = await hostile("POST", f"/api/members/{mine}/invitation")
@@ -56,17 +54,13 @@ async def test_secretary_cannot_issue_code_card_for_outside_account(
     assert (await hostile("POST", f"/api/members/{mine}/card")).status_code == 403
 
 
-async def test_refused_invitation_does_not_reveal_whether_password_exists(
-    hostile: Browser,
-) -> None:
+async def test_refused_invitation_does_not_reveal_whether_password_exists(hostile: Browser):
     for phone in (MEMBER, DEPUTY):  # without a password, and with one
         answer = await hostile("POST", f"/api/members/{await entered(hostile, phone)}/invitation")
         assert (answer.status_code, answer.json()["code"]) == (403, "account_elsewhere")
 
 
-async def test_secretary_cannot_reset_account_of_other_cell(
-    village: Village, hostile: Browser
-) -> None:
+async def test_secretary_cannot_reset_account_of_other_cell(village: Village, hostile: Browser):
     mine = await entered(hostile, DEPUTY)
     answer = await hostile("POST", f"/api/members/{mine}/reset", {"reason": "Mất điện thoại"})
     assert answer.status_code == 403

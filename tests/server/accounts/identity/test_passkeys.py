@@ -125,9 +125,7 @@ async def test_passkey_needs_right_key_origin_and_user_verification(village: Vil
     assert answer.status_code == 429
 
 
-async def test_passkey_with_repeated_counter_is_refused_and_owner_is_notified(
-    village: Village,
-) -> None:
+async def test_passkey_with_repeated_counter_is_refused_and_owner_is_notified(village: Village):
     phone = Phone()
     secretary = await village.signed_in(SECRETARY)
     await record(secretary, phone)
@@ -149,9 +147,7 @@ async def test_passkey_without_signature_counter_works_repeatedly(village: Villa
         assert (await unlock(browser, phone)).status_code == 200
 
 
-async def test_user_can_list_rename_and_remove_factors_except_last(
-    village: Village,
-) -> None:
+async def test_user_can_list_rename_and_remove_factors_except_last(village: Village):
     secretary, phone = await village.signed_in(SECRETARY), Phone()
     await record(secretary, phone)
     listed = (await secretary.ok("GET", "/api/me/factors"))["factors"]

@@ -22,9 +22,7 @@ async def test_invited_member_sets_password_and_adds_authenticator(village: Vill
     assert (await secretary("POST", path)).json()["code"] == "has_password"
 
 
-async def test_password_containing_phone_is_refused_and_link_stays_valid(
-    village: Village,
-) -> None:
+async def test_password_containing_phone_is_refused_and_link_stays_valid(village: Village):
     secretary = await village.signed_in(SECRETARY)
     path = f"/api/members/{village.members[MEMBER]}/invitation"
     token = token_of((await secretary.ok("POST", path))["link"])
@@ -55,9 +53,7 @@ async def test_password_alone_cannot_add_second_authenticator(village: Village) 
     assert (await thief("POST", "/api/sign-in/totp/confirm", code)).status_code == 403
 
 
-async def test_card_codes_may_skip_a_few_but_not_repeat_go_back_or_jump_far_ahead(
-    village: Village,
-) -> None:
+async def test_card_codes_may_skip_a_few_but_not_repeat_go_back_or_jump_far_ahead(village: Village):
     secretary = await village.signed_in(SECRETARY)
     card = await secretary.ok("POST", f"/api/members/{village.members[DEPUTY]}/card")
     assert (card["first_number"], len(card["codes"])) == (1, 30)

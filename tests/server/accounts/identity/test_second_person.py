@@ -144,9 +144,7 @@ async def test_admins_invitations_and_appointments_need_approval_once_cell_has_d
     assert (answer["roles"], answer["roles_waiting"]) == ([], ["deputy"])
 
 
-async def test_officer_assigning_self_to_cell_needs_approval_of_other_officer(
-    village: Village,
-) -> None:
+async def test_officer_assigning_self_to_cell_needs_approval_of_other_officer(village: Village):
     alone = await village.signed_in(ADMINISTRATOR)
     herself = await enter(village, alone, "Đinh Thị Vân", ADMINISTRATOR)
     roles = {"roles": ["officer", "administrator"]}

@@ -183,9 +183,7 @@ async def test_user_cannot_revoke_other_users_sign_in(village: Village) -> None:
     await secretary.ok("GET", "/api/me")
 
 
-async def test_sign_in_expires_after_twelve_idle_hours_or_seven_days(
-    village: Village,
-) -> None:
+async def test_sign_in_expires_after_twelve_idle_hours_or_seven_days(village: Village):
     idle = await village.signed_in(SECRETARY)
     village.clock.forward(hours=11, minutes=59)
     await idle.ok("GET", "/api/me")

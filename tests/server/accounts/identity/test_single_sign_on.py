@@ -121,9 +121,7 @@ async def test_sso_sign_in_cannot_add_first_second_factor(office: Office) -> Non
     assert code(await browser("POST", "/api/sign-in/totp")) == "step_up_needed"
 
 
-async def test_sso_refuses_unlinked_and_disabled_accounts_identically(
-    office: Office,
-) -> None:
+async def test_sso_refuses_unlinked_and_disabled_accounts_identically(office: Office):
     office.provider.issue_with(name="Lường Thị Sen", phone_number=SEN)
     stranger = await office.through(office.browser(), login=SEN, otp=True)
     disable = update(account).values(disabled=True)

@@ -24,9 +24,7 @@ def keys_of(folder: Path, member: int) -> list[slow.Key]:
     ]
 
 
-def test_successful_sign_ins_from_one_address_are_not_throttled(
-    database: Database, tmp_path: Path
-) -> None:
+def test_successful_sign_ins_from_one_address_are_not_throttled(database: Database, tmp_path: Path):
     for member in range(2 * slow.SOURCE.free):
         tries = keys_of(tmp_path, member)
         database.write_blocking(slow.count_attempt, tries, NOW)
@@ -71,9 +69,7 @@ async def test_address_throttle_message_suggests_another_network(village: Villag
     assert (await village.browser()("GET", "/readyz")).json()["sign_in"] == "ok"
 
 
-async def test_second_factor_throttle_says_attempts_may_come_from_other_device(
-    village: Village,
-) -> None:
+async def test_second_factor_throttle_says_attempts_may_come_from_other_device(village: Village):
     browser = village.browser()
     right = {"phone": SECRETARY, "password": PASSWORD}
     await browser.ok("POST", "/api/sign-in/password", right)

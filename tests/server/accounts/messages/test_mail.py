@@ -49,9 +49,7 @@ def test_each_recipient_gets_one_separate_email() -> None:
 
 
 @pytest.mark.parametrize("scheme", ["smtps", "smtp"])
-def test_smtp_login_uses_verified_tls(
-    scheme: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_smtp_login_uses_verified_tls(scheme: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     context, at_once = certificate(tmp_path), scheme == "smtps"
     more: dict[str, Any] = {"ssl_context" if at_once else "tls_context": context}
     more |= {"auth_required": True, "auth_require_tls": not at_once}

@@ -66,9 +66,7 @@ async def test_import_keeps_existing_email_and_skips_invalid_one(desk: Desk, cel
     assert "Bỏ qua địa chỉ e-mail chưa đúng: an@@example.vn." in shown.notes
 
 
-async def test_invalid_line_aborts_import_and_all_errors_are_listed(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_invalid_line_aborts_import_and_all_errors_are_listed(desk: Desk, cell_id: str):
     wrong = GOOD + "=HYPERLINK();09;đảng viên;có lẽ;;sao Hỏa;bận\nLò Văn An;0912000001;ct;;;;\n"
     shown = await load(desk, cell_id, wrong)
     assert (shown.errors, shown.written) == (2, 0)
@@ -220,9 +218,7 @@ def test_arbitrary_text_parses_to_lines_with_member_or_errors(text: str) -> None
 
 
 @given(st.text(), st.text(";,\t\n\"' 0123456789chínhtứdụ"))
-def test_arbitrary_rows_after_valid_header_yield_either_member_or_errors(
-    first: str, second: str
-) -> None:
+def test_arbitrary_rows_after_valid_header_yield_either_member_or_errors(first: str, second: str):
     for line in parse(f"{HEADER}\n{first}\n{second}"):
         assert (line.member is None) == bool(line.errors)
         assert line.line >= 1

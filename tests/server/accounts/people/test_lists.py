@@ -307,9 +307,7 @@ async def roster(desk: Desk, cell_id: str) -> dict[str, Any]:
     return {member.name: member for member in shown.members}
 
 
-async def test_reimport_with_variant_name_spelling_changes_nothing(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_reimport_with_variant_name_spelling_changes_nothing(desk: Desk, cell_id: str):
     assert (await load(desk, cell_id, workbook(usual()))).written == 7
     other = ["Lường Văn Hoà", "Cà Thị Thuý", "Quàng Văn Ðức", *(n for n, _, _ in PEOPLE[3:])]
     again = await load(desk, cell_id, form(other))
@@ -325,9 +323,7 @@ async def test_import_skips_invalid_lines_only_on_request(desk: Desk, cell_id: s
     assert len(await roster(desk, cell_id)) == 7
 
 
-async def test_members_with_shared_or_no_phone_get_sign_in_numbers(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_members_with_shared_or_no_phone_get_sign_in_numbers(desk: Desk, cell_id: str):
     couple = [
         ["Hoàng Văn Thử", "0900000421", "ct"],
         ["Lò Thị Nghiệm", "0900000421", "ct"],

@@ -31,9 +31,7 @@ async def audit(desk: Desk) -> list[tuple[str, str]]:
     return [(line.action, line.subject) for line in lines]
 
 
-async def test_new_member_gets_account_without_password(
-    desk: Desk, cell_id: str, member: Body
-) -> None:
+async def test_new_member_gets_account_without_password(desk: Desk, cell_id: str, member: Body):
     added = await add(desk, cell_id, member(1, phone="+84 912 000 001"))
     assert added.phone == "0912000001"
     assert not added.has_factor
@@ -210,9 +208,7 @@ async def test_roster_lists_secretary_first_and_departed_members_last(
     assert [m.name[-1] for m in listed] == ["E", "C", "D", "B"]
 
 
-async def test_cell_names_are_unique_and_members_see_only_own_cell(
-    desk: Desk, cell_id: str
-) -> None:
+async def test_cell_names_are_unique_and_members_see_only_own_cell(desk: Desk, cell_id: str):
     body = {"name": "Chi bộ  bản Phiêng Lót ", "committee": "Đảng ủy xã Mường Tha"}
     with pytest.raises(Conflict):
         await desk("POST", "/api/cells", body)

@@ -152,9 +152,7 @@ def test_fold_for_matching_strips_diacritics_case_and_punctuation() -> None:
 @pytest.mark.parametrize(
     "read", [normalise_phone, normalise_name, fold_for_matching, one_line, paragraphs]
 )
-def test_many_combining_marks_normalise_quickly(
-    read: Callable[[str], object],
-) -> None:
+def test_many_combining_marks_normalise_quickly(read: Callable[[str], object]):
     """Slow normalisation would block the event loop: sign-in takes 64 kB, uploads 1 MB."""
     heaped = "a" + "\u0300" * 20_000 + "\u0323" * 20_000
     began = time.thread_time()

@@ -45,9 +45,7 @@ async def told(desk: Desk, person: Any) -> list[str]:
     return [row.code for row in rows if row.code.startswith("rule_")]
 
 
-async def test_ruling_confirms_uncertain_rule_and_cites_document(
-    desk: Desk, people: list[Any]
-) -> None:
+async def test_ruling_confirms_uncertain_rule_and_cites_document(desk: Desk, people: list[Any]):
     before = await listed(desk, UNSURE)
     assert (before.confidence, before.open_to) == ("inference", "confirmation")
     await desk("POST", RULINGS, ruling(UNSURE, before.value))
@@ -136,9 +134,7 @@ async def test_invalid_ruling_is_refused_with_message(
     assert await desk("GET", "/api/rules") == before
 
 
-async def test_ruling_with_one_invalid_setting_writes_nothing(
-    desk: Desk, people: list[Any]
-) -> None:
+async def test_ruling_with_one_invalid_setting_writes_nothing(desk: Desk, people: list[Any]):
     settings = [{"key": FLOOR, "value": "600"}, {"key": UNSURE, "value": "false"}]
     with pytest.raises(Refused):
         await desk("POST", RULINGS, {**ruling(FLOOR, "600"), "settings": settings})

@@ -75,9 +75,7 @@ def test_docx_list_numbers_count_and_restart_as_in_word() -> None:
         (r("V. I. Lênin đã viết"), "paragraph", ""),
     ],
 )
-def test_typed_list_numbers_become_labels_but_amounts_do_not(
-    typed: str, kind: str, label: str
-) -> None:
+def test_typed_list_numbers_become_labels_but_amounts_do_not(typed: str, kind: str, label: str):
     (block,) = docx_text(word(p(typed))).blocks
     assert (block.kind, block.label) == (kind, label)
 

@@ -49,9 +49,7 @@ def one_at_once(cell: Cell) -> None:
     object.__setattr__(cell.desk.services.config, "sessions_at_once", 1)
 
 
-async def test_fully_booked_time_is_refused_with_alternatives(
-    cell: Cell, one_at_once: None
-) -> None:
+async def test_fully_booked_time_is_refused_with_alternatives(cell: Cell, one_at_once: None):
     await cell.authorise()
     first = await cell.draft()
     assert first.obstacles == [], "a session does not stand in its own way"

@@ -76,9 +76,7 @@ async def test_attachment_is_not_accessible_through_other_session(cell: Cell, pd
         ("x" * 300 + ".pdf", "x" * 79 + "…" + "x" * 40),
     ],
 )
-async def test_attachment_filename_is_sanitised(
-    cell: Cell, pdf: Make, filename: str, name: str
-) -> None:
+async def test_attachment_filename_is_sanitised(cell: Cell, pdf: Make, filename: str, name: str):
     session = await cell.draft()
     assert (await cell.upload(session.id, pdf(1), filename=filename)).name == name
 
@@ -130,9 +128,7 @@ async def test_refused_upload_leaves_no_files(cell: Cell, pdf: Make) -> None:
     assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
-async def test_attachment_uploaded_under_one_day_before_session_needs_reason(
-    cell: Cell, pdf: Make
-) -> None:
+async def test_attachment_uploaded_under_one_day_before_session_needs_reason(cell: Cell, pdf: Make):
     session = await cell.draft()
     cell.desk.now = STARTS - timedelta(days=1)
     assert (await cell.upload(session.id, pdf(1))).late_reason is None

@@ -83,9 +83,7 @@ async def test_newer_schedule_notice_replaces_unread_one(cell: Cell, held: str) 
     assert "không họp nữa" in text
 
 
-async def test_schedule_notice_does_not_replace_unrelated_notices(
-    cell: Cell, held: str, pdf: Make
-) -> None:
+async def test_schedule_notice_does_not_replace_unrelated_notices(cell: Cell, held: str, pdf: Make):
     paper = await cell.upload(held, pdf(1))
     body = {"reason": "Nhầm tệp"}
     await cell.desk("POST", PAPER + "/withdraw", body, session_id=held, document_id=paper.id)
@@ -191,9 +189,7 @@ async def test_reschedule_is_refused_if_new_rules_forbid_agenda(
     assert await log_of(cell, held) == ["convened"]
 
 
-async def test_open_waiting_room_blocks_rescheduling_but_not_cancelling(
-    cell: Cell, held: str
-) -> None:
+async def test_open_waiting_room_blocks_rescheduling_but_not_cancelling(cell: Cell, held: str):
     session = cell.desk.services.session
     cell.desk.now = STARTS - timedelta(minutes=20)
     await session.log.append(
@@ -211,9 +207,7 @@ def system_presence(state: Any, now: datetime) -> Any:
     return presence_events(state, frozenset({"p03"}), now)
 
 
-async def test_cancelling_ends_session_and_notifies_members_of_reason(
-    cell: Cell, held: str
-) -> None:
+async def test_cancelling_ends_session_and_notifies_members_of_reason(cell: Cell, held: str):
     shown = await cancel(cell, held)
     assert (shown.stage, shown.cancelled, shown.end_reason) == ("abandoned", True, "Bão số 12")
     [text] = await told(cell, 6)
@@ -251,9 +245,7 @@ async def test_adjournment_sends_members_reason_and_new_date_and_tells_committee
     assert (await to_committee(cell))[-1]["stage"] == "adjourned"
 
 
-async def test_withdrawn_attachment_is_deleted_but_stays_in_log(
-    cell: Cell, held: str, pdf: Make
-) -> None:
+async def test_withdrawn_attachment_is_deleted_but_stays_in_log(cell: Cell, held: str, pdf: Make):
     uploaded = await cell.upload(held, pdf(2))
     ids = {"session_id": held, "document_id": uploaded.id}
     with pytest.raises(BadInput):

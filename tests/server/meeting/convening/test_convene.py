@@ -83,9 +83,7 @@ async def test_convening_summons_every_member_and_starts_log(cell: Cell, log: Lo
         await convene(cell, draft.id)
 
 
-async def test_convening_logs_attachment_hashes_and_freezes_draft(
-    cell: Cell, log: Log, pdf: Any
-) -> None:
+async def test_convening_logs_attachment_hashes_and_freezes_draft(cell: Cell, log: Log, pdf: Any):
     await cell.authorise()
     draft = await cell.draft()
     uploaded = await cell.upload(draft.id, pdf(1))
@@ -204,9 +202,7 @@ async def test_convening_is_refused_if_start_moves_within_day_of_attachment_uplo
     assert "Dự thảo nghị quyết" in await refused(cell, draft.id)
 
 
-async def test_suspended_and_detained_members_are_listed_but_not_summoned(
-    cell: Cell, log: Log
-) -> None:
+async def test_suspended_and_detained_members_are_listed_but_not_summoned(cell: Cell, log: Log):
     await cell.authorise()
     await cell.change(2, suspended=True)
     await cell.change(3, detained=True)
@@ -268,9 +264,7 @@ async def test_interrupted_convening_succeeds_on_retry(cell: Cell, log: Log) -> 
     assert len((await convene(cell, draft.id)).summons) == 7
 
 
-async def test_retry_of_crashed_convening_does_not_create_session_log_twice(
-    cell: Cell, log: Log
-) -> None:
+async def test_retry_of_crashed_convening_does_not_create_session_log_twice(cell: Cell, log: Log):
     await cell.authorise()
     draft = await cell.draft()
     log.dies = True
@@ -281,9 +275,7 @@ async def test_retry_of_crashed_convening_does_not_create_session_log_twice(
     assert len(log.given) == 1
 
 
-async def test_member_sees_only_convened_sessions_and_own_summons(
-    cell: Cell, log: Log, pdf: Any
-) -> None:
+async def test_member_sees_only_convened_sessions_and_own_summons(cell: Cell, log: Log, pdf: Any):
     await cell.authorise()
     draft = await cell.draft()
     document = await cell.upload(draft.id, pdf(2))
@@ -401,9 +393,7 @@ async def test_editing_draft_keeps_agenda_item_ids(cell: Cell) -> None:
         await cell.desk("PUT", SESSION, body, session_id="nothing")
 
 
-async def test_session_list_orders_running_then_upcoming_then_ended_newest_first(
-    cell: Cell,
-) -> None:
+async def test_session_list_orders_running_then_upcoming_then_ended_newest_first(cell: Cell):
     ids = []
     for day, stage in ((5, "convened"), (3, "closed"), (4, "closed"), (2, "items")):
         draft = await cell.draft(starts_at=f"2026-12-0{day}T12:00:00Z")

@@ -67,9 +67,7 @@ async def test_copied_session_keeps_agenda_and_attachments(cell: Cell, pdf: Make
     assert line.subject == old.title
 
 
-async def test_deleting_attachment_of_session_copy_leaves_original_intact(
-    cell: Cell, pdf: Make
-) -> None:
+async def test_deleting_attachment_of_session_copy_leaves_original_intact(cell: Cell, pdf: Make):
     old = await cancelled(cell, pdf(pages=1))
     new = await copy(cell, old.id)
     [paper] = new.documents

@@ -60,9 +60,7 @@ async def circulated(cell: Cell) -> str:
     return session
 
 
-async def test_resolution_text_import_saves_nothing_and_refuses_empty_or_long_text(
-    cell: Cell,
-) -> None:
+async def test_resolution_text_import_saves_nothing_and_refuses_empty_or_long_text(cell: Cell):
     session = (await cell.draft()).id
 
     async def imported(words: str) -> Any:
@@ -96,9 +94,7 @@ async def test_draft_import_reads_docx_and_refuses_damaged_file(cell: Cell) -> N
             await cell.upload(session, bad, to="draft-import/file")
 
 
-async def test_draft_resolution_stays_attached_to_vote_item_through_agenda_edits(
-    cell: Cell,
-) -> None:
+async def test_draft_resolution_stays_attached_to_vote_item_through_agenda_edits(cell: Cell):
     closing = {"kind": "other", "title": "Bế mạc", "minutes": 5}
     session = (await cell.draft(items=[REPORT, closing])).id
     draft = await save(cell, session, revision="")

@@ -146,9 +146,7 @@ async def test_summons_is_delivered_after_day_long_mail_outage(sent: Sent) -> No
         ("address", "550 Too many messages from this domain in one hour"),
     ],
 )
-async def test_summons_is_retried_after_mail_quota_error(
-    sent: Sent, when: str, answer: str
-) -> None:
+async def test_summons_is_retried_after_mail_quota_error(sent: Sent, when: str, answer: str):
     if when == "message":
         sent.office.answer = answer
     else:
@@ -159,9 +157,7 @@ async def test_summons_is_retried_after_mail_quota_error(
     assert len(await sent.at(NOW + timedelta(days=1))) == 3
 
 
-async def test_bounced_summons_shows_mail_error_and_is_resent_to_corrected_address(
-    sent: Sent,
-) -> None:
+async def test_bounced_summons_shows_mail_error_and_is_resent_to_corrected_address(sent: Sent):
     sent.config = replace(sent.config, sms=None)
     sent.office.refused = {"nguoi1@example.vn": "550 5.1.1 no such user"}
     session_id = await sent.convened()
@@ -201,9 +197,7 @@ async def test_demo_displays_messages_instead_of_sending_them(
     assert all("05/11/2026" in words and link in words for words in shown.messages)
 
 
-async def test_email_claimed_by_dead_worker_shows_unknown_delivery_and_can_be_resent(
-    sent: Sent,
-) -> None:
+async def test_email_claimed_by_dead_worker_shows_unknown_delivery_and_can_be_resent(sent: Sent):
     session_id = await sent.convened()
     database = sent.cell.desk.services.database
     taken, *_ = await database.read(store.due, "email", NOW, 1)
@@ -280,9 +274,7 @@ async def test_summons_is_sent_by_sms_and_gateway_errors_are_recorded(
     assert "bi-mat" not in output.out + output.err + json.dumps(refusal)
 
 
-async def test_cancellation_sms_of_unknown_delivery_is_resendable_until_session_time(
-    sent: Sent,
-) -> None:
+async def test_cancellation_sms_of_unknown_delivery_is_resendable_until_session_time(sent: Sent):
     session_id, desk = await sent.convened(), sent.cell.desk
     await sent.at(NOW)
     sent.gateway.unanswered = {"84912000003"}

@@ -193,9 +193,7 @@ async def test_oversized_pdf_is_refused_before_parsing(monkeypatch: pytest.Monke
         await page_pictures(b"%PDF-" + bytes(1000))
 
 
-async def test_renderer_timeout_raises_renderer_busy(
-    monkeypatch: pytest.MonkeyPatch, pdf: Make
-) -> None:
+async def test_renderer_timeout_raises_renderer_busy(monkeypatch: pytest.MonkeyPatch, pdf: Make):
     monkeypatch.setattr(module, "LIMITS", Limits(waiting=0))
     with pytest.raises(Unavailable) as refusal:
         await page_pictures(pdf(1))

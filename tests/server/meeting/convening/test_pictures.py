@@ -167,18 +167,14 @@ def test_tiff_with_damaged_last_page_is_refused() -> None:
     assert refusal(whole[:-1000]) == "picture_broken"
 
 
-def test_image_with_too_many_pages_is_refused_before_decoding(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_image_with_too_many_pages_is_refused_before_decoding(monkeypatch: pytest.MonkeyPatch):
     pages = tiff(*[(Image.new("1", (8, 8)), {})] * (pictures.MAX_PAGES + 1))
     strip = saved(Image.new("1", (8, 300_000)), "PNG")
     monkeypatch.delattr(pictures, "_pages")
     assert refusal(pages) == refusal(strip) == "pictures_too_long"
 
 
-def test_images_are_refused_if_resulting_pdf_exceeds_size_limit(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_images_are_refused_if_resulting_pdf_exceeds_size_limit(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(pictures, "MAX_PDF", 3000)
     assert refusal(tiff(*[(halves("L", 200, 50), {})] * 9)) == "pictures_too_long"
 

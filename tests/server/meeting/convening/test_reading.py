@@ -27,9 +27,7 @@ async def text_of(cell: Cell, ids: dict[str, str]) -> Any:
     return await cell.desk("GET", f"{PAPER}/text", **ids)
 
 
-async def test_job_extracts_missing_attachment_text_only_while_no_session_runs(
-    cell: Cell,
-) -> None:
+async def test_job_extracts_missing_attachment_text_only_while_no_session_runs(cell: Cell):
     ids, services = await attached(cell, report_pdf()), cell.desk.services
     blob, job = text_blob(ids["document_id"]), PaperTextJob(services)
     await services.blobs.delete(blob)

@@ -44,9 +44,7 @@ def test_invalid_voice_name_is_refused_before_download(tmp_path: Path) -> None:
 
 
 @pytest.mark.needs("piper")
-async def test_damaged_voice_model_raises_voice_failed_and_stores_no_audio(
-    cell: Cell, paper
-) -> None:
+async def test_damaged_voice_model_raises_voice_failed_and_stores_no_audio(cell: Cell, paper):
     folder = cell.desk.services.config.voice.folder
     folder.mkdir(parents=True)
     for name in ("a.onnx", "a.onnx.json"):

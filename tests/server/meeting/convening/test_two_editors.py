@@ -16,9 +16,7 @@ def desk_url(database_url: str) -> str:
     return database_url
 
 
-async def test_concurrent_saves_of_session_or_member_conflict_except_for_one(
-    cell: Cell,
-) -> None:
+async def test_concurrent_saves_of_session_or_member_conflict_except_for_one(cell: Cell):
     desk, draft, member = cell.desk, await cell.draft(), cell.members[3]
 
     async def race(path: str, form: dict[str, Any], field: str, **ids: str) -> Any:

@@ -27,9 +27,7 @@ async def version(person: Person, item: str, number: str) -> httpx.Response:
     return await person.http.get(f"http://{person.address}{path}", headers=person.headers)
 
 
-async def test_one_of_two_concurrent_resolution_edits_wins_and_old_version_is_kept(
-    tmp_path: Path,
-) -> None:
+async def test_one_of_two_concurrent_resolution_edits_wins_and_old_version_is_kept(tmp_path: Path):
     async with inhabited(Config.load(settings(tmp_path))) as (people, services):
         chair, writer, member = people["p01"], people["p03"], people["p05"]
         with recorder(services):

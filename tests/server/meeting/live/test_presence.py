@@ -34,9 +34,7 @@ async def test_presence_lease_expires_after_fifteen_seconds(config: Config) -> N
     database.close()
 
 
-async def test_member_is_logged_disconnected_once_when_last_device_lease_expires(
-    config: Config,
-) -> None:
+async def test_member_is_logged_disconnected_once_when_last_device_lease_expires(config: Config):
     dead, other = build_services(config), build_services(config)
     await dead.session.hub.record_heartbeat(
         SESSION, "p02", "device1", DeviceHeartbeat(time.monotonic())

@@ -18,9 +18,7 @@ async def signing(leader: Person) -> tuple[str, str]:
     return next((task["status"], task["detail"]) for task in tasks if task["key"] == "sign")
 
 
-async def test_signing_task_needs_all_signatures_and_reopens_on_returned_report(
-    pair: Pair,
-) -> None:
+async def test_signing_task_needs_all_signatures_and_reopens_on_returned_report(pair: Pair):
     cell, committee = pair
     chair, _, scribe, _ = await reported(cell)
     # It began an hour ago, which on the 1st can be last month.
@@ -45,9 +43,7 @@ async def test_signing_task_needs_all_signatures_and_reopens_on_returned_report(
     assert (await signing(chair))[0] not in ("Bị trả lại", "Đã xong")
 
 
-async def test_committee_finding_shows_until_answered_but_petition_answer_expires(
-    pair: Pair,
-) -> None:
+async def test_committee_finding_shows_until_answered_but_petition_answer_expires(pair: Pair):
     below, above = pair[0].services, pair[1].services
     now, peer = below.clock(), above.keys.installation_id
     common = {"receiver": below.keys.installation_id, "cell_id": "cell1", "session_id": SESSION}

@@ -158,9 +158,7 @@ async def test_checklist_asks_to_amend_summons_after_roster_change(cell: Cell) -
     assert (await task(cell, "summons")).state == "done"
 
 
-async def test_absence_decision_notifies_member_and_affects_quorum_and_roll_call(
-    cell: Cell,
-) -> None:
+async def test_absence_decision_notifies_member_and_affects_quorum_and_roll_call(cell: Cell):
     session = (await convened(cell)).session
     requests = [await ask(cell, session, n, f"Lý do {n}") for n in (4, 5, 6)]
     step = (await month(cell)).step

@@ -69,9 +69,7 @@ async def test_confirmed_expulsion_ends_membership(cell: Cell) -> None:
     assert ((gone := await cell.member(4)).left_at, gone.left_reason) == (TODAY.date(), "expelled")
 
 
-async def test_elected_leaders_get_roles_after_decision_document_and_second_approval(
-    cell: Cell,
-) -> None:
+async def test_elected_leaders_get_roles_after_decision_document_and_second_approval(cell: Cell):
     m = (
         hall("elect_committee", kind="congress")
         .propose("committee", *people(2, 5), seats=3)

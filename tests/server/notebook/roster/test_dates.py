@@ -13,9 +13,7 @@ from tests.server.notebook.roster.cell import Cell
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}
 
 
-async def test_administrator_can_neither_see_nor_change_party_membership_dates(
-    cell: Cell,
-) -> None:
+async def test_administrator_can_neither_see_nor_change_party_membership_dates(cell: Cell):
     left = {"left_at": "2026-11-01"}
     await cell.save(3, **DATES, **left, transferred_to=" Chi bộ  bản Mới ")
     await cell.save(3, **left, honour="Huy hiệu 30 năm")

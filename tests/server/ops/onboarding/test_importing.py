@@ -83,9 +83,7 @@ async def test_one_invalid_row_blocks_whole_import(province: Province) -> None:
     assert "đã có ở dòng 2" in findings
 
 
-async def test_import_into_cell_that_has_met_changes_roster_only_after_approval(
-    province: Province,
-) -> None:
+async def test_import_into_cell_that_has_met_changes_roster_only_after_approval(province: Province):
     await province.imported(LIST)
     await province.hold_session(AN)
     before = await province.roster()
@@ -111,9 +109,7 @@ async def test_import_into_cell_that_has_met_changes_roster_only_after_approval(
     assert await province.imported(later) == {}
 
 
-async def test_import_proposal_is_dropped_by_corrected_list_or_rejection(
-    province: Province,
-) -> None:
+async def test_import_proposal_is_dropped_by_corrected_list_or_rejection(province: Province):
     await province.imported(LIST)
     await province.hold_session(AN)
     mistyped = LIST.replace(CUC, PUPPET)
@@ -124,9 +120,7 @@ async def test_import_proposal_is_dropped_by_corrected_list_or_rejection(
     assert await province.imported(mistyped) == {}
 
 
-async def test_import_moves_member_with_active_account_only_if_cell_approves(
-    province: Province,
-) -> None:
+async def test_import_moves_member_with_active_account_only_if_cell_approves(province: Province):
     await province.imported(LIST)
     for phone in (AN, CUC):
         await province.person(phone, NAMES[phone])
@@ -186,9 +180,7 @@ async def test_body_administrator_imports_only_into_own_subtree(province: Provin
 
 
 @pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
-async def test_committee_import_creates_bodies_and_officers_but_no_members(
-    province: Province,
-) -> None:
+async def test_committee_import_creates_bodies_and_officers_but_no_members(province: Province):
     listed = f"{LIST}\nXã Nà Tấu;;Mùa A Phong;{PUPPET};;Cán bộ theo dõi;"
     assert await province.imported(listed) == {"bodies": 2, "officers": 1, "passed": 9}
     assert await province.imported(listed) == {"passed": 9}
@@ -226,9 +218,7 @@ async def test_import_job_checks_and_imports_in_subprocess(province: Province) -
     assert len(await province.roster()) == 9
 
 
-async def test_import_check_lists_new_bodies_and_near_duplicate_names(
-    province: Province,
-) -> None:
+async def test_import_check_lists_new_bodies_and_near_duplicate_names(province: Province):
     mistyped = LIST.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Na Tau;Chi bộ 1;Lý A Giang")
     notes = (await province.check(mistyped))["summary"]["notes"]
     assert "Cấp ủy mới: Xã Mường Tha; Xã Nà Tấu; Xã Na Tau." in notes
@@ -259,9 +249,7 @@ async def test_import_preview_flags_officer_missing_from_new_list(province: Prov
         assert findings_of(await province.check(partial), "skipped") == []
 
 
-async def test_import_distinguishes_same_named_cells_by_members(
-    province: Province,
-) -> None:
+async def test_import_distinguishes_same_named_cells_by_members(province: Province):
     merged = LIST.replace("Nà Tấu;Chi bộ 1", "Mường Tha;Chi bộ 2")
     await province.imported(merged)
     namesakes = cell.update().values(name="Chi bộ 1")

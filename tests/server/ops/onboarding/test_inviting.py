@@ -144,9 +144,7 @@ async def test_email_corrected_by_import_revokes_earlier_invitation(
     assert await use(province, token_for(office, "cuc")) == "link_unknown"
 
 
-async def test_invitation_cards_are_grouped_by_cell_and_download_expires(
-    province: Province,
-) -> None:
+async def test_invitation_cards_are_grouped_by_cell_and_download_expires(province: Province):
     await province.imported(LIST)
     assert (await invite(province, "card"))["invited"] == 9
     answer = await province.administrator("GET", "/api/admin/invitation-cards")

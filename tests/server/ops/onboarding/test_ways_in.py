@@ -113,9 +113,7 @@ async def test_import_does_not_add_expelled_member_to_another_cell(province: Pro
     assert await province.imported(elsewhere) == {}
 
 
-async def test_import_leaves_account_link_to_second_cell_awaiting_consent(
-    province: Province,
-) -> None:
+async def test_import_leaves_account_link_to_second_cell_awaiting_consent(province: Province):
     await province.imported(LIST)
     secretary, roster = await leader(province, AN)
     await secretary.ok("POST", roster, {"name": NAMES[GIANG], "phone": GIANG, "kind": "official"})

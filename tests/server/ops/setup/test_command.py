@@ -47,9 +47,7 @@ def arguments(folder: Path, *more: str) -> list[str]:
     return ["setup", "--settings", str(folder / "chibo.env"), *flags, *more, *ports]
 
 
-def test_certificate_error_suggests_cert_proxy_or_localhost_and_each_works(
-    authority: Authority,
-) -> None:
+def test_certificate_error_suggests_cert_proxy_or_localhost_and_each_works(authority: Authority):
     with pytest.raises(BadAnswer, match=r"--cert.*--proxy yes.*http://localhost:8000"):
         collect_answers({}, {"address": "localhost"}, None)
     proxied = collect_answers({}, {"address": "localhost", "proxy": "yes"}, None)
@@ -125,9 +123,7 @@ def test_setup_behind_proxy_needs_no_certificate(
         ("ok\nCHIBO_PLACE=Nà Lúa\n", "ok"),
     ],
 )
-def test_setup_preserves_quotes_in_setting_arguments(
-    tmp_path: Path, typed: str, kept: str | None
-) -> None:
+def test_setup_preserves_quotes_in_setting_arguments(tmp_path: Path, typed: str, kept: str | None):
     args = ("--address", HOST, "--proxy", "127.0.0.1", f"CHIBO_SMS_ACCEPTED={typed}")
     assert main(arguments(tmp_path, *args)) == 0
     assert read(tmp_path / "chibo.env")["CHIBO_SMS_ACCEPTED"] == (kept or typed)
@@ -326,9 +322,7 @@ def test_setup_warns_until_backup_folder_is_set(admin: Administrator) -> None:
     assert read(admin.file)["CHIBO_BACKUP_DIR"] == f"{admin.data}-b"
 
 
-def test_localhost_setup_listens_on_loopback_only(
-    admin: Administrator, authority: Authority
-) -> None:
+def test_localhost_setup_listens_on_loopback_only(admin: Administrator, authority: Authority):
     def listening(*flags: str) -> tuple[str, str]:
         output = admin.types("setup", *flags)[1]
         saved = read(admin.file)

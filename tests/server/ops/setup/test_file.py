@@ -82,9 +82,7 @@ def test_setting_values_are_unquoted_like_systemd(tmp_path: Path, text: str, val
         ("CHIBO_NAME=“Chi bộ”", "dấu nháy cong"),
     ],
 )
-def test_malformed_setting_is_refused_with_line_number(
-    tmp_path: Path, line: str, message: str
-) -> None:
+def test_malformed_setting_is_refused_with_line_number(tmp_path: Path, line: str, message: str):
     file = saved(tmp_path, GOOD + line + "\n")
     with pytest.raises(BadSettings, match="dòng 7") as caught:
         read(file)

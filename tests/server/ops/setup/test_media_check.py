@@ -104,9 +104,7 @@ async def test_audio_echo_test_reports_closed_local_port() -> None:
     assert (caught.value.code, caught.value.only_here) == ("closed", False)
 
 
-async def test_audio_echo_test_reports_blocked_udp(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_audio_echo_test_reports_blocked_udp(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr("server.ops.setup.media_check.TIMEOUT_SECONDS", 3.0)
     # The engine's media port is open at 127.0.0.1 alone.
     with (

@@ -55,9 +55,7 @@ def at(port: int, password: str = "dung") -> str:
     return f"smtp://hop%40example.vn:{password}@127.0.0.1:{port}"
 
 
-def test_check_logs_in_to_mail_server_without_sending(
-    admin: Administrator, office: PostOffice
-) -> None:
+def test_check_logs_in_to_mail_server_without_sending(admin: Administrator, office: PostOffice):
     assert f"✓ Máy thư 127.0.0.1:{office.port} nhận tên" in admin.types("check")[1]
     assert not office.taken
     status, output = admin.sets_up(f"CHIBO_SMTP_URL={at(office.port, 'sai-roi')}")

@@ -82,9 +82,7 @@ def test_check_tells_restored_copy_to_run_take_over(admin: Administrator) -> Non
     assert "chibo take-over" in admin.sets_up()[1]
 
 
-def test_check_flags_corrupt_or_unreachable_database_without_password_leak(
-    admin: Administrator,
-) -> None:
+def test_check_flags_corrupt_or_unreachable_database_without_password_leak(admin: Administrator):
     admin.types("migrate")
     assert "✓ Vào được cơ sở dữ liệu" in admin.types("check")[1]
     (admin.data / "chibo.db").write_bytes(b"not a database" * 100)
@@ -94,9 +92,7 @@ def test_check_flags_corrupt_or_unreachable_database_without_password_leak(
     assert ("✗ Không vào được cơ sở dữ liệu" in output, "bi-mat" in output) == (True, False)
 
 
-def test_check_shows_each_peer_as_reachable_untrusted_or_down(
-    admin: Administrator, tmp_path: Path
-) -> None:
+def test_check_shows_each_peer_as_reachable_untrusted_or_down(admin: Administrator, tmp_path: Path):
     os.environ.pop("SSL_CERT_FILE", None)  # the fixture restores the environment
     authority = Authority(tmp_path)
     admin.types("migrate")

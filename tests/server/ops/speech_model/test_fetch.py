@@ -130,9 +130,7 @@ def test_setup_offers_speech_model_download_only_for_cells(hub: Any, tmp_path: P
 
 
 @pytest.mark.parametrize("ranges", [True, False])
-def test_partly_downloaded_model_is_not_used_and_next_fetch_completes_it(
-    hub: Any, ranges: bool
-) -> None:
+def test_partly_downloaded_model_is_not_used_and_next_fetch_completes_it(hub: Any, ranges: bool):
     hub.ranges, hub.breaks = ranges, {ENCODER: 1000}
     assert main(["model", "fetch"]) == 1
     assert not config().words.recognises

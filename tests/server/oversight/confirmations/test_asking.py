@@ -128,9 +128,7 @@ async def test_members_without_contact_details_confirm_by_officers_call_or_devic
         assert "đã đổi tên" in " ".join(ok(await officer.get(WITNESSES))["obstacles"])
 
 
-async def test_upgrade_requests_no_confirmations_for_earlier_reports(
-    bare_database: Database,
-) -> None:
+async def test_upgrade_requests_no_confirmations_for_earlier_reports(bare_database: Database):
     now = datetime.now(UTC)
 
     def report(conn: Connection, number: int) -> None:
@@ -195,9 +193,7 @@ async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: 
         assert (await opened(http, token))["statement"]["name"] == "Đảng viên 04"
 
 
-async def test_cells_former_committee_sees_witnesses_read_only_without_phone_numbers(
-    pair: Pair,
-) -> None:
+async def test_cells_former_committee_sees_witnesses_read_only_without_phone_numbers(pair: Pair):
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee, 6, phone="0900000111")

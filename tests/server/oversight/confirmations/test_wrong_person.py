@@ -21,9 +21,7 @@ from tests.support.reported import delivered
 from voting.signing import statement_hash
 
 
-async def test_correcting_contact_revokes_links_sent_to_old_one(
-    pair: Pair, office: PostOffice
-) -> None:
+async def test_correcting_contact_revokes_links_sent_to_old_one(pair: Pair, office: PostOffice):
     committee = pair[1]
     await delivered(pair, held(pair[0]))
     await registered(committee, 4)

@@ -14,9 +14,7 @@ from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.meeting import Meeting
 
 
-async def test_admitted_guest_sees_only_presented_document_unless_about_personnel(
-    pair: Pair,
-) -> None:
+async def test_admitted_guest_sees_only_presented_document_unless_about_personnel(pair: Pair):
     m = meeting_of(pair[0])
     report = replace(REPORT, uploaded_at=to_text(m.now), late_reason="Mới viết xong")
     papers = (report, replace(report, id="d2", item_id="i3"))  # the item admits a member

@@ -39,9 +39,7 @@ FINDS = {
 }
 
 
-async def test_database_search_and_in_memory_matcher_agree_on_diacritics(
-    database: Database,
-) -> None:
+async def test_database_search_and_in_memory_matcher_agree_on_diacritics(database: Database):
     now, reach = (
         datetime.now(UTC),
         search_queries.SearchScope(AccessScope("me", {}), set(), set(), set()),

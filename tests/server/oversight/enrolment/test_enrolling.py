@@ -42,9 +42,7 @@ async def test_enrolment_code_is_single_use_and_not_stored_in_plaintext(above: C
     assert code.replace("-", "") not in stored
 
 
-async def test_enrolment_codes_expire_can_be_revoked_and_guessing_is_rate_limited(
-    above: Committee,
-) -> None:
+async def test_enrolment_codes_expire_can_be_revoked_and_guessing_is_rate_limited(above: Committee):
     phone, on_screen = MemberPhone(above), await above.invite(0, "officer")
     cards = (await above.officer.ok("POST", f"{CELL}/cards"))["cards"]
     assert {card["member_name"] for card in cards} == set(NAMES[1:])
@@ -60,9 +58,7 @@ async def test_enrolment_codes_expire_can_be_revoked_and_guessing_is_rate_limite
     assert (tried[0], tried[-1]) == (404, 429)
 
 
-async def test_phone_shared_by_three_is_not_independent_until_officer_verifies_it(
-    above: Committee,
-) -> None:
+async def test_phone_shared_by_three_is_not_independent_until_officer_verifies_it(above: Committee):
     shared = MemberPhone(above)
     for n in (0, 1):
         await shared.enrol(n, await above.invite(n, "officer"))
@@ -77,9 +73,7 @@ async def test_phone_shared_by_three_is_not_independent_until_officer_verifies_i
     assert (await above.listed(0))["devices"][0]["doubt"] == "shared"
 
 
-async def test_three_enrolment_cards_used_at_once_from_one_ip_are_marked_doubtful(
-    above: Committee,
-) -> None:
+async def test_three_enrolment_cards_used_at_once_from_one_ip_are_marked_doubtful(above: Committee):
     codes = [await above.invite(n) for n in range(5)]
     for n, address in enumerate(("10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2")):
         await MemberPhone(above, address).enrol(n, codes[n])

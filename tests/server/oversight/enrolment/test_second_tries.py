@@ -5,9 +5,7 @@ from tests.support.enrolment import CELL, Committee, MemberPhone
 from tests.support.phone import Phone
 
 
-async def test_enrolment_retry_stores_the_newer_passkey(
-    above: Committee,
-) -> None:
+async def test_enrolment_retry_stores_the_newer_passkey(above: Committee):
     """A phone overwrites its passkey when it makes another for the same user id."""
     code, phone, newer = await above.invite(0), MemberPhone(above), Phone()
     options = (await phone.browser.ok("POST", OFFER, {"code": code}))["passkey_options"]

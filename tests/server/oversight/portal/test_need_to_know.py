@@ -77,9 +77,7 @@ def status_of(method: str, url: str, follows: bool) -> int:
 
 
 @pytest.mark.timeout(600)
-async def test_every_dossier_route_enforces_access_and_logs_it(
-    pair: Pair, recorded: Recorded
-) -> None:
+async def test_every_dossier_route_enforces_access_and_logs_it(pair: Pair, recorded: Recorded):
     committee = pair[1]
     committee.services.rate_limiter.enforced = False
     requests = await urls(committee)
@@ -173,9 +171,7 @@ def _first_officer(conn: Connection) -> str:
     return str(rows.mappings().all()[0]["account_id"])
 
 
-async def test_access_log_records_stated_purpose_or_its_absence(
-    pair: Pair, recorded: Recorded
-) -> None:
+async def test_access_log_records_stated_purpose_or_its_absence(pair: Pair, recorded: Recorded):
     async with await pair[1].officer() as officer:
         ok(await officer.get(f"{OFFICER}/recording"))
         ok(await officer.post(f"{OFFICER}/purpose", json={"purpose": " Xét  hồ sơ "}))
@@ -185,9 +181,7 @@ async def test_access_log_records_stated_purpose_or_its_absence(
     assert opened == [("looked", None), ("opened", ""), ("opened", "Xét hồ sơ")]
 
 
-async def test_access_log_records_playback_once_and_marks_downloads(
-    pair: Pair, recorded: Recorded
-) -> None:
+async def test_access_log_records_playback_once_and_marks_downloads(pair: Pair, recorded: Recorded):
     async with await pair[1].officer() as officer:
         url = ok(await officer.get(f"{OFFICER}/recording"))["tracks"][0]["segments"][0]["url"]
         await asyncio.gather(*(officer.get(url) for _ in range(4)))
@@ -205,9 +199,7 @@ async def test_missing_too_short_or_too_long_access_purpose_is_refused(
         assert (await officer.post(f"{OFFICER}/purpose", json=body)).status_code == 400
 
 
-async def test_cell_routes_need_assignment_or_cell_wide_grant(
-    pair: Pair, recorded: Recorded
-) -> None:
+async def test_cell_routes_need_assignment_or_cell_wide_grant(pair: Pair, recorded: Recorded):
     pair[1].services.rate_limiter.enforced = False
     names = {"peer_id": "installation1", "cell_id": "cell1", "form": "csv", "dispatch_id": "none"}
     async with await pair[1].officer() as officer:

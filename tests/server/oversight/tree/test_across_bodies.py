@@ -69,9 +69,7 @@ async def sent(province: Province, kind: str) -> dict[str, Dispatch]:
     return {row.cell_id.removeprefix("cell-"): row for row in map(parse_dispatch, envelopes)}
 
 
-async def test_higher_officer_needs_lower_committees_grant_to_read_dossier(
-    province: Province,
-) -> None:
+async def test_higher_officer_needs_lower_committees_grant_to_read_dossier(province: Province):
     top, east, base, west = officers(province, "province", "east", "base", "west")
     ask = {"session_id": "session-base", "purpose": "Giám sát"}
     assert await refusal(west, "/api/officer/grants", ask) == "not_found"
@@ -200,9 +198,7 @@ async def test_lower_committee_cannot_override_higher_permit_or_revocation(
         assert (await sent(province, "permit"))["east"].issuer == "Đảng ủy east"
 
 
-async def test_province_sees_read_counts_of_its_notice_but_no_reader_names(
-    province: Province,
-) -> None:
+async def test_province_sees_read_counts_of_its_notice_but_no_reader_names(province: Province):
     top, east, west = officers(province, "province", "east", "west")
     path = "/api/officer/notices"
     await east.ok("POST", path, {"title": "Của xã", "cells": [cell("east")]})

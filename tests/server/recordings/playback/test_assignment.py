@@ -35,9 +35,7 @@ def ends(conn: Connection) -> set[datetime]:
     return set(conn.execute(select(job_lease.c.expires_at)).scalars())
 
 
-async def test_second_recorder_takes_only_new_sessions(
-    database: Database,
-) -> None:
+async def test_second_recorder_takes_only_new_sessions(database: Database):
     assert await assign_sessions(database, ALL, ONE) == ALL
     assert await assign_sessions(database, ALL, TWO) == set(), (
         "none changes hands while its recorder lives"

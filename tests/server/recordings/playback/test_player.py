@@ -90,9 +90,7 @@ def test_timeline_marks_late_arrival_and_postponed_item():
     assert late.end_ms == clock.at(m.state.members["p05"].intervals[0].start)
 
 
-async def test_every_listed_segment_is_served_whole_and_by_range(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_every_listed_segment_is_served_whole_and_by_range(desk: Desk, recorded: Recorded):
     recording = await shown(desk)
     urls = [segment.url for track in recording.tracks for segment in track.segments]
     assert len(urls) == 5
@@ -125,9 +123,7 @@ async def test_every_listed_segment_is_served_whole_and_by_range(
         "\x00",
     ],
 )
-async def test_unlisted_recording_filename_is_not_served(
-    desk: Desk, recorded: Recorded, file: str
-) -> None:
+async def test_unlisted_recording_filename_is_not_served(desk: Desk, recorded: Recorded, file: str):
     with pytest.raises(NotFound):
         await open_recording_file(desk.services, SESSION, file)
 
@@ -144,9 +140,7 @@ async def test_recording_path_traversal_via_session_id_is_refused(
             await act
 
 
-async def test_manifest_path_outside_recording_folder_is_refused(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_manifest_path_outside_recording_folder_is_refused(desk: Desk, recorded: Recorded):
     outside = recorded.directory.parent / "secret.webm"
     outside.write_bytes(b"secret")
     recorded.disk.record(
@@ -195,9 +189,7 @@ async def test_recording_urls_use_given_base_path(desk: Desk, recorded: Recorded
     assert all(url.startswith(base + "/") for url in [*urls, recording.thumbnail or ""])
 
 
-async def test_session_without_recording_returns_not_found_message(
-    desk: Desk, held: Meeting
-) -> None:
+async def test_session_without_recording_returns_not_found_message(desk: Desk, held: Meeting):
     object.__setattr__(desk.services, "session", StateOf(held.state))
     with pytest.raises(NotFound) as refusal:
         await shown(desk)

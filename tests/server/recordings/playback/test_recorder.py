@@ -107,9 +107,7 @@ async def test_recorder_job_for_running_session_has_hidden_subscribe_only_token(
     assert claims["exp"] - claims["nbf"] <= 60
 
 
-async def test_checkpoint_nonce_changes_when_vote_opens_and_closes(
-    desk: Desk, running: Meeting
-) -> None:
+async def test_checkpoint_nonce_changes_when_vote_opens_and_closes(desk: Desk, running: Meeting):
     async def nonce() -> str:
         known = len(await kinds(desk))
         news, stage = running.entries[known:], running.state.stage.value
@@ -138,9 +136,7 @@ async def test_ended_session_is_not_listed_as_recorder_job(desk: Desk, running: 
     assert (await desk("GET", "/api/recorder/jobs")).jobs == []
 
 
-async def test_signed_checkpoint_is_stored_verbatim_and_logged(
-    desk: Desk, recorder: Recorder
-) -> None:
+async def test_signed_checkpoint_is_stored_verbatim_and_logged(desk: Desk, recorder: Recorder):
     before = await kinds(desk)
     await recorder.checkpoint()
     news = (await kinds(desk))[len(before) :]

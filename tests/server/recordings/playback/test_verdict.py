@@ -88,9 +88,7 @@ async def test_verdict_mentions_erased_log_payload_but_stays_intact(
     assert any("1 dòng đã hủy nội dung" in c["sentence"] for c in outcome.checks)
 
 
-async def test_verdict_names_altered_or_missing_recording_file(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_verdict_names_altered_or_missing_recording_file(desk: Desk, recorded: Recorded):
     path = recorded.directory / "segments" / "TR_mic4-00000.webm"
     data = bytearray(path.read_bytes())
     data[len(data) // 2] ^= 1
@@ -117,9 +115,7 @@ async def test_altered_recorder_checkpoint_is_detected(desk: Desk, recorded: Rec
     assert await broken(desk) == ["Báo cáo thứ 1 của máy ghi có chữ ký không đúng."]
 
 
-async def test_checkpoints_signed_by_replaced_key_yield_only_note(
-    desk: Desk, recorded: Recorded
-) -> None:
+async def test_checkpoints_signed_by_replaced_key_yield_only_note(desk: Desk, recorded: Recorded):
     spki = desk.services.config.recorder_spki_file
     spki.unlink()
     Signer.load(spki.with_name("new.pem"))

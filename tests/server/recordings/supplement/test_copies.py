@@ -237,9 +237,7 @@ async def test_export_with_altered_late_uploaded_audio_fails_verification(
     assert "2 tệp bản ghi nguyên vẹn" in sentences_at_level(findings, "ok")
 
 
-async def test_backup_during_late_audio_upload_has_every_file_its_manifest_lists(
-    turn: Turn,
-) -> None:
+async def test_backup_during_late_audio_upload_has_every_file_its_manifest_lists(turn: Turn):
     await finished(turn)
     ok(await turn.send(turn.piece(3, 6)))
     copied = {}

@@ -60,9 +60,7 @@ async def test_player_marks_unfilled_audio_dropouts(turn: Turn) -> None:
     assert lost[0]["label"] == "Bản ghi thiếu 5 giây tiếng của đồng chí Đảng viên 04"
 
 
-async def test_chairs_mute_ends_audio_dropout_and_later_dropouts_are_still_marked(
-    turn: Turn,
-) -> None:
+async def test_chairs_mute_ends_audio_dropout_and_later_dropouts_are_still_marked(turn: Turn):
     turn.live(0, counting(0, 2), end="stalled")
     turn.sitting.meeting.wait(9).give("p01", "mute", person=SPEAKER, source="microphone")
     turn.live(30, counting(30, 42), lost=(32, 40), end="muted")
@@ -86,18 +84,14 @@ async def test_chairs_mute_ends_audio_dropout_and_later_dropouts_are_still_marke
 
 
 @pytest.mark.parametrize("end", ["", "stopped"])
-async def test_open_segment_or_stopped_recorder_is_not_marked_as_dropout(
-    turn: Turn, end: str
-) -> None:
+async def test_open_segment_or_stopped_recorder_is_not_marked_as_dropout(turn: Turn, end: str):
     turn.live(0, counting(0, 12), end=end)
     await turn.over(18)
     marks = ok(await turn.sitting.ask("p01", "recording"))["marks"]
     assert {mark["kind"] for mark in marks} & {"floor", "lost"} == {"floor"}
 
 
-async def test_recorder_outage_counts_as_missing_audio_but_not_as_speaker_dropout(
-    turn: Turn,
-) -> None:
+async def test_recorder_outage_counts_as_missing_audio_but_not_as_speaker_dropout(turn: Turn):
     turn.live(0, counting(0, 1))
     turn.sitting.meeting.recorder_stops().recorder_returns()
     await turn.over(1)
@@ -148,9 +142,7 @@ async def test_invalid_late_audio_is_refused_without_side_effects(
     ok(await turn.send(good))
 
 
-async def test_late_audio_is_refused_too_early_or_after_deadline(
-    turn: Turn,
-) -> None:
+async def test_late_audio_is_refused_too_early_or_after_deadline(turn: Turn):
     meeting, services = turn.sitting.meeting, turn.sitting.site.services
     turn.live(0, counting(0, 2), end="stalled")
     await turn.over(6)

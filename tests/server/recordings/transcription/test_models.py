@@ -192,9 +192,7 @@ def test_excerpt_with_false_quote_name_or_number_is_dropped(cited: Any, text: st
 
 
 @given(st.integers(0, 24), st.integers(0, 5), st.sampled_from(["", "năm", "Sen", "<b>", "9"]))
-def test_accepted_excerpt_is_verbatim_and_keeps_negation_and_amount(
-    at: int, cut: int, put: str
-) -> None:
+def test_accepted_excerpt_is_verbatim_and_keeps_negation_and_amount(at: int, cut: int, put: str):
     parts = SPOKEN[0].split()
     parts[at : at + cut] = [put]
     if excerpt := model_output.validate_excerpt({"id": 0, "text": " ".join(parts)}, SAID):
@@ -203,9 +201,7 @@ def test_accepted_excerpt_is_verbatim_and_keeps_negation_and_amount(
         assert "hai mươi lăm triệu đồng" in excerpt.text
 
 
-async def test_minute_taker_receives_only_validated_model_suggestions(
-    sitting: Sitting, own: Any
-) -> None:
+async def test_minute_taker_receives_only_validated_model_suggestions(sitting: Sitting, own: Any):
     services, earlier = sitting.site.services, datetime.now(UTC) - timedelta(days=30)
     await services.database.write(transcripts.begin, "s0", "", "cell1", earlier)
     taught = mend(transcript("bản hủi lướt"), 0, "bản Huổi Lướt")

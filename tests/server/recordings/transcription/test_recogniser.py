@@ -55,9 +55,7 @@ def test_transcriber_does_not_fetch_silent_segments_or_those_from_recess(
     assert book.fetched == []
 
 
-def test_busy_machine_defers_transcription_until_session_ends(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_busy_machine_defers_transcription_until_session_ends(disk: SessionDisk, ears: ModelLoader):
     speak(disk, "p01", clip(), BEGIN)
     book = Notebook(disk.directory)
     catch_up(book, ears, busy=True)
@@ -67,9 +65,7 @@ def test_busy_machine_defers_transcription_until_session_ends(
     assert SAID in book.said[0][1].text
 
 
-def test_live_captions_appear_promptly_and_only_append(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_live_captions_appear_promptly_and_only_append(disk: SessionDisk, ears: ModelLoader):
     captioning, captions = LiveCaptioner(disk.directory, ears.local_recogniser), {}
     for now in speaking(disk, "p04", np.r_[silence(7), clip(), silence(2)], BEGIN):
         if captioning.process_new_audio(now * 10**6):
@@ -82,9 +78,7 @@ def test_live_captions_appear_promptly_and_only_append(
     assert max(captions) - ended < 1200
 
 
-def test_lagging_captions_mark_skipped_audio_with_ellipsis(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_lagging_captions_mark_skipped_audio_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     speech = np.r_[silence(0.5), clip()[: 3 * RATE], silence(3), clip()[: 3 * RATE]]
     for now in speaking(disk, "p04", speech, BEGIN):
@@ -96,9 +90,7 @@ def test_lagging_captions_mark_skipped_audio_with_ellipsis(
     assert after.startswith("… ")
 
 
-def test_captions_starting_mid_sentence_begin_with_ellipsis(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_captions_starting_mid_sentence_begin_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     for now in speaking(disk, "p04", clip(), BEGIN):
         if now - BEGIN > 5000:
@@ -107,9 +99,7 @@ def test_captions_starting_mid_sentence_begin_with_ellipsis(
     assert next(iter(captioning.lines.values())).text.startswith("… ")
 
 
-def test_interrupted_speaker_continues_on_new_caption_line(
-    disk: SessionDisk, ears: ModelLoader
-) -> None:
+def test_interrupted_speaker_continues_on_new_caption_line(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
     turns = {"p01": clip(), "p02": short + 1}  # no silence is left out: both keep step

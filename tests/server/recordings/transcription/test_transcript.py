@@ -81,9 +81,7 @@ async def test_transcriber_process_transcribes_and_connects_only_to_application(
     ] == []
 
 
-async def test_minute_taker_reads_plays_and_corrects_transcript_during_session(
-    sitting: Sitting,
-) -> None:
+async def test_minute_taker_reads_plays_and_corrects_transcript_during_session(sitting: Sitting):
     speak(sitting.disk, "p04", clip(), sitting.now_ms)
     track_text = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
     await asyncio.to_thread(sitting.scribe.submit_text, SESSION, track_text)  # its answer was lost
@@ -243,9 +241,7 @@ async def test_captions_and_missed_speech_are_limited_to_present_members(sitting
     assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
 
 
-async def test_absent_or_failing_transcriber_raises_alarm_and_informs_users(
-    sitting: Sitting,
-) -> None:
+async def test_absent_or_failing_transcriber_raises_alarm_and_informs_users(sitting: Sitting):
     probes = ProbeState()
 
     async def alarms(minutes: int = 0) -> list[tuple[str, bool]]:
