@@ -41,12 +41,15 @@ def cookie(request: HTTPConnection, name: str) -> str:
 
 
 def worker_key(keys: Keyring) -> str:
-    """Returns the bearer key of the worker, which shares the installation's key files."""
+    """Returns the bearer token with which the background worker calls the application.
+
+    Both derive it from the installation's key files.
+    """
     return keys.worker_token
 
 
 async def authenticate(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
-    """Identifies the caller by cookie or bearer key. Peers use `authenticate_peer` instead."""
+    """Identifies the caller by cookie or bearer key; for installations see `authenticate_peer`."""
     config = services.config
     scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() == "bearer":
@@ -137,17 +140,23 @@ def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool
 
 
 def factor_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """Returns how long a second factor counts for sign-in and roll call on its device."""
+    """Returns how long a second-factor check stays valid for sign-in and roll call on a device."""
     return _minutes(conn, "factor.fresh_minutes", now)
 
 
 def step_up_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """Returns how long a step-up allows opening recordings and managing others' credentials."""
+    """Returns how long re-entering the second factor permits sensitive actions.
+
+    These are opening recordings and managing others' credentials.
+    """
     return _minutes(conn, "factor.step_up_minutes", now)
 
 
 def playback_lifetime(conn: Connection, now: datetime) -> timedelta:
-    """Returns how long an opened recording stays playable, since sessions outlast a step-up."""
+    """Returns how long an opened recording stays playable without a new second-factor check.
+
+    It is longer than for other sensitive actions, so that a whole session can be watched.
+    """
     return _minutes(conn, "recording.watching_minutes", now)
 
 

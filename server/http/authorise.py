@@ -1,4 +1,4 @@
-"""Authorisation of requests: one check for each `Who`.
+"""Authorisation of requests: one check for each kind of caller that a route can require.
 
 The checks read the database and trust no claim in a cookie. The status is 404 if the caller may
 not know that the object exists, and otherwise 403.
@@ -190,7 +190,7 @@ async def body_officer(
 
 
 def _is_own_body(conn: Connection, principal: Principal, body_id: str, now: datetime) -> bool:
-    """Returns True for the officer's body and False for a body below it, or raises NotFound."""
+    """Returns True for the caller's own Party body, False for one below; else raises NotFound."""
     tree = tree_on(conn, now.astimezone(VIETNAM).date())
     own, below = scopes.bodies_overseen(conn, tree, principal.account_id or "")
     if body_id not in own | below:
@@ -328,7 +328,10 @@ def _peer_of_kind(*kinds: str) -> Check:
 async def own_committee(
     core: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
-    """Admits the session's committee. Other peers do not learn whether the session exists."""
+    """Admits only the installation of the upper committee that oversees the session.
+
+    Other installations do not learn whether the session exists.
+    """
     if principal.kind != "peer":
         raise NotSignedIn("peer_unknown")
     if principal.peer_kind != "committee" or core.config.installation_kind != "cell":
@@ -354,7 +357,7 @@ def is_administrator(principal: Principal) -> bool:
 
 
 def is_any_administrator(principal: Principal) -> bool:
-    """Returns whether the caller administers the installation or any body."""
+    """Returns whether the caller administers the installation or any Party body."""
     return any(role in ADMINISTRATORS for role, _ in principal.roles)
 
 

@@ -16,10 +16,10 @@ Body_co = TypeVar("Body_co", covariant=True, default=object)
 
 @dataclass(frozen=True, slots=True)
 class Call(Generic[Body_co]):
-    """One request. `request` is only for streams, uploads, cookies and sockets.
+    """The context passed to a route's handler: caller, path, request body, time and services.
 
-    The handler of a route with a request model takes `Call[TheModel]`. Code that ignores it
-    takes a bare `Call`, which accepts every request.
+    The raw `request` is only for streams, uploads, cookies and sockets. A handler with a request
+    model takes `Call[TheModel]`; code that ignores the model takes a bare `Call`.
     """
 
     services: Services

@@ -35,7 +35,7 @@ _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered w
 
 
 class ZipResponse(StreamingResponse):
-    """Sends a scratch file and closes it, also if the download is broken off."""
+    """A download of a temporary ZIP file, which is closed even if the client disconnects."""
 
     def __init__(self, file: BinaryIO, name: str) -> None:
         self._file = file

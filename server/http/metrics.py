@@ -30,7 +30,7 @@ class Metrics:
         self._seconds.labels(method, route).observe(seconds)
 
     def set_gauge(self, name: str, text: str, value: float) -> None:
-        """Sets `chibo_<name>`; `text` says what it counts."""
+        """Sets the Prometheus gauge `chibo_<name>`, creating it with the help text `text`."""
         if name not in self._gauges:
             self._gauges[name] = Gauge(f"chibo_{name}", text, registry=self.registry)
         self._gauges[name].set(value)

@@ -28,7 +28,7 @@ RETRY_SECONDS = 10
 
 @dataclass(frozen=True, slots=True)
 class RateLimit:
-    """`burst` requests at once, and `per_second` in the long run."""
+    """A rate limit: `burst` requests at once, and `per_second` on average."""
 
     name: str
     burst: int
@@ -92,7 +92,7 @@ class RateLimiter:
         return len(self._buckets)
 
     def require(self, caller: str, rate: RateLimit) -> None:
-        """Counts one request. Raises TooMany when it comes too soon."""
+        """Counts a request against the caller's rate limit. Raises TooMany if it is exceeded."""
         if not self.enforced:
             return
         now, key = self._clock(), (rate, caller)
@@ -104,9 +104,9 @@ class RateLimiter:
 
     @contextmanager
     def large_body_slot(self, sender: str) -> Iterator[None]:
-        """Holds one of the sender's slots for a large request body.
+        """Limits how many large requests one sender may upload at the same time.
 
-        Raises TooMany when all of them are in use.
+        Raises TooMany if the sender is already at the limit.
         """
         if self._large[sender] >= MAX_LARGE_BODIES:
             raise TooMany("large_on_the_way", retry_after=5)

@@ -94,7 +94,7 @@ class Route:
 
     @property
     def permission(self) -> str:
-        """The relation and the step-up as one name: `x-who` in the OpenAPI document."""
+        """The route's required role and second-factor check as one name: OpenAPI's `x-who`."""
         if self.step_up is None:
             return self.who.value
         return f"{self.who.value}_{self.step_up.value}".removeprefix("signed_in_")

@@ -57,7 +57,7 @@ class Asset:
 
 @dataclass(frozen=True, slots=True)
 class Bundle:
-    """Every file of web/dist by its path; `hash` is over all names and contents."""
+    """The built web client in memory: its files by path, and a hash of all names and contents."""
 
     assets: dict[str, Asset]
     hash: str

@@ -48,7 +48,7 @@ class Leadership:
             working.cancel()
 
     async def _renew_until_lost(self, deadline: float) -> None:
-        """Returns when another process has the lease, or may have it in a moment."""
+        """Keeps renewing the leader lease; returns once it is lost or about to expire."""
         with suppress(TimeoutError):
             async with asyncio.timeout_at(deadline) as expiry:
                 while True:

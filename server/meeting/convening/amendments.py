@@ -31,14 +31,14 @@ from voting.electorate import barred_from_attending
 
 @dataclass(frozen=True, slots=True)
 class PendingAmendment:
-    """How the cell's roster differs from the summons, and what forbids amending it."""
+    """Roster changes since the summons was sent, and the reason, if any, that bars updating it."""
 
     changes: list[str]
     obstacle: str = ""
 
 
 def preparation_of(conn: Connection, state: State, roster: Roster | None = None) -> Preparation:
-    """Loads the session's preparation from the current or given roster, with its own rules."""
+    """Loads a convened session's agenda and current (or given) roster, with its logged rules."""
     session = store.session_by_id(conn, state.session)
     if session is None:
         raise NotFound()
@@ -60,7 +60,7 @@ def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:
 async def amend(
     sessions: Sessions, database: Database, actor: Actor, session_id: str, by: str, reason: str
 ) -> State:
-    """Amends the summons on behalf of member `by` and summons added members. Idempotent."""
+    """Updates a session's summons to the current roster, on behalf of member `by`. Idempotent."""
     before = await sessions.state(session_id)
     prepared = await database.read(preparation_of, before)
     author = _pseudonyms(prepared, before).get(by, events.CONVENER)
@@ -80,9 +80,10 @@ async def amend(
 async def carry_over_corrections(
     sessions: Sessions, database: Database, actor: Actor, state: State
 ) -> None:
-    """Amends the summons at the opening for changes that alter no count, such as spelling.
+    """Copies harmless roster corrections, such as spelling, into the summons at the opening.
 
-    It acts in the chair's name. Other changes block the opening until a leader gives a reason.
+    It acts in the chair's name. Changes that affect a head count block the opening until a leader
+    amends the summons with a reason.
     """
     if state.convened.rehearsal:  # whoever started it stays its chair
         return

@@ -217,7 +217,10 @@ async def _detail(call: Call, session_id: str) -> models.SessionDetail:
 
 
 def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
-    """Checks for obstacles and writes the summonses. Returns None if the log has begun."""
+    """Checks that a session can be convened, stores its summonses and returns its preparation.
+
+    Returns None if an earlier attempt has already started the session's log.
+    """
     session_id = call.path["session_id"]
     store.lock_session(conn, session_id)
     session = store.session_by_id(conn, session_id)
@@ -242,7 +245,7 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
 
 
 def _finish_convening(conn: Connection, call: Call) -> None:
-    """Dates the convening and queues the schedule message to the upper committee."""
+    """Marks the session as convened and queues messages to its members and upper committee."""
     session_id = call.path["session_id"]
     store.lock_session(conn, session_id)
     session = store.session_by_id(conn, session_id)

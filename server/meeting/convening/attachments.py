@@ -136,7 +136,7 @@ async def preview_attachment(call: Call) -> previews.Preview:
 
 
 async def read_paper(call: Call, upload: Upload) -> previews.Paper:
-    """Renders the uploaded files, or loads the preview that the upload confirms."""
+    """Returns an upload as PDF and page images, rendered now or taken from its stored preview."""
     if upload.preview:
         return await previews.load_preview(call, upload.preview)
     files = [await file.read() for file in upload.files]
@@ -144,7 +144,7 @@ async def read_paper(call: Call, upload: Upload) -> previews.Paper:
 
 
 async def store_attachment(call: Call, upload: Upload) -> str:
-    """Validates, renders and stores an attachment, listing it last. Returns its id."""
+    """Validates, renders and stores an attachment, then inserts its row. Returns its id."""
     services, session_id = call.services, call.path["session_id"]
     database = services.database
     await database.read(_check_upload, session_id, upload, call)

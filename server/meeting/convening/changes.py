@@ -1,4 +1,7 @@
-"""HTTP handlers that reschedule, amend or cancel a session, withdraw a file or resend."""
+"""HTTP handlers that reschedule, amend or cancel a convened session.
+
+They also withdraw its attachments and resend its notifications.
+"""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -119,7 +122,7 @@ def _news(move: ScheduleChange) -> News:
 
 
 def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
-    """Lists what forbids the move: the new day's rules, roster changes, late attachments."""
+    """Lists obstacles to rescheduling: the new day's rules, roster changes, late attachments."""
     obstacles = rule_violations(prepared)
     if names := sorted(
         {*members_changed_since(prepared, state), *_called_otherwise(prepared, state)}

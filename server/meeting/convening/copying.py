@@ -95,7 +95,10 @@ def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> Se
 def _late_reason(
     body: CopyBody, documents: list[DocumentRow], rules: RuleSet, call: Call
 ) -> str | None:
-    """Returns why the copied attachments are late, if so. Raises Conflict without a reason."""
+    """Returns the reason given for sending copied attachments late, or None if they are on time.
+
+    Raises Conflict if they are late and no reason was given.
+    """
     late = one_line(body.late_reason or "")
     if late and not 3 <= len(late) <= 500:
         raise BadInput("bad_late_reason")

@@ -1,4 +1,4 @@
-"""What a change of a member would affect, for a warning before it is saved."""
+"""Previews which sessions, signatures and tasks an edit of a member's record would affect."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -54,7 +54,7 @@ class MemberEffects(Model):
 
 
 async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
-    """Shows the sessions, signatures and tasks that a member change would affect, unsaved."""
+    """Previews the sessions, signatures and tasks that an edit of a member would affect."""
     services, cell_id = call.services, call.path["cell_id"]
     upcoming = await services.database.read(store.upcoming_sessions, cell_id)
     states = [await services.session.state(row.id) for row in upcoming]

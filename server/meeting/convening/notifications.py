@@ -40,7 +40,7 @@ _ALSO_IN_MESSAGES = (
 
 @dataclass(frozen=True, slots=True)
 class SessionNotice:
-    """A notice: its code in the `[notice]` texts, and the parameters of that text."""
+    """An in-app notice about a session: the key of its text, and that text's parameters."""
 
     code: str
     words: dict[str, Any]
@@ -74,7 +74,7 @@ def notify_summoned(conn: Connection, actor: Actor, session_id: str, notice: Ses
 
 
 def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
-    """Notifies that the session was cancelled, adjourned or ended as leaderless."""
+    """Tells the summoned members that a session was cancelled, adjourned or lost its leaders."""
     if state.convened.rehearsal:
         return
     words = {"title": state.convened.title, "reason": state.end_reason}
@@ -94,7 +94,7 @@ def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
 
 
 def notify_committee(conn: Connection, actor: Actor, state: State) -> None:
-    """Queues the session's appointed time, or that it is not held, for its committee."""
+    """Queues a message to the upper committee with the session's start time or cancellation."""
     convened = state.convened
     message = ScheduleBody(
         session_id=state.session,

@@ -1,4 +1,4 @@
-"""Renders an uploaded attachment to page images in the confined runner."""
+"""Renders an uploaded attachment to page images in a sandboxed subprocess."""
 
 from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import Job, Limits, decode

@@ -119,7 +119,7 @@ def _pages(frame: Image.Image) -> Iterator[bytes]:
 
 
 def _pixel_aspect(frame: Image.Image) -> float:
-    """Height by width of one pixel, along the axes of `frame.size`. A fax has about 2."""
+    """Returns a pixel's height-to-width ratio along the axes of `frame.size`; about 2 for a fax."""
     if tags := getattr(frame, "tag_v2", None):
         across, down = tags.get(_TAG.XResolution), tags.get(_TAG.YResolution)
         if tags.get(_TAG.Orientation) in (5, 6, 7, 8):  # Pillow reports a TIFF's upright size

@@ -112,7 +112,7 @@ class Preparation:
         )
 
     def leaders(self, role: str) -> list[MemberRow]:
-        """Members who hold that role and can act in it."""
+        """Returns the summoned members who hold the given role, such as secretary or deputy."""
         return [row for row in self.summoned if self.holds_role(row, role)]
 
     @property
@@ -221,7 +221,7 @@ def stray_tasks(text: ResolutionText, member_ids: Collection[str]) -> list[int]:
 def capacity_obstacles(
     conn: Connection, prepared: Preparation, now: datetime, at_once: int
 ) -> list[str]:
-    """An obstacle if capacity is exhausted at that time, naming other start times."""
+    """Returns an error message with other start times if too many sessions overlap; else []."""
     if not at_once or prepared.one_room:
         return []
     session, minutes = prepared.session, sum(item.minutes for item in prepared.items)
@@ -247,7 +247,7 @@ def capacity_obstacles(
 def reserve_capacity(
     conn: Connection, prepared: Preparation, now: datetime, at_once: int, refusal: str
 ) -> None:
-    """Checks capacity under a lock, in the transaction that stores the start time.
+    """Rechecks the limit on concurrent sessions under a lock, while the start time is stored.
 
     Raises Conflict if other sessions have taken the capacity meanwhile.
     """
@@ -257,7 +257,7 @@ def reserve_capacity(
 
 
 def rule_violations(prepared: Preparation) -> list[str]:
-    """How the agenda, the cell or the authorisation break the rules of the session's day."""
+    """Lists how the agenda, cell or permit to meet online break the rules on the session's day."""
     rules, kind, mode = (
         prepared.applicable_rules,
         prepared.session.kind,
@@ -350,7 +350,10 @@ def members_changed_since(
 
 
 def changes_blocking_opening(prepared: Preparation, state: State) -> list[str]:
-    """Names of members whose change needs an amended summons, with a leader's reason."""
+    """Names the members whose status changed so that the session cannot open.
+
+    A leader must first amend the summons and give a reason.
+    """
     if not state.convened.under_law(2):
         return members_changed_since(prepared, state, COUNTED_FIELDS)
     eligible = with_noted_standings(prepared, state).eligible

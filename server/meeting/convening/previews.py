@@ -49,7 +49,7 @@ class Paper:
 
 
 async def create_preview(call: Call, name: str, files: list[bytes]) -> Preview:
-    """Converts the files and stores them as the caller's only preview. Raises Refused."""
+    """Converts an upload to page images, stored as the caller's only preview. Raises Refused."""
     paper, omitted, text_only = await _convert(call.services, name, files)
     assert paper.text is not None
     preview = Preview(
@@ -114,7 +114,7 @@ async def _pages(pdf: bytes) -> list[bytes]:
 
 
 async def load_preview(call: Call, preview_id: str) -> Paper:
-    """Loads the caller's own preview. Raises NotFound if it is missing or has expired."""
+    """Loads the caller's converted, unconfirmed upload. Raises NotFound if missing or expired."""
     preview = Preview.model_validate_json(await _part(call, preview_id, "preview.json"))
     pages = [await _part(call, preview_id, f"{n}.webp") for n in range(1, preview.pages + 1)]
     pdf = await _part(call, preview_id, "file.pdf")
@@ -143,7 +143,7 @@ async def discard(call: Call) -> Done:
 
 
 async def drop_stale_previews(services: CoreServices) -> None:
-    """Background job: destroys the previews that nobody confirmed in time."""
+    """Background job: deletes upload previews that their uploader did not confirm in time."""
     for folder in {name.rpartition("/")[0] for name in await services.blobs.list_folder(_ROOT)}:
         if _is_over(folder.rpartition("/")[2], services.clock()):
             await services.blobs.clear(folder)

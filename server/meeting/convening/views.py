@@ -172,7 +172,10 @@ def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
 def session_list_item(
     row: ListedSession, known: tuple[str, str | None], viewer: Principal
 ) -> models.SessionListed:
-    """Builds a session list entry. `known` is the committee's receipt and answer, as JSON."""
+    """Builds a session list entry.
+
+    `known` holds the upper committee's receipt for the session's report and its review, as JSON.
+    """
     receipt, answer = known
     return models.SessionListed.from_row(
         row,
@@ -198,7 +201,10 @@ def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> mo
 
 
 def size_warnings(prepared: Preparation) -> Iterator[str]:
-    """Warns of secret votes too large for devices. No obstacle: a list may be voted in parts."""
+    """Yields a warning for each secret vote with too many voters for devices to compute.
+
+    This does not block the convening, because a list of names can be voted on in parts.
+    """
     rules = prepared.rules
     if prepared.one_room or not rules.flag("online.secret_ballot_allowed"):
         return
@@ -213,7 +219,10 @@ def size_warnings(prepared: Preparation) -> Iterator[str]:
 
 
 def _likely_slip(prepared: Preparation, decision: str) -> Slip:
-    """Estimates a secret vote's ballot: all members, or the most committee seats plus one."""
+    """Guesses a secret vote's ballot paper from the kind of decision, to estimate its size.
+
+    Grading members lists all of them; a committee election, the maximum of seats plus one.
+    """
     if decision == DecisionKind.CLASSIFY_MEMBER:
         return Slip("classes", tuple(row.id for row in prepared.members if not row.exempt))
     if decision == DecisionKind.ELECT_COMMITTEE:

@@ -1,4 +1,4 @@
-"""HTTP handlers for calendars: a cell's for its leaders, and all of them for an officer."""
+"""HTTP handlers for the calendars of cells' duties, for cell leaders and committee officers."""
 
 from collections import defaultdict
 from datetime import datetime, timedelta
@@ -46,7 +46,7 @@ async def show_calendar(call: Call) -> CellCalendar:
 
 
 async def list_calendars(call: Call) -> Calendars:
-    """Lists the duties of each cell that the officer may fully see, most missed first."""
+    """Lists the calendar duties of each cell that the officer oversees, most missed first."""
 
     def read(conn: Connection) -> list[CellDuties]:
         today = call.actor.today
@@ -74,7 +74,10 @@ async def list_calendars(call: Call) -> Calendars:
 
 
 def _since(call: Call) -> datetime:
-    """Returns the query's start: twice the calendar's span ago, to detect earlier sessions."""
+    """Returns the earliest time from which to load sessions for the calendar.
+
+    It is twice the displayed period ago, to detect whether the cell met before that period.
+    """
     return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
 
 

@@ -1,4 +1,4 @@
-"""Computes a cell's calendar duties. Pure.
+"""Computes which of a cell's recurring duties are met, due or missed, without any I/O.
 
 They concern the monthly session day, a theme each quarter, absences and reports. The
 time before the cell's first session on this installation is not assessed, because those
@@ -95,7 +95,10 @@ def _monthly(
     rules: RuleSet,
     today: date,
 ) -> Iterator[Duty]:
-    """Yields the monthly session duty for this and next month, and past months' exceptions."""
+    """Yields whether the duty to meet monthly is met, due or missed, for this month and the next.
+
+    Past months are included only if something was irregular.
+    """
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
         due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)

@@ -1,4 +1,4 @@
-"""Tasks and petitions left open by earlier sessions, and which the next takes up."""
+"""Finds tasks and petitions left open by earlier sessions, for the next session to review."""
 
 import json
 from collections.abc import Collection
@@ -115,7 +115,7 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
 
 
 def answers_for(conn: Connection, session: CellSession) -> tuple[events.AnswerLine, ...]:
-    """Returns the answers to petitions not yet read out, for this kind of session."""
+    """Returns the upper committee's answers to petitions that this session has yet to read out."""
     kind, cell_id = session.kind, session.cell_id
     if kind not in (*REGULAR, "committee"):
         return ()

@@ -73,7 +73,10 @@ def memberships(conn: Connection, account_id: str) -> dict[str, str]:
 
 @dataclass(frozen=True, slots=True)
 class CalendarEntry:
-    """A session of ours (`peer_id` is empty) or of a followed cell (`kind` is empty)."""
+    """A session listed in the calendar.
+
+    `peer_id` is empty for a local session, `kind` for one announced by another installation.
+    """
 
     session_id: str
     peer_id: str

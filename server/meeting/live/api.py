@@ -141,7 +141,7 @@ async def show_room(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
 
 
 async def receive_worker_event(call: Call[WorkerNote]) -> Done:
-    """Appends an event for the worker; only the application writes to a session's log."""
+    """Appends the background worker's event to a session's log, which the worker cannot write."""
     note = call.body
     try:
         await session_service(call.services).append_system_event(

@@ -1,4 +1,4 @@
-"""Loads a session's `ViewContext`: what views and the law need besides the log.
+"""Loads the session data that views and command checks need but the log does not hold.
 
 The data comes from the database and from this process.
 """
@@ -31,7 +31,7 @@ _NOT_CONNECTED = PersonConnection(0, "none", False, False)
 
 
 def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContext]:
-    """The part of each view context that comes from the database, in one query for each table."""
+    """Loads each session's connections, attachments and recorder status, one query per table."""
     ids = [state.session for state in states]
     people, documents = connected_people(conn, ids), _documents(conn, ids)
     certified, reminded = store.certified_sign_ins(conn, ids), presence.last_reminders(conn, ids)
@@ -55,7 +55,7 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
 
 
 def changes_since_convening(conn: Connection, state: State) -> tuple[tuple[str, ...], bool]:
-    """Returns who changed status since the summons, and whether its authorisation is revoked."""
+    """Returns who changed status since the summons, and if the permit to meet online is revoked."""
     if state.convened.rehearsal:
         return (), False
     revocation = permits.revocation_of(conn, state.convened.cell_id, state.authorisation.number)
@@ -68,7 +68,7 @@ def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | No
 
 
 def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
-    """Parses the recorder's checkpoint into the facts that commands are checked against."""
+    """Parses the recorder's periodic status report: its state, tracks and free disk space."""
     parsed = json.loads(statement)
     tracks = tuple(
         TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
@@ -139,7 +139,7 @@ def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0)
 
 
 def is_room_code_valid(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
-    """Whether the code is that of this half minute or, for slow typists, the last."""
+    """Checks a meeting room's check-in code against the current and previous half minute's."""
     digits = "".join(c for c in code if c.isdecimal())
     return digits in (room_code(keys, session_id, now, ago) for ago in (0, 1))
 

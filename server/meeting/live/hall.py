@@ -73,7 +73,7 @@ async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
 
 
 async def list_hall_devices(call: Call) -> models.PairedRooms:
-    """Lists the paired hall devices, and who paired each."""
+    """Lists the devices paired as the meeting room's camera and microphone, and who paired each."""
     state, _ = await _require_chair_or_secretary(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return models.PairedRooms(
@@ -86,7 +86,7 @@ async def list_hall_devices(call: Call) -> models.PairedRooms:
 
 
 async def unpair_hall_device(call: Call) -> Done:
-    """Unpairs the device: its key stops working and it leaves the room within seconds."""
+    """Unpairs a meeting room's shared device, which loses its key and the call within seconds."""
     await _require_chair_or_secretary(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
     if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
@@ -95,7 +95,7 @@ async def unpair_hall_device(call: Call) -> Done:
 
 
 async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
-    """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
+    """Pairs a meeting room's shared device with a session by a one-time code. Rate limited."""
     services = call.services
     tries = [
         throttling.key(services.keys, throttling.LINK, "pairing", client_address(call.request))
@@ -110,7 +110,7 @@ async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
 
 
 async def hall_device_view(call: Call[models.RoomKeyBody]) -> models.RoomDevice:
-    """Returns a paired hall device's current view and a fresh media token."""
+    """Returns what the meeting room's shared device displays, and a fresh media token."""
     return await _screen(call, await _paired_device(call, call.body.key))
 
 

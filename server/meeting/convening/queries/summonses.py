@@ -42,7 +42,10 @@ def reply(
     reason: str,
     entered_by: str = "",
 ) -> bool:
-    """Stores a member's reply, resetting the leader's answer if changed. False if unsummoned."""
+    """Stores a member's reply to a summons. Returns False if the member was not summoned.
+
+    A changed reply clears the leader's decision on the earlier one.
+    """
     matching = summons.c.session_id == session_id, summons.c.member_id == member_id
     same = (summons.c.reply == text) & (summons.c.reason == reason)
     answer = case((same, summons.c.answer), else_="none")

@@ -43,7 +43,10 @@ def resolution_items(items: Sequence[Item]) -> list[str]:
 
 
 def chosen_item(items: Sequence[Item], wanted: str | None) -> str | None:
-    """Returns `wanted` or the first resolution item. Raises Conflict if `wanted` is unsuitable."""
+    """Picks the agenda item for a draft resolution: `wanted`, or else the first suitable one.
+
+    Raises Conflict if `wanted` is not a non-secret vote on a resolution.
+    """
     fitting = resolution_items(items)
     if wanted is not None and wanted not in fitting:
         raise Conflict("draft_item_unfit")

@@ -100,7 +100,7 @@ async def _change(
     in_log: Callable[[State, str], Events],
     beside: Callable[[Connection], None],
 ) -> PreparedDrafts:
-    """Applies a draft change to the database before the convening, and to the log afterwards."""
+    """Changes a draft resolution: in its row before the convening, in the session log after."""
     services, session_id = call.services, call.path["session_id"]
 
     def change_row(conn: Connection) -> bool:

@@ -19,7 +19,7 @@ from server.store.database import Connection
 
 
 def with_persons(text: ResolutionText, persons: Mapping[str, str]) -> ResolutionText:
-    """Returns the text with task assignees mapped through `persons`; unknown ones become None."""
+    """Returns a resolution with its task assignees mapped by `persons`; unknown ones are None."""
     tasks = (replace(task, person=persons.get(task.person or "")) for task in text.tasks)
     return replace(text, tasks=tuple(tasks))
 
@@ -36,7 +36,10 @@ def logged_texts(state: State) -> dict[str, ResolutionText]:
 
 
 def circulated(state: State, actor: str, item_id: str, text: ResolutionText | None) -> Events:
-    """The events that make `text`, which has member ids, the item's current version."""
+    """Returns the events that log `text` as an agenda item's new draft resolution.
+
+    The member ids in `text` are replaced by pseudonyms.
+    """
     pseudonyms = {member_id: person for person, member_id in member_ids(state).items()}
     return circulate(state, actor, item_id, text and with_persons(text, pseudonyms))
 
@@ -50,7 +53,10 @@ def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
 
 
 def drop_circulated_rows(conn: Connection, prepared: Preparation) -> None:
-    """Deletes the drafts' rows as they enter the log. Raises Conflict if they changed meanwhile."""
+    """Deletes draft resolutions from their table once the session log holds them.
+
+    Raises Conflict if they were edited during the convening.
+    """
     if drafts.texts(conn, prepared.session.id) != prepared.drafts:
         raise Conflict("cannot_convene", why=say("convening.draft_saved_meanwhile"))
     drafts.put_texts(conn, prepared.session.id, {})

@@ -39,7 +39,10 @@ class _Typed:
 
 
 def read_outline(blocks: Sequence[Block], roster: Mapping[str, str], today: date) -> Outline:
-    """Parses blocks into a draft. `roster` has names by id; `today` is the session's day."""
+    """Parses imported lines and tables into a draft resolution's sections, points and tasks.
+
+    `roster` maps member ids to names; `today` is the session's day.
+    """
     frame = split_frame(blocks)
     lines: list[Line] = []
     rows: list[TaskRow] = []

@@ -106,7 +106,7 @@ def _members_named(name: str, roster: Mapping[str, str]) -> list[str]:
 
 
 def _names_somebody(texts: Sequence[str], roster: Mapping[str, str]) -> bool:
-    """Whether the words after a name may be a second person, and not the first one's office."""
+    """Returns whether the words after an assignee's name may name a second person, not a title."""
     words = {canonical_spelling(word) for text in texts for word in re.findall(r"\w+", text)}
     given_names = {canonical_spelling(name).rpartition(" ")[2] for name in roster.values()}
     return bool(words & given_names) or any(map(_ADDRESS.search, texts))
