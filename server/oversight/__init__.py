@@ -1,1 +1,1 @@
-"""What officers of the upper committee do: board, verdicts, figures, dispatches and exports."""
+"""The upper committee's work: dashboard, session checks, statistics, messages, exports."""

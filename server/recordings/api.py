@@ -130,7 +130,7 @@ async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
 
 
 def _finish_remnant(conn: Connection, session_id: str, values: Values, now: datetime) -> None:
-    """Finishes a restored recording, and marks it lost if its end differs from the stored one."""
+    """Finishes a recording restored from backup; marks it lost if it had ended differently."""
     if status.finish(conn, session_id, values, now):
         restores.mark_recording_lost(conn, session_id)
 
@@ -183,7 +183,7 @@ async def assign_sessions(
 def fair_share(
     running: Collection[str], holders: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
-    """Returns a recorder's sessions: its own, its dead predecessor's and a share of free ones."""
+    """Assigns a recorder its current sessions, even from before a restart, and some free ones."""
     own = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
     free = [s for s in running if s not in holders]
     recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}
@@ -194,7 +194,7 @@ def fair_share(
 def _current_assignment(
     conn: Connection, running: Collection[str], recorder: str
 ) -> frozenset[str] | None:
-    """The recorder's sessions, if no lease has to be acquired or renewed."""
+    """Returns the sessions leased to a recorder, or None if a lease must be taken or renewed."""
     lasting = leases.holders(conn, "record/", RENEW_MARGIN)
     known = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
     if known and all(f"record/{session}" in lasting for session in running):

@@ -47,7 +47,7 @@ def until_muted(drops: Iterable[Span], state: State, person: str) -> list[Span]:
 
 
 def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yields a marker for each stretch of speech that its speaker sent later."""
+    """Yields a player marker for each stretch of audio uploaded after a dropout."""
     for track in filter(is_late_track, timeline.tracks):
         person = person_of(track.participant)
         live = merge_spans(
@@ -66,7 +66,7 @@ def late_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 
 
 def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
-    """Yields a marker for each drop during a turn that no late speech fills."""
+    """Yields a player marker for each audio dropout in a speaking turn that no upload filled."""
     turns = defaultdict[str, list[Span]](list)
     for turn in state.turns:
         until = epoch_ms(turn.ended_at) if turn.ended_at else timeline.end_ms
@@ -91,7 +91,7 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
 def late_speech_deadline(
     timeline: Timeline, state: State, lost: Iterable[TimelineMark]
 ) -> datetime | None:
-    """Returns the upload deadline for lost speech, if the session ended and any may be sent."""
+    """Returns the deadline to upload audio lost in dropouts, once the session ended, or None."""
     sendable = (not _follows_mute(state, gap.person, timeline.start_ms + gap.at_ms) for gap in lost)
     if state.ended_at is None or not any(sendable):
         return None
@@ -138,7 +138,7 @@ def is_late_track(track: PlaybackTrack) -> bool:
 
 
 def late_reason(state: State, from_ms: float, to_ms: float) -> str:
-    """Explains late speech as unrecorded if the recorder was mostly down, else as unheard."""
+    """Says why audio was uploaded afterwards: the recorder was down, or nobody heard it live."""
     down = sum(b - a for a, b in clip_spans(recorder_gaps(state), from_ms, to_ms))
     mostly = 2 * down > to_ms - from_ms
     return say("recordings.late.unrecorded" if mostly else "recordings.late.unheard")

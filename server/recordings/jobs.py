@@ -16,7 +16,7 @@ def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
     destroyer, uploader = RecordingDestroyer(services, client), SegmentUploader(services)
 
     async def store_recordings() -> datetime | None:
-        """Destroys and then uploads, so that no recording is uploaded while being destroyed."""
+        """Destroys recordings that are due, then uploads others, so the two never overlap."""
         unfinished = [await destroyer.step(), await uploader.step()]
         return services.clock() + STORAGE_INTERVAL if any(unfinished) else None
 

@@ -48,7 +48,10 @@ Statements = Mapping[str, tuple[str, MemberStatement]]  # by the cell's id: the 
 
 
 async def ask_members(services: CoreServices) -> None:
-    """Asks members to confirm each new report, and again after a correction or a late register."""
+    """Asks members to confirm their attendance and votes in each newly reported session.
+
+    Asks again if the report is corrected, or the cell's member list arrives late.
+    """
     database = services.database
     for report in await database.read(queries.reports_to_confirm, services.clock() - LINK_LIFETIME):
         try:

@@ -29,13 +29,13 @@ class Contact:
 
 
 def is_of_earlier_holder(request: ConfirmationRow, member: register.RegisteredMember) -> bool:
-    """Checks if the cell gave this member id to a differently named person after the session."""
+    """Checks if the cell reused this member id for a differently named person after the session."""
     since_then = member.identity_since > from_text(request.statement["opened_at"])
     return since_then and not is_respelling(request.statement["name"], member.name)
 
 
 def contact_of(conn: Connection, asked: ConfirmationRow) -> Contact:
-    """Returns where to send a member's link: the verified contact, else the cell's data."""
+    """Returns a member's officer-verified contact, or else the one that the cell supplied."""
     member = register.member(conn, asked.member_id) if asked.member_id else None
     if member is None:
         return Contact("cell_contact", "", "")
@@ -48,7 +48,7 @@ def contact_of(conn: Connection, asked: ConfirmationRow) -> Contact:
 def send_link(
     conn: Connection, services: CoreServices, request: ConfirmationRow, now: datetime
 ) -> None:
-    """Queues a new link on each channel that reaches the member, in place of unsent ones."""
+    """Queues a member's link to confirm a session by e-mail and SMS, replacing unsent ones."""
     contact, expires_at = contact_of(conn, request), now + LINK_LIFETIME
     queries.drop_waiting_messages(conn, request.id)
     if expires_at > request.expires_at:

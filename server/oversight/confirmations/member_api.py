@@ -49,7 +49,7 @@ def _linked(
 
 
 async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatement:
-    """Returns the statement behind a confirmation link. Read-only, as mail scanners open links."""
+    """Returns the attendance to confirm through a link. Read-only, as mail scanners open links."""
 
     def read(conn: Connection) -> models.LinkedStatement:
         confirmation, _ = _linked(conn, call.body.token, call.now)
@@ -77,7 +77,7 @@ async def answer_by_link(call: Call[models.LinkAnswerBody]) -> Done:
 
 
 async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements:
-    """Lists the statements that a member can still confirm on their device, with their votes."""
+    """Lists the records of their attendance and votes that a member's device can still confirm."""
     body = call.body
     require_challenge(call, body.challenge)
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
@@ -95,7 +95,7 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
 
 
 def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow) -> bool:
-    """Checks that the device and the statement belong to the same holder of the member id.
+    """Checks that a device's owner is the person asked to confirm, as member ids can be reused.
 
     A device enrolled before a change of name works only once an officer has checked it.
     """

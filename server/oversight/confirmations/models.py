@@ -1,4 +1,4 @@
-"""API models of confirmations: the member's page, and the officer's list."""
+"""API models for members who confirm or dispute a session, and for the officer's list."""
 
 from datetime import datetime
 from typing import Annotated, Literal

@@ -44,7 +44,7 @@ async def list_witnesses(call: Call) -> models.Witnesses:
 async def _change(
     call: Call, act: Callable[[Connection, ReceivedReport], None]
 ) -> models.Witnesses:
-    """Applies a change to a session's confirmations. Needs an assigned officer, not a grant."""
+    """Changes members' confirmations of a session. Only the cell's assigned officer may do so."""
     report = await access_dossier(call)
 
     def write(conn: Connection) -> None:

@@ -36,7 +36,7 @@ class ReportToConfirm:
 
 
 def reports_to_confirm(conn: Connection, asked_since: datetime) -> Sequence[ReportToConfirm]:
-    """Returns reports that need members' confirmation: new, corrected or newly registered."""
+    """Returns reports for members to confirm: new, corrected, or with newly registered members."""
     registered = exists().where(
         registered_member.c.peer_id == followed.c.peer_id,
         registered_member.c.cell_id == followed.c.cell_id,
@@ -123,7 +123,7 @@ def links_of_session(conn: Connection, session_id: str) -> Sequence[SentLink]:
 
 
 def end_links(conn: Connection, confirmation_id: str, way: LinkWay, now: datetime) -> bool:
-    """Expires a confirmation's links sent by this route. Returns whether any was still valid."""
+    """Expires a member's confirmation links to this kind of contact. True if any was valid."""
     query = update(link).filter_by(confirmation_id=confirmation_id, way=way)
     return conn.execute(query.where(link.c.expires_at > now).values(expires_at=now)).rowcount > 0
 

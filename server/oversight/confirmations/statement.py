@@ -60,7 +60,7 @@ class MemberStatement(Model):
 
 
 def statement_of_outsider(state: State, name: str) -> MemberStatement:
-    """Builds the statement for a registered member who was not summoned to an ended session."""
+    """Builds the "you were not summoned" statement that a member left out of a session confirms."""
     assert state.opened_at is not None
     assert state.ended_at is not None
     return MemberStatement(

@@ -1,4 +1,4 @@
-"""Decides which of a member's answers counts, and whom an officer must telephone. Pure."""
+"""Decides if a member confirmed or disputed a session, and whom to telephone. Pure."""
 
 from collections.abc import Callable, Collection, Sequence
 from math import ceil
@@ -12,13 +12,16 @@ SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied 
 
 
 def counted_way(answer: ConfirmationAnswerRow, independent: Collection[str]) -> Way:
-    """Returns an answer's channel for counting. A doubted device ranks as the cell's contact."""
+    """Returns the channel that sets the weight of a member's confirmation or dispute.
+
+    A suspect device weighs no more than a contact supplied by the cell.
+    """
     doubted = answer.way == "device" and (answer.proof or {}).get("device") not in independent
     return "cell_contact" if doubted else answer.way
 
 
 def is_current(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> bool:
-    """Checks that neither the statement nor the member's contact has changed since the answer."""
+    """Checks that the facts shown and the member's contact are unchanged since they answered."""
     if answer.contact_changed_at:
         return False
     whole = MemberStatement.model_validate(confirmation.statement)

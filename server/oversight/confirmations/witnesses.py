@@ -35,13 +35,15 @@ class AskedMember:
 
     @property
     def to_call(self) -> bool:
-        """Whether the member was sampled and has at most confirmed through the cell's contact."""
+        """Whether an officer must telephone this sampled member, who has not answered
+        independently.
+        """
         return self.row.sampled and self.counted in (None, Statement("confirmed", "cell_contact"))
 
 
 @dataclass(frozen=True, slots=True)
 class Hearing:
-    """The members' answers about one session. `round` is None until the report is processed."""
+    """Members' confirmations and disputes of a session. `round` is None before its processing."""
 
     round: ConfirmationRoundRow | None
     members: Sequence[AskedMember]
@@ -103,7 +105,10 @@ def _ground(tone: Tone, code: str, **params: object) -> Ground:
 
 
 def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
-    """Yields the reasons why some members could not be asked. Several renamings raise a doubt."""
+    """Yields verdict notes on why some members could not be asked to confirm a session.
+
+    Several renamed members count as suspicious.
+    """
     if hearing.round is None:
         return
     if hearing.round.asked_at is None:
@@ -139,7 +144,7 @@ def _nobody_enrolled(hearing: Hearing) -> Iterator[Ground]:
 
 
 def _by_card(hearing: Hearing) -> Iterator[Ground]:
-    """Notes confirmations from devices enrolled by card, which the cell could have used."""
+    """Yields a note on devices enrolled with a printed code, which the cell could have misused."""
     seen = hearing.independent - hearing.by_card
     if count := sum(
         member.counted == Statement("confirmed", "device")
@@ -150,7 +155,7 @@ def _by_card(hearing: Hearing) -> Iterator[Ground]:
 
 
 def _other_disputes(hearing: Hearing) -> Iterator[Ground]:
-    """Yields verdict notes on disputes by unsummoned members, conflicting and unfounded ones."""
+    """Yields verdict notes on disputes: unfounded, contradicted, or by uninvited members."""
     for member in hearing.members:
         name, standing = member.row.statement["name"], member.counted and member.counted.answer
         if standing == "disputed" and not member.row.person:

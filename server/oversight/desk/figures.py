@@ -78,7 +78,10 @@ def compute_figures(state: State) -> StoredFigures:
 
 
 def _outcome(state: State, ended: datetime) -> dict[str, int]:
-    """Returns the claimed and recomputed score and task counts. Judged points stay as claimed."""
+    """Returns a session's claimed and recomputed quality score, and its task counts.
+
+    Points awarded by human judgement stay as claimed.
+    """
     claim, figures = state.work.score, dict[str, int]()
     lines = (
         score_sheet(state, ended, claim.points if claim else {})

@@ -129,7 +129,10 @@ def _digests(rows: Iterable[Mapping[str, Any]]) -> frozenset[int]:
 def _differences(
     conn: Connection, row: InboxRow, sources: _Sources, expected: _Expected
 ) -> list[own_records.Part]:
-    """Lists the index parts that differ. Empty if not yet indexed, or if the sources changed."""
+    """Lists which of a session's stored figures and search text differ from its signed records.
+
+    Empty if the session is not yet indexed, or the records changed meanwhile.
+    """
     stored, passages = (
         own_records.summary_of(conn, row.session_id),
         own_records.passages_of(conn, row.session_id),

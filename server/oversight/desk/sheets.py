@@ -34,7 +34,7 @@ def rows_of(sessions: Sequence[SessionSummary], marks: Sequence[StoredMarks]) ->
 
 
 def _answers(stored: StoredMarks | None, readable: bool) -> list[Value]:
-    """Returns a verdict's spreadsheet cells. Sentences may name members, so need `readable`."""
+    """Returns a verdict's spreadsheet columns. Details may name members, so only if `readable`."""
     if stored is None:
         return [*(say("desk.unchecked") for _ in QUESTIONS), None]
     answers = (

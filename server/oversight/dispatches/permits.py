@@ -34,7 +34,7 @@ def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, 
 
 
 def _barring(sender: Sender, earlier: Sequence[Permit], body_id: str, today: date) -> Permit | None:
-    """Returns the permit, if any, whose revocation from above bars issuing a new one.
+    """Returns a permit to meet online whose revocation by a higher body blocks a new one, if any.
 
     The bar lasts until that permit's expiry, or until the revoking level or a higher one reissues.
     """
@@ -74,7 +74,7 @@ def revoke(conn: Connection, sender: Sender, to: Addressed, number: str, reason:
 def _audit(
     conn: Connection, sender: Sender, action: str, cells: Collection[Cell], number: str
 ) -> None:
-    """Writes one audit entry per cell of the officer, and one per lower Party body."""
+    """Audits a permit change: one entry per directly supervised cell and per lower Party body."""
     own = [cell for cell in cells if sender.scope.in_own_body(cell)]
     bodies = {sender.branch_of(cell) for cell in cells if not sender.scope.in_own_body(cell)}
     names = [*assignments.cell_names(conn, own).values(), *map(sender.name_of, bodies)]

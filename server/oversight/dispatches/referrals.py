@@ -88,7 +88,7 @@ def pass_up(
 
 
 def receive_petition(conn: Connection, sent: Dispatch, now: datetime) -> None:
-    """Stores a lower committee's petition for its parent Party body. Raises if invalid or full."""
+    """Stores a petition referred by a lower committee. Raises if invalid, or too many are open."""
     sender = peers.peer_by_id(conn, sent.sender)
     assert sender is not None
     fits = 0 < len(sent.text) <= MAX_DISPATCH_TEXT and len(sent.title) <= 600

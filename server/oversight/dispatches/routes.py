@@ -1,4 +1,4 @@
-"""Routes for a committee's dispatches and visits."""
+"""Routes for a committee's signed messages to cells, and officers' visits to sessions."""
 
 from server.federation.committee import dispatches
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE

@@ -1,4 +1,4 @@
-"""An officer as the sender of dispatches: whom they may address, and in which body's name."""
+"""Decides which cells an officer may send signed messages to, and in which body's name."""
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
@@ -21,7 +21,7 @@ Addressed = Mapping[Cell, str]  # each cell, with the body in whose name it is a
 
 
 class Sender:
-    """An officer sending dispatches, within one transaction. `only` limits it to one cell."""
+    """Sends an officer's signed messages to cells in one transaction. `only` limits it to one."""
 
     def __init__(self, conn: Connection, call: Call, only: Cell | None = None) -> None:
         self._conn, self.call = conn, call
@@ -30,7 +30,7 @@ class Sender:
         self.tree = tree_on(conn, today)
 
     def followed(self, cells: Collection[Cell]) -> dict[Cell, str]:
-        """Returns the names of those paired cells that the officer is assigned to, not granted."""
+        """Returns the names of those cells the officer supervises, ignoring temporary access."""
         own = [cell for cell in cells if self.scope.assigned_to(cell)]
         return self._paired(assignments.cell_names(self._conn, own))
 

@@ -1,4 +1,4 @@
-"""HTTP handlers with which officers send dispatches to cells or about one dossier."""
+"""HTTP handlers with which officers send cells signed documents, permits and remarks."""
 
 import hashlib
 from collections.abc import Mapping
@@ -188,7 +188,7 @@ def _remark(conn: Connection, row: InboxRow, body: dispatch_models.RemarkBody) -
 
 
 def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, str]:
-    """Returns the digests of the findings and answers on which an officer's conclusion rests.
+    """Returns the hashes of the officer's findings and cell's replies behind a conclusion.
 
     Raises Conflict if the author has not seen one, such as an answer that has just arrived.
     """

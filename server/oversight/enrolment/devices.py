@@ -23,7 +23,7 @@ from voting.signing import PublicKey, statement_hash
 
 
 def devices_of(conn: Connection, member_id: str) -> list[IssuedDevice]:
-    """Returns the member's enrolled devices, except revoked ones and those of an earlier name."""
+    """Returns a member's enrolled devices, unless revoked or unchecked since a change of name."""
     member = register.member(conn, member_id)
     return [
         device
@@ -80,7 +80,7 @@ def signed_statement(member_id: str, purpose: str, statement: Any) -> dict[str, 
 async def verify_proof(
     call: Call, member_id: str, purpose: str, statement: Any, proof: DeviceProof
 ) -> IssuedDevice:
-    """The member's device that signed the statement. Raises Forbidden if none did."""
+    """Returns the member's device that signed the statement. Raises Forbidden if none did."""
     database, signed = call.services.database, signed_statement(member_id, purpose, statement)
     await database.read(restore_waits.require_sign_in_allowed, call.now)
     for device in await database.read(devices_of, member_id):

@@ -13,7 +13,7 @@ TOGETHER = timedelta(minutes=30)
 
 
 def sharers(device: IssuedDevice, rows: Iterable[IssuedDevice]) -> list[IssuedDevice]:
-    """The enrolments of the same browser by other members."""
+    """Returns other members' enrolments that use the same browser key as this device."""
     return [row for row in rows if row.spki == device.spki and row.member_id != device.member_id]
 
 

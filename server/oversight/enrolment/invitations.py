@@ -54,7 +54,10 @@ def cell_name(conn: Connection, peer_id: str, cell_id: str) -> str:
 def issue(
     conn: Connection, call: Call, member: register.RegisteredMember, way: EnrolmentWay
 ) -> Issued:
-    """Issues an enrolment code. Revokes earlier ones now, unless this one must first be sent."""
+    """Issues a code to enrol a member's device, and revokes their earlier codes.
+
+    If the code goes by e-mail or SMS, the caller revokes them after sending.
+    """
     if member.left_at is not None:
         raise Conflict("enrolment_left", name=member.name)
     code = "-".join("".join(secrets.choice(ALPHABET) for _ in range(4)) for _ in range(4))

@@ -1,4 +1,4 @@
-"""API models of enrolment: the member's page, and the officer's controls."""
+"""API models for enrolling members' devices: the member's page and the officer's controls."""
 
 from datetime import datetime
 from typing import Any, Literal

@@ -44,7 +44,7 @@ async def invite(call: Call[models.InviteBody]) -> models.EnrolmentCards:
 
 
 async def print_cards(call: Call) -> models.EnrolmentCards:
-    """Issues enrolment cards for the members who have neither a device nor an unused code."""
+    """Issues printable device enrolment codes for members with no device and no unused code."""
 
     def write(conn: Connection) -> list[codes.Issued]:
         invited = {row.member_id for row in cell_enrolments(conn, call).members if row.invitations}

@@ -181,7 +181,7 @@ async def download_received(call: Call) -> Response:
 
 
 async def forward_received(call: Call) -> Done:
-    """Passes a higher committee's dispatch on to all the officer's addressees that lack it."""
+    """Forwards a higher committee's message to the officer's cells and committees that lack it."""
 
     def write(conn: Connection) -> None:
         envelope = _from_above(conn, call)

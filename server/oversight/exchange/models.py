@@ -1,4 +1,4 @@
-"""API models for referrals and for the dispatches of a higher committee."""
+"""API models for petitions referred upwards and for messages from a higher committee."""
 
 from datetime import datetime
 

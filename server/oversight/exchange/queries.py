@@ -1,4 +1,4 @@
-"""Queries for the dispatches between two committees. Their `cell_id` is empty."""
+"""Queries for the signed messages between two committees. Their `cell_id` is empty."""
 
 from collections.abc import Collection, Iterable
 from datetime import datetime

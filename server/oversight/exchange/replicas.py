@@ -1,4 +1,4 @@
-"""Both ends of the dispatch synchronisation between two committees."""
+"""Sends and receives the signed messages that two committees' installations exchange."""
 
 from server.base.errors import BadInput
 from server.base.model import Done

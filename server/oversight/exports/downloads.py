@@ -11,7 +11,7 @@ from server.http.call import Call
 
 
 async def wants_recording(call: Call) -> bool:
-    """Whether `?recording=1` is set, which needs step-up like playback. Raises Forbidden."""
+    """Checks if a download asks for the recording. Raises Forbidden without a recent step-up."""
     if call.request.query_params.get("recording") != "1":
         return False
     await require_step_up(call.services, call.principal, call.now)
@@ -19,7 +19,7 @@ async def wants_recording(call: Call) -> bool:
 
 
 async def record_download(call: Call) -> bool:
-    """Writes the audit entry and returns whether the recording is included.
+    """Logs a session's download and returns whether the recording is included.
 
     Downloading the recording counts as opening it. Raises Refused.
     """

@@ -160,6 +160,6 @@ async def _ways(call: Call) -> list[Way]:
 
 
 async def _log_reading(call: Call, body_name: str, month: str) -> None:
-    """Logs the reading of a monthly summary, which also covers other officers' cells."""
+    """Logs that an officer read a monthly summary, since it shows other officers' cells too."""
     about = say("monthly.read", name=body_name, month=month_vi(month))
     await audit_log.log_cross_session_access(call, "tabled", about)

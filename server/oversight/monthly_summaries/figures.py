@@ -59,7 +59,7 @@ class CountedSession(Model):
 
     @property
     def is_regular(self) -> bool:
-        """Whether this is the cell's reported regular monthly session, which no other replaces."""
+        """Whether this is a reported regular monthly session. Other kinds do not meet that duty."""
         return self.progress == "reported" and self.kind in REGULAR
 
 

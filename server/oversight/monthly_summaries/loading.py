@@ -87,14 +87,14 @@ class LoadedMonth:
         return signed is not None and MonthCounts(**signed.counts) != self.counts(body_id)
 
     def needs_correction(self, body_id: str) -> bool:
-        """Checks if the session count changed, or a lower summary arrived, after signing."""
+        """Checks if a signed summary is outdated: new session count, or a missing summary came."""
         if (signed := self.newest_summary(body_id)) is None:
             return False
         then, now = MonthCounts(**signed.counts), self.counts(body_id)
         return now.sessions != then.sessions or now.bodies_missing < then.bodies_missing
 
     def children(self, body_id: str) -> list[str]:
-        """Returns the child Party bodies by name. A remote one's count only if they have cells."""
+        """Returns child Party bodies' ids by name. Under a remote body, only those with cells."""
         ids = self.tree.children(body_id)
         if body_id in self.remote:
             ids = [child for child in ids if self.counts(child).cells]
@@ -190,7 +190,7 @@ def _lower_body(month: LoadedMonth, body_id: str) -> LowerBody:
 
 
 def _tree_of(conn: Connection, month: str, end: date) -> Tree:
-    """Returns the Party tree at month's end, plus those dissolved in it without a successor."""
+    """Returns the month-end tree of Party bodies, keeping any just dissolved without successor."""
     tree = tree_on(conn, end)
     parents = dict(tree.parents)
     for body in tree.bodies.values():

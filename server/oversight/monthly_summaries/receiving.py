@@ -100,9 +100,9 @@ def _verified(
 
 
 async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str) -> list[Finding]:
-    """Checks the PDF's signature, and that its pages are those of the record.
+    """Checks a received summary PDF's signature, and that its pages match the signed data.
 
-    Raises BadInput for a false signature. What this server cannot decide is a finding.
+    Raises BadInput for a false signature. Inconclusive checks are returned as findings.
     """
     services, size = call.services, record.unsigned_size
     authority = from_base64url(record.authority)

@@ -1,4 +1,4 @@
-"""The topic of a petition, by the keywords in `monthly.toml`. Pure."""
+"""Classifies petitions by topic, using the keywords in `monthly.toml`. Pure."""
 
 import re
 from collections import Counter
@@ -39,7 +39,7 @@ def _pattern() -> re.Pattern[str]:
 
 @lru_cache(maxsize=16_384)
 def classify(text: str) -> tuple[Topic, tuple[str, ...]]:
-    """The topic with the most keywords in the text, and those keywords.
+    """Returns the topic with the most keywords in a petition's text, and those keywords.
 
     A longer keyword hides one that it contains. Of equal topics, the first mentioned wins.
     """

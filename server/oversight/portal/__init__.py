@@ -1,1 +1,1 @@
-"""Handlers of the officer's board and dossier pages."""
+"""Handlers of the officer's dashboard of cells and the page of each reported session."""

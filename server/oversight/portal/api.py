@@ -67,7 +67,7 @@ async def read_document(call: Call) -> Response:
 
 
 async def read_version(call: Call) -> Response:
-    """Serves one file of a given version of a report, including a version that was returned."""
+    """Serves one file of a given version of a report, even one sent back for correction."""
     package = await dossiers.load_report_version(call)
     data = package.files.get(call.path["name"])
     if data is None:
@@ -135,7 +135,7 @@ async def show_replica_status(call: Call) -> RecordingCopy:
 
 
 async def request_full_recording(call: Call) -> RecordingCopy:
-    """Requests the files that the rules leave at the cell; they come after its next poll."""
+    """Asks the cell for the recording files not sent by default; they come after its next poll."""
     await handover.request_all_files(call.services, await dossiers.access_dossier(call))
     return await show_replica_status(call)
 

@@ -49,7 +49,7 @@ EMPTY_TILE: dict[str, Any] = {
 
 @dataclass(frozen=True, slots=True)
 class CellInstallation:
-    """A confirmed installation of a cell, which may serve several cells."""
+    """A paired installation that hosts one or more cells."""
 
     peer_id: str
     name: str
@@ -166,7 +166,7 @@ def _review_order(tile: CellTile) -> tuple[int, int, float]:
 
 
 def _concern(tile: CellTile) -> int:
-    """Ranks a tile: 0 for a bad verdict, 1 for a doubt or a broken-off session, else 2."""
+    """Ranks a dashboard tile: 0 for a bad verdict, 1 if doubtful or broken off, else 2."""
     tones = {answer.tone for answer in tile.verdict.answers} if tile.verdict else set()
     return 0 if "bad" in tones else 1 if "doubt" in tones or tile.broken_off else 2
 

@@ -38,7 +38,7 @@ class LeadersAnswers(FirstAnswers):
 
 
 async def answer_peer(call: Call) -> FirstAnswers:
-    """Gives a cell the lawful and intact verdicts. Raises NotFound until its report is checked."""
+    """Tells a cell if its session was found lawful and unaltered. Raises NotFound until checked."""
     session = (call.principal.peer_id or "", call.path["session_id"])
     answers = await call.services.database.read(verdicts.cell_answers, *session)
     if answers is None:
@@ -77,7 +77,7 @@ def _explanations(conn: Connection, session_id: str) -> Threads:
 
 
 async def explain(call: Call[DispatchAnswerBody]) -> Threads:
-    """Signs and stores an explanation; the worker sends it once the committee is reachable."""
+    """Signs and queues a cell leader's explanation of an ended session for the committee."""
     session_id = call.path["session_id"]
     if not call.body.text:
         raise BadInput("dispatch_empty")

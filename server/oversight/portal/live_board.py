@@ -86,7 +86,7 @@ def _own_bodies_name(tree: Tree, scope: AccessScope, installation: str) -> str:
 
 
 def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallation]:
-    """Returns the cell installations paired for the officer's Party bodies or serving one."""
+    """Returns the paired installations that host cells of the officer's own Party bodies."""
     placed = scope.placements.placed
     spread = {peer_id for peer_id, _ in placed}
     serving = {cell[0] for cell in placed if scope.in_own_body(cell)}
@@ -99,7 +99,7 @@ def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallatio
 
 
 async def serve(call: Call, socket: WebSocket) -> None:
-    """Sends the board at once and after each change, until the officer leaves or is signed out."""
+    """Pushes the dashboard now and on each change, until the officer leaves or is signed out."""
     await socket.accept()
     parts = (wait_for_revocation(call, socket), _send(call, socket), _receive(socket))
     await close(socket, await first_result(*parts))

@@ -1,4 +1,4 @@
-"""Routes for the officers' board and dossiers."""
+"""Routes for the officers' dashboard and the pages of reported sessions."""
 
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PLAYBACK_RATE, PREVIEW_RATE

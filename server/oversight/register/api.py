@@ -1,4 +1,4 @@
-"""HTTP handlers with which officers read the register and revoke a permit."""
+"""HTTP handlers with which officers read cells' member lists and revoke online permits."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -27,7 +27,7 @@ from server.store.federation import permits
 
 
 async def list_cells(call: Call) -> models.RegisterCells:
-    """Lists the cells whose register the officer may read."""
+    """Lists the cells whose membership records the officer may read."""
 
     def read(conn: Connection) -> models.RegisterCells:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
@@ -51,7 +51,7 @@ async def show_cell(call: Call) -> models.CellRegister:
 
 
 async def revoke_permit(call: Call[models.RevocationBody]) -> models.CellRegister:
-    """Revokes a cell's permit to meet online, and queues the revocation as a dispatch."""
+    """Revokes a cell's permit to meet online, and queues a signed notice to the cell."""
     cell = call.path["peer_id"], call.path["cell_id"]
     reason = call.body.reason
     require_reason(reason)

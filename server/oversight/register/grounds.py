@@ -1,4 +1,4 @@
-"""Checks a reported session against the committee's register, permits and rules."""
+"""Checks a reported session against the committee's member lists, permits and rules."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -53,7 +53,10 @@ async def register_grounds(
     log: Sequence[VerifiedEntry],
     earlier: Sequence[Sequence[VerifiedEntry]],
 ) -> Outside:
-    """Checks a session against the register and the cell's `earlier` logs, newest first."""
+    """Checks a session against the committee's member lists, permits and rules.
+
+    `earlier` holds the cell's previous logs, newest first.
+    """
     try:
         session, names = read_claims(log), earlier_names(earlier)
     except UNREADABLE:
@@ -111,14 +114,14 @@ def has_namesake(conn: Connection, cell: Cell, name: str, today: date) -> bool:
 
 
 def origin(conn: Connection, peer_id: str) -> dict[str, str]:
-    """The installation's name as `server`, and the beginning of its fingerprint as `key`."""
+    """Returns a paired installation's name as `server` and its short fingerprint as `key`."""
     peer = peers.peer_by_id(conn, peer_id)
     assert peer is not None
     return {"server": peer.name, "key": fingerprint(PublicKey.from_text(peer.spki).spki)[:9]}
 
 
 def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
-    """Yields a doubt if a session was far shorter than the committee's own minimum length."""
+    """Yields a warning if a session was far shorter than the committee's minimum length."""
     least = least_minutes(session.kind, rules)
     credible = least * MINUTE * rules.number("desk.length_percent") / 100
     if session.length is not None and session.length < credible:
@@ -174,7 +177,7 @@ def ruling_grounds(cited: RuleSet, own: RuleSet) -> Iterator[Ground]:
 
 
 def _compare_rulings(cited: Rule, own: Rule) -> tuple[Tone, str, str] | None:
-    """Compares a cited rule with ours. Returns a verdict note's tone, code and source, if any."""
+    """Compares a session's rule with the committee's. Returns (severity, code, source) or None."""
     they_cite, we_ruled = (rule.confidence is Confidence.DECIDED for rule in (cited, own))
     binding = own.key not in NO_EFFECT_ON_SESSIONS
     if cited.value == own.value:

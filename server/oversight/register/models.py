@@ -1,4 +1,4 @@
-"""API models of the register as an officer reads it."""
+"""API models of the committee's register of cells, their members and their permits."""
 
 from datetime import date, datetime
 

@@ -1,4 +1,4 @@
-"""Compares a session's roster with the register and with the cell's earlier logs. Pure."""
+"""Compares a session's roster with the committee's member list and earlier logs. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -30,9 +30,10 @@ def ground(tone: Tone, code: str, /, **params: object) -> Ground:
 def roster_grounds(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
-    """Compares a session's roster with the register's history and yields verdict notes.
+    """Yields verdict notes comparing a session's roster with the committee's member list.
 
-    `steps` end shortly after the report arrived, as a change may have been queued with it.
+    `steps`, the list's versions, end shortly after the report arrived, as a change may have been
+    queued with it.
     """
     if not steps:
         yield ground("info", "register_none")
@@ -94,7 +95,7 @@ def _votes(member: RosterMember) -> bool:
 def name_grounds(
     session: SessionClaims, steps: Sequence[Step], earlier: Mapping[str, str], recent: timedelta
 ) -> Iterator[Ground]:
-    """Reports member ids whose name differs from the last log or the recent register."""
+    """Reports members whose name differs from earlier logs or the committee's member list."""
     settled = [row for row in steps if session.opened_at - row.entry.at > recent] or steps[:1]
     names = {row.id: row.name for row in settled[-1].members.values()} if settled else {}
     pairs: dict[bool, list[str]] = {False: [], True: []}
@@ -111,7 +112,7 @@ def name_grounds(
 def contact_grounds(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
-    """Reports shared or changed contacts, which weaken confirmations made through them."""
+    """Reports members' shared or changed contacts, as others could then confirm in their name."""
     summoned = [member for member in steps[-1].members.values() if member.id in session.roster]
     for group in sharing_members(summoned):
         if len(group) > MAX_HOUSEHOLD:
@@ -149,7 +150,7 @@ def _lost_contact(change: Change) -> bool:
 
 
 def _differences(session: SessionClaims, steps: Sequence[Step]) -> list[Change]:
-    """Returns roster differences for the members who match none of these register versions."""
+    """Returns where a session's roster differs from all these versions of the member list."""
     diffs = [_compare(session, step.members) for step in steps]
     always = set.intersection(*({change.member.id for change in diff} for diff in diffs))
     return [change for change in diffs[0] if change.member.id in always]
@@ -165,7 +166,7 @@ def _compare(session: SessionClaims, registered: Members) -> list[Change]:
 
 
 def _weighed(code: str, changes: Sequence[Change], session: SessionClaims, **params: int) -> Ground:
-    """Builds a verdict note on roster changes: a doubt if they could reverse a vote."""
+    """Builds a verdict note on roster changes: a warning if they could reverse a vote."""
     voters = {
         change.member.id
         for change in changes

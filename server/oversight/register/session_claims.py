@@ -1,4 +1,4 @@
-"""Extracts from a received log the claims that are checked against the register. Pure."""
+"""Reads a session's roster, rules and permit from its log, for the committee to check. Pure."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -31,7 +31,7 @@ class SessionClaims:
 
 
 def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
-    """Extracts a session's claims from its log. Raises KeyError, TypeError or ValueError."""
+    """Reads roster, rules, permit and times from a log. Raises KeyError, TypeError, ValueError."""
     first = log[0].data or {}
     appointments = [row.data for row in log if row.type in ("convened", "rescheduled") and row.data]
     rules = [data["rules"] for data in appointments if data.get("rules")]

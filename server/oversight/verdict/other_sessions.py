@@ -96,7 +96,7 @@ def _describe_changes(changes: RosterChanges) -> Iterator[str]:
 
 
 def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
-    """The number that each kind of document got, by year."""
+    """Returns the official document numbers that a session's log assigns, by year and kind."""
     payloads = [entry.data for entry in log if entry.type == "documents-numbered" and entry.data]
     return {(data["year"], kind): number for data in payloads for kind, number in data["numbers"]}
 
@@ -179,7 +179,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
 
 
 def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
-    """The tasks in the logs, and which of them are done, dropped or withdrawn."""
+    """Returns the tasks in session logs by id, and the ids of finished or withdrawn ones."""
     known: dict[str, Task] = {}
     settled: set[str] = set()
     for log in logs:

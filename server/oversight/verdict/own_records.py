@@ -16,7 +16,7 @@ from server.verify.answers import Ground, Outside
 
 
 async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
-    """Checks and repairs a session's index and review decision. True if both were intact."""
+    """Checks and repairs a session's search index and officer's decision. True if intact."""
     database = services.database
     repaired = await check_index(services, row.session_id)
     verified = await with_signed_decision(services, row)

@@ -43,7 +43,7 @@ async def restore_grounds(services: CoreServices, row: InboxRow) -> Outside:
 
 
 def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
-    """Notes that our own restore explains a report's late arrival and lost countersignatures."""
+    """Notes in the verdict that a report arrived late because the committee restored a backup."""
     times = [restore.restored_at for restore in restores if restore.covers(received_at)]
     if not times:
         return Outside()
@@ -52,7 +52,7 @@ def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
 
 
 def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
-    """Notes a cell's restore near the report's arrival, and doubts frequent restores."""
+    """Notes that the cell restored a backup near the report's arrival; warns if it does often."""
     near = [
         row for row in restores if row.backup_at <= received_at <= row.restored_at + SHOWN_AFTER
     ]

@@ -15,7 +15,7 @@ from voting.signing import PublicKey
 def check_returned_reports(
     log: Sequence[VerifiedEntry], notes: Mapping[str, str], own_keys: Sequence[PublicKey]
 ) -> Iterator[Finding]:
-    """Checks that a corrected report answers, and quotes correctly, our notes on returning it.
+    """Checks that a corrected report answers and truly quotes the committee's objections.
 
     `notes` are keyed by report SHA-256. An earlier note signed by `own_keys` is valid too.
     """

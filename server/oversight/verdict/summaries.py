@@ -1,4 +1,4 @@
-"""Keeps a summary of each report's verdict, for the board, the sheets and the cell's leaders."""
+"""Stores a summary of each report's verdict for the dashboard, exports and cell leaders."""
 
 import time
 from datetime import datetime, timedelta

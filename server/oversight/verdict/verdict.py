@@ -378,9 +378,10 @@ def verify_source(
 def _successor_key_ids(
     source: Source, log: Sequence[VerifiedEntry], known: Collection[str]
 ) -> Collection[str]:
-    """Returns the ids of the keys that may sign a report instead of the log's first key.
+    """Returns the ids of the keys that may sign a report after a key rotation.
 
-    That is all the sender's known keys if it is among them, else only its signed successors.
+    If the log's original key is in `known`, all of `known` may; otherwise only its signed
+    successors.
     """
     first = log[0].data
     if first is None or first["seal_key"] in known:

@@ -104,7 +104,7 @@ class RecordingSender:
             log.info("recording_handed_over", session=session_id)
 
     async def _offer_supplement(self, to: Peer, session_id: str, lines: bytes) -> RetryLater | None:
-        """Sends the list of late speech, so that its files are wanted too. Returns any refusal."""
+        """Sends the committee the list of audio uploaded after dropouts. Returns any refusal."""
         try:
             if lines:
                 await self.client.push(address(to), f"{SUPPLEMENT_PATH}/{session_id}", lines)

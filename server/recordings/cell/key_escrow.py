@@ -44,7 +44,7 @@ def audit_key_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 
 
 async def fetch_audit_key(services: CoreServices, client: PeerClient, committee: Peer) -> str:
-    """Fetches, verifies and stores the committee's audit key, to which keys are then wrapped.
+    """Fetches, verifies and stores the committee's public key for escrowing recording keys.
 
     Raises PeerUnavailable or PeerRefused.
     """
@@ -60,9 +60,9 @@ async def fetch_audit_key(services: CoreServices, client: PeerClient, committee:
 async def deposit(
     services: CoreServices, client: PeerClient, committee: Peer, session_id: str
 ) -> None:
-    """Deposits one session's key and statements, and merges in the key that comes back.
+    """Escrows a recording's key and signed checkpoints with the committee.
 
-    Raises PeerUnavailable, PeerRefused or Unavailable.
+    Merges in the key that comes back. Raises PeerUnavailable, PeerRefused or Unavailable.
     """
     audit = await fetch_audit_key(services, client, committee)
     own = await session_keys.segment_key(services, session_id)
@@ -86,7 +86,7 @@ async def deposit(
 
 
 def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: datetime) -> None:
-    """Stores both sides' escrow keys. A change marks every key deposit for repeating."""
+    """Stores cell's and committee's public keys. On a change, recording keys are escrowed anew."""
     before = key_values.get(conn, session_keys.AUDIT + peer_id)
     if before is None or before[0] != keys:
         key_values.put(conn, session_keys.AUDIT + peer_id, keys, now)
@@ -94,14 +94,14 @@ def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: da
 
 
 def _keys_below(conn: Connection, scope: Scope) -> Held:
-    """Lists the cell's finished recordings, each with the public key that its deposit names."""
+    """Lists finished recordings with the cell's public key, to find those not yet escrowed."""
     recipient = age_key.recipient(scope.services)
     finished = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
     return [(session_id, recipient) for session_id, _ in finished]
 
 
 def _keys_above(conn: Connection, scope: Scope) -> Held:
-    """Lists the committee's key deposits. Only those for the current audit key match a cell's."""
+    """Lists escrowed recording keys. Those under an old committee key will compare as missing."""
     audit = age_key.recipient(scope.services)
     deposits = holdings.deposited_keys(conn, scope.peer_id, scope.subjects)
     return [(session_id, pair.removesuffix(f" {audit}")) for session_id, pair in deposits]

@@ -132,7 +132,7 @@ def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[
 
 
 def has_replica(received: RecordingEvidence, record: Record) -> bool:
-    """Returns whether we have a replica of the segment with the recorded hash."""
+    """Checks if the committee holds a copy of a media segment with the manifest's hash."""
     replica = received.held.get(segment_basename(record))
     return replica is not None and replica[0] == record["sha256"]
 
@@ -227,7 +227,7 @@ def _lost_in_restore(
     copy: ManifestCopy | None,
     received: RecordingEvidence,
 ) -> tuple[Restore | None, list[Record]]:
-    """Returns the declared restore, if any, that explains missing segments, and those segments."""
+    """Returns the cell's backup restore that explains missing segments, if any, and those."""
     if not received.restores or received.destroyed:
         return None, []
     manifest = read_manifest(copy.lines) if copy else 0
@@ -338,7 +338,7 @@ def _is_part_of(other: Manifest, whole: Manifest) -> bool:
 def manifest_differences(
     stored: Manifest, other: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
-    """Where the other manifest differs from the stored one, once per track."""
+    """Yields a finding for each track that differs between two copies of a recording manifest."""
     then, now = _by_track(stored.segments), _by_track(other.segments)
     for track, records in then.items():
         first, label = records[0], people.track(records[0])

@@ -1,4 +1,4 @@
-"""Checks that a sample of our encrypted replicas decrypts to the manifest's hashes.
+"""Checks that a sample of the committee's recording files decrypts to the expected hashes.
 
 The hash of a ciphertext proves nothing about its content, or about the key that the
 cell deposited.

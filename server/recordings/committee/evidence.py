@@ -104,19 +104,19 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
 
 
 async def store_supplement(services: CoreServices, row: ReceivedReport, data: bytes) -> None:
-    """Replaces our copy of the list of late speech by a longer one."""
+    """Stores a newer version of a cell's list of audio that speakers uploaded after dropouts."""
     await services.blobs.put(_blob(row.session_id, "supplement"), data)
     await store_file_hashes(services, row, [(supplement.NAME, committee_copies.digest_of(data))])
 
 
 async def supplement_digests(services: CoreServices, row: ReceivedReport) -> list[str]:
-    """Returns the hashes of all accepted versions of a recording's late speech list."""
+    """Returns the hash of each accepted version of the list of audio uploaded after dropouts."""
     rows = await services.database.read(queries.files, row.peer_id, row.session_id, supplement.NAME)
     return [file.sha256 for file in rows]
 
 
 async def load_supplement_copy(services: CoreServices, row: ReceivedReport) -> bytes:
-    """Returns our copy of a recording's late speech list; empty if missing or damaged."""
+    """Returns the stored list of audio uploaded after dropouts; empty if missing or damaged."""
     if digests := await supplement_digests(services, row):
         with suppress(BlobMissing):
             data = await services.blobs.get(_blob(row.session_id, "supplement"))
@@ -239,7 +239,7 @@ async def hash_segments(
     received: RecordingEvidence,
     budget: FetchBudget,
 ) -> bool:
-    """Hashes segments not verified recently, from our replicas or else from the cell.
+    """Hashes recording segments not verified recently, from our copies or else from the cell.
 
     Returns False if nothing new was learnt.
     """

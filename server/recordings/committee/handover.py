@@ -106,7 +106,7 @@ async def accept_recording_file(
 async def _receive_manifest(
     services: Services, row: ReceivedReport, data: bytes, now: datetime
 ) -> None:
-    """Stores a gzipped manifest from the cell and requests the files of the trusted copy."""
+    """Stores a cell's gzipped recording manifest, and marks the required media as wanted."""
     index = None
     if data and await store_manifest(services, row, await in_thread_pool(_decompress, data)):
         index = await load_recording_index(services, row)
@@ -132,7 +132,7 @@ def _decompress(data: bytes) -> bytes:
 async def _want(
     services: Services, row: ReceivedReport, index: RecordingIndex, now: datetime
 ) -> None:
-    """Marks the files that the rules require as wanted, and an incomplete manifest for retry."""
+    """Marks which recording files the cell must upload, including the manifest if incomplete."""
     key = row.peer_id, row.session_id
     end, _ = await last_head(services, row)
 
@@ -239,7 +239,10 @@ async def return_recording_file(call: Call) -> Response:
 
 
 async def _returnable(call: Call) -> ReceivedReport:
-    """Returns the caller's own report. Raises unless it declared a restore and media remains."""
+    """Returns the report of a session whose recording the calling cell wants back.
+
+    Raises if the cell has declared no restore from backup, or the recording was destroyed.
+    """
     read, session_id = call.services.database.read, call.path["session_id"]
     report = await read(peers.received, session_id)
     if report is None or report.peer_id != call.principal.peer_id:

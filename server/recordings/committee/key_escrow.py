@@ -83,7 +83,7 @@ async def load_recorder_statements(
 async def _store_statements(
     services: CoreServices, session_id: str, deposit: Deposit, recorder: PublicKey | None
 ) -> None:
-    """Stores the recorder's statements from a deposit, unless some are already stored.
+    """Stores the recorder's signed checkpoints sent with an escrowed key, the first time only.
 
     The recording is finished by then, so later ones could only corrupt them. The verifier
     checks them against the log.

@@ -141,7 +141,7 @@ def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
 async def load_verified_segment(
     services: CoreServices, row: ReceivedReport, record: Record
 ) -> bytes:
-    """Returns a verified segment from our replica, or else fetches and stores the cell's.
+    """Returns a verified media segment from our copy, or else fetches and stores the cell's.
 
     Raises Unavailable, NotFound or Conflict.
     """

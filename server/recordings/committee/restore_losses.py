@@ -1,4 +1,4 @@
-"""Which missing files of a recording a cell's declared restore explains. Pure.
+"""Decides which missing recording files a cell's restore from backup explains. Pure.
 
 It explains only the absence of what was recorded between the backup and the restore, and only
 if the cell has not supplied that file since. It never explains a file with other content.

@@ -47,7 +47,7 @@ async def list_films(call: Call) -> Films:
 
 
 async def request_film(call: Call) -> Films:
-    """Queues the film for rendering, or resumes it from where it stopped."""
+    """Queues a recording's MP4 export for rendering, or resumes it where it stopped."""
     session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
     await _rows(call)
     if kind not in FILE_EXTENSIONS:
@@ -60,14 +60,14 @@ async def request_film(call: Call) -> Films:
 
 
 async def stop_film(call: Call) -> Films:
-    """Stops rendering a session's film, keeping the parts rendered so far."""
+    """Stops rendering a recording's MP4 export, keeping the parts rendered so far."""
     if row := await _row(call, "making"):
         await call.services.database.write(queries.change, row, {"state": "stopped"})
     return await list_films(call)
 
 
 async def read_film(call: Call) -> Response:
-    """Serves a rendered film with range support, and logs the access with the film's hash."""
+    """Serves a recording's MP4 export with range support, and logs the access with its hash."""
     assert isinstance(call.request, Request)
     row = await _done(call)
     session_id, kind = row.session_id, row.kind
@@ -99,7 +99,7 @@ async def _purpose(call: Call) -> dict[str, str]:
 
 
 async def _rows(call: Call) -> dict[str, FilmRow]:
-    """Returns the session's film rows by kind, and logs an officer's access."""
+    """Returns a recording's MP4 export jobs, keyed "audio" or "video". Logs officers' access."""
     if not session_keys.is_cell(call.services):
         await access_dossier(call)
     return await call.services.database.read(queries.films_by_kind, call.path["session_id"])

@@ -1,4 +1,4 @@
-"""Resumable job that renders one film.
+"""Resumable job that renders a session's recording as one MP4 file, a film.
 
 Each part is stored before the next begins. The parts are then joined, and the film is
 encrypted and its provenance signed.
@@ -38,7 +38,7 @@ class FilmRenderJob:
         self.left_out = set[str]()
 
     async def run(self) -> None:
-        """Renders the film. A failure stops it with a message and blocks no other film."""
+        """Renders a recording as MP4. A failure is stored as a message and blocks no other job."""
         failed = {"state": "stopped", "why": Conflict("film_failed").message}
         try:
             with translate_os_errors(), scratch_folder(self.services.config.data_dir) as folder:

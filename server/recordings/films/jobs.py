@@ -1,4 +1,4 @@
-"""Worker job that renders the requested films, one at a time."""
+"""Worker job that renders the requested MP4 exports of recordings, one at a time."""
 
 import asyncio
 from datetime import datetime
@@ -14,7 +14,7 @@ POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped
 
 
 async def render_next_film(services: CoreServices) -> datetime | None:
-    """Renders the next queued film until it is done or stopped, and is then due again at once."""
+    """Renders the next queued MP4 export until done or stopped, then asks to run again at once."""
     row = await services.database.read(films.next_queued)
     if row is None:
         return None

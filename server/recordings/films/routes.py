@@ -1,4 +1,4 @@
-"""Routes for films made from recordings."""
+"""Routes for MP4 exports of session recordings."""
 
 from server.http.rate_limits import HEAVY_RATE, PLAYBACK_RATE
 from server.http.routing import Route, StepUp, Who

@@ -90,7 +90,7 @@ class EditList:
         return Part(start, end, tuple(shots), tuple(voices))
 
     def chapters(self) -> str:
-        """Title and agenda as an FFMETADATA file."""
+        """Returns the session's title and a chapter per agenda item as an FFMETADATA file."""
         begins = {0: say("film.opening")} | {mark.at_ms: mark.label for mark in self._items}
         if self._items:
             begins.setdefault(self._end(self._items[-1]), say("film.closing"))
@@ -103,7 +103,7 @@ class EditList:
         return "\n".join(lines) + "\n"
 
     def subtitles(self) -> str:
-        """The votes as WebVTT; empty where there was none."""
+        """Returns WebVTT subtitles that describe the session's votes; empty without votes."""
         cues = [f"{_stamp(a)} --> {_stamp(b)}\n{_cue(text)}\n" for a, b, text in self._votes]
         return "\n".join(["WEBVTT\n", *cues]) if cues else ""
 

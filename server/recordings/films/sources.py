@@ -93,7 +93,7 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
 
 
 def _without_late_speech(timeline: Timeline) -> Timeline:
-    """Removes speech uploaded later from the timeline, so a film never depends on its arrival."""
+    """Removes audio uploaded after dropouts, so an MP4 export never depends on its arrival."""
     tracks = tuple(track for track in timeline.tracks if not is_late_track(track))
     segments = [segment for track in tracks for segment in track.segments]
     start = min((segment.start_ms for segment in segments), default=0)
@@ -102,5 +102,5 @@ def _without_late_speech(timeline: Timeline) -> Timeline:
 
 
 def film_file_name(kind: str, part: int | None = None) -> str:
-    """The name under which the film, or a part of it, is stored."""
+    """Returns the storage name of a recording's MP4 export, or of one of its parts."""
     return f"film-{kind}.mp4" if part is None else f"film-{kind}-{part}.mkv"

@@ -33,7 +33,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class SessionKey:
-    """A session's age identities. The first encrypts; others are recovered lost keys."""
+    """A session's private age keys. The first is current; others were lost and recovered."""
 
     session_id: str
     identities: tuple[str, ...] = field(repr=False)
@@ -190,7 +190,7 @@ def _heading(session_id: str) -> bytes:
 
 
 class RecipientCache:
-    """Caches sessions' public keys, as a recorder polls every second but uses only the first."""
+    """Caches recording encryption keys, as a recorder polls every second but needs each once."""
 
     def __init__(self) -> None:
         self._told: dict[str, tuple[str, str]] = {}  # session id -> (recorder, public key)
