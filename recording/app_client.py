@@ -37,7 +37,7 @@ _ALGORITHM = ec.ECDSA(hashes.SHA256())
 
 @dataclass(frozen=True, slots=True)
 class Jobs:
-    """The sessions assigned to this recorder, and the ids of those assigned to others."""
+    """The sessions that this recorder must record, and the ids of other recorders' sessions."""
 
     mine: tuple[JobSpec, ...] = ()
     elsewhere: frozenset[str] = frozenset()
@@ -50,8 +50,11 @@ class Signer:
 
     @classmethod
     def load(cls, path: Path) -> "Signer":
-        """Reads the PEM key, or makes one on first start, and writes its public half beside it
-        (suffix .spki, SPKI in base64url). Raises BadConfig if it is no P-256 key."""
+        """Loads the recorder's PEM signing key, creating it on first start, and writes the public
+        key beside it (suffix .spki, SPKI in base64url).
+
+        Raises BadConfig unless it is a P-256 key.
+        """
         if not path.exists():
             _create(path)
         try:

@@ -19,7 +19,10 @@ class Backpressure:
         self._stepped = self._troubled = float("-inf")
 
     def update(self, behind: float, now: float) -> int:
-        """Returns the layer to record. Call several times a second; a single stall is ignored."""
+        """Returns the simulcast layer to record, given the recorder's lag in seconds.
+
+        Call several times a second; a single stall is ignored.
+        """
         lasting, self._last = min(behind, self._last), behind
         if lasting > RECOVER_LAG:
             self._troubled = now

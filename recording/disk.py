@@ -160,7 +160,7 @@ class SessionDisk:
         return Resumed(last, records[0]["time_ms"], dict(totals.indexes), totals.gaps)
 
     def apply(self, effects: Iterable[Effect]) -> dict[str, int]:
-        """Applies track recorders' writes; returns the time (ns) up to which each is on disk.
+        """Writes buffered media to disk; returns for each track the time (ns) written up to.
 
         Undecodable video is not counted. After an OSError, `open` must be called again.
         """
@@ -307,8 +307,11 @@ class SessionDisk:
         )
 
     def _set_aside(self, path: Path) -> None:
-        """Keeps a journal whose head is damaged for manual recovery, and records a gap. Its start
-        is estimated from the file's last change."""
+        """Renames an unfinished segment's file with a damaged header for manual recovery, and
+        records a gap in the recording.
+
+        The gap's start is estimated from the file's modification time.
+        """
         log.error("the head of %s is damaged", path.name)
         end_ms = path.stat().st_mtime_ns // 1_000_000
         path.rename(path.with_suffix(".bad"))

@@ -53,9 +53,12 @@ KINDS = {
 
 @dataclass(frozen=True, slots=True)
 class JobSpec:
-    """The application's recording order. Media older than `confirm_seconds`, a rule of the session,
-    does not count as recorded; `checkpoint_nonce` changes when it wants a checkpoint; `recipient`
-    is the session's age public key, empty to store segments in the clear."""
+    """The application's instruction to record one session.
+
+    Media older than `confirm_seconds` does not count as recorded; a new `checkpoint_nonce` requests
+    a signed status report; `recipient` is the session's age public key, or empty to store segments
+    unencrypted.
+    """
 
     session_id: str
     room: str
@@ -198,7 +201,7 @@ class RecordingJob:
             self._written.setdefault(track, _Written()).until_ns = until_ns
 
     def acknowledged(self, status: RecorderStatus) -> None:
-        """Drops the gaps that the application has acknowledged; they are not reported again."""
+        """Stops reporting the gaps in the recording that the application has acknowledged."""
         known = {gap.id for gap in status.gaps}
         self._unacked_gaps = [gap for gap in self._unacked_gaps if gap.id not in known]
 
@@ -439,7 +442,7 @@ class RecordingJob:
 
 
 def _split_speech(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
-    """Splits effects into those of the most active microphones (by bytes sent) and the rest."""
+    """Splits pending disk writes into those of the busiest microphones and the rest."""
     sent = Counter[str]()
     for effect in effects:
         if isinstance(effect, Append) and effect.head.source == "microphone":

@@ -49,7 +49,7 @@ class Unit:
 
 @dataclass(frozen=True, slots=True)
 class Journal:
-    """A parsed journal. `torn` means that it ends within a record or with a wrong checksum."""
+    """The parsed write-ahead file of a media segment; `torn` if its end is cut or corrupt."""
 
     head: SegmentHead
     units: tuple[Unit, ...]
@@ -101,7 +101,10 @@ def _parse_head(line: bytes) -> SegmentHead | None:
 
 
 def records(data: bytes, at: int) -> tuple[list[Unit], tuple[int, int] | None, int]:
-    """Parses complete records from offset `at`; returns units, newest clock and end offset."""
+    """Parses complete journal records from offset `at`.
+
+    Returns the media frames, the newest (RTP time, Unix ns) pair and the end offset.
+    """
     units: list[Unit] = []
     clock: tuple[int, int] | None = None
     while at + _RECORD.size <= len(data):

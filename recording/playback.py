@@ -12,7 +12,7 @@ CONTENT_TYPE = {"video": "video/webm", "audio": "audio/webm"}
 
 @dataclass(frozen=True, slots=True)
 class PlaybackSegment:
-    """A WebM file that begins at 0 and belongs at `start_ms` (Unix, recorder's clock)."""
+    """One WebM file of a recorded track; `start_ms` is its Unix time on the recorder's clock."""
 
     index: int
     start_ms: int
@@ -78,7 +78,7 @@ def timeline(directory: Path) -> Timeline:
 
 
 def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timeline:
-    """Builds the timeline from a manifest's records and the segments of late speech."""
+    """Builds the playback timeline from the manifest and audio that members uploaded later."""
     segments: dict[str, list[Record]] = {}
     gaps: list[PlaybackGap] = []
     speech: list[PlaybackSpeech] = []

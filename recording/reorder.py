@@ -27,7 +27,7 @@ class ReorderBuffer:
 
     @property
     def expected(self) -> int | None:
-        """The next sequence number, unless packets are held or none has come."""
+        """The next expected RTP sequence number; None at first or while packets are buffered."""
         return None if self._held else self._next
 
     def skip(self, count: int) -> None:

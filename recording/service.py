@@ -59,7 +59,7 @@ async def _main(config: RecorderConfig, signer: Signer) -> None:
 
 @dataclass(frozen=True, slots=True)
 class _Reported:
-    """The last checkpoint sent for a session; `when` is on the monotonic clock."""
+    """The last status report sent for a session; `when` is on the monotonic clock."""
 
     when: float = 0.0
     nonce: str = ""
@@ -115,8 +115,11 @@ class Recorder:
         await self._application.close()
 
     async def _checkpoint_loop(self) -> None:
-        """Sends checkpoints on time while the main loop is held up by a slow application or by
-        ending other sessions; chairs would otherwise wait for them."""
+        """Sends each recording's status report on time, even while the main loop waits for a slow
+        application or ends other sessions.
+
+        Session chairs wait for these reports.
+        """
         while True:
             if not self._jobs and self._backpressure.layer == LARGEST:
                 self._job_begun.clear()

@@ -88,7 +88,7 @@ def _speech(participant: str, speaking: _Speaking) -> Speech:
 
 
 class CameraChoice:
-    """Tracks who spoke recently, to decide which cameras are recorded large.
+    """Tracks who spoke recently, to decide which cameras are recorded in high resolution.
 
     Keyed by person, because somebody may speak into one device and be filmed by another.
     """
@@ -102,9 +102,10 @@ class CameraChoice:
     def small(
         self, tracks: Iterable[RemoteTrack], large: Collection[str] | None, now_ns: int
     ) -> frozenset[str]:
-        """Returns the camera tracks of people who neither spoke recently nor are in `large`.
+        """Returns the camera tracks to record in low resolution: those of people who neither spoke
+        recently nor are in `large`.
 
-        If `large` is None, no camera is recorded small.
+        Returns no tracks if `large` is None.
         """
         if large is None:
             return frozenset()

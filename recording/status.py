@@ -24,8 +24,10 @@ class TrackStatus:
 
 @dataclass(frozen=True, slots=True)
 class GapStatus:
-    """A gap not yet acknowledged; `id` counts the recording's gaps from 1, `track_sid` is empty
-    when everything was missing."""
+    """A gap in the recording that the application has not yet acknowledged.
+
+    `id` counts gaps from 1; `track_sid` is empty if all tracks were missing.
+    """
 
     id: int
     track_sid: str

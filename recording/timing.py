@@ -9,7 +9,7 @@ WINDOW_NS = 30_000_000_000  # clocks drift some 3 ms in this time
 
 
 class MinOffset:
-    """The minimum of (our clock - theirs) over the last one to two windows."""
+    """The smallest recent offset between the recorder's clock and a media sender's clock."""
 
     def __init__(self) -> None:
         self._current: int | None = None
@@ -43,7 +43,7 @@ class TrackClock:
         self.reports += 1
 
     def restart(self) -> None:
-        """Forgets the mapping, which is invalid after the stream's RTP clock has stopped."""
+        """Resets the mapping from RTP time to wall time, after the stream's RTP clock stopped."""
         self._report, self._arrival = None, MinOffset()
 
     def arrived(self, ticks: int, arrival_ns: int) -> None:

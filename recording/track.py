@@ -36,7 +36,7 @@ class Gap:
 
 @dataclass(frozen=True, slots=True)
 class Begin:
-    """An effect that opens a segment; `first` is its first packet or keyframe."""
+    """An instruction to start a segment on disk; `first` is its first packet or keyframe."""
 
     head: SegmentHead
     first: bytes
@@ -44,7 +44,7 @@ class Begin:
 
 @dataclass(slots=True)
 class Append:
-    """An effect that appends bytes to a segment's journal, covering media up to `until_ns`."""
+    """An instruction to append media, up to time `until_ns`, to the open segment's file."""
 
     head: SegmentHead
     data: bytes
@@ -53,7 +53,9 @@ class Append:
 
 @dataclass(frozen=True, slots=True)
 class Close:
-    """An effect that closes a segment: cut, muted, ended, stalled, disconnected or stopped."""
+    """An instruction to finish a segment on disk; `why` is cut, muted, ended, stalled, disconnected
+    or stopped.
+    """
 
     head: SegmentHead
     start_ns: int
@@ -73,7 +75,7 @@ Effect = Begin | Append | Close | WantKeyframe | Gap
 
 
 def merge_appends(effects: Iterable[Effect]) -> list[Effect]:
-    """Merges all appends to a segment into one effect, at the position of the first."""
+    """Merges the pending appends to each segment into one write, at the first one's position."""
     merged: list[Effect] = []
     runs: dict[tuple[str, int], tuple[int, list[Append]]] = {}
     for effect in effects:
@@ -93,7 +95,7 @@ def merge_appends(effects: Iterable[Effect]) -> list[Effect]:
 
 @dataclass(frozen=True, slots=True)
 class _Stall:
-    """The last unit before a stall, and the number of sender reports until then."""
+    """The last media frame before a track stalled, and the RTCP sender reports counted by then."""
 
     unit: Unit
     utc_ns: int
@@ -112,7 +114,7 @@ class _Open:
 
 
 class TrackRecorder:
-    """Turns one track's RTP packets into disk effects, numbering segments from `index`."""
+    """Turns one track's RTP packets into disk writes, numbering segments from `index`."""
 
     def __init__(self, track: RemoteTrack, publisher: MinOffset, index: int, now_ns: int) -> None:
         self.track = track
@@ -189,7 +191,7 @@ class TrackRecorder:
         return effects
 
     def _bounds(self) -> fast_path.Bounds | None:
-        """Returns the fast path's limits, or None while the track needs per-packet handling."""
+        """Returns the limits for appending packets in bulk; None if each must be handled singly."""
         segment, seq = self._open, self._reorder.expected
         unsettled = self._hole or self._stall or self._returned or self._unheard
         if segment is None or seq is None or unsettled or self.track.source == "screen_share":
@@ -351,7 +353,7 @@ class TrackRecorder:
         return effects
 
     def _append(self, units: list[Unit], utc: int) -> Append:
-        """Adds units to the open segment; `utc` is the time of the last one."""
+        """Adds media frames to the open segment; `utc` is the time of the last one."""
         segment, last = self._open, units[-1]
         assert segment is not None
         segment.packets += self._new_packets
@@ -367,7 +369,7 @@ class TrackRecorder:
         return Append(segment.head, data, utc)
 
     def _paused(self, unit: Unit) -> bool:
-        """Returns whether an unmuted camera was silent for over JUMP_NS before this frame."""
+        """Returns whether an unmuted camera sent nothing for over JUMP_NS before this frame."""
         assert self._open is not None
         waited = unit.arrival_ns - self._open.last.arrival_ns
         return self.track.source == "camera" and not self.muted and waited > JUMP_NS

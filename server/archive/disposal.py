@@ -1,4 +1,4 @@
-"""Disposal of attachments and lesser documents whose retention period has expired.
+"""Destruction of attachments and secondary documents after their retention period.
 
 As with a recording, one person requests the destruction and another approves it.
 """

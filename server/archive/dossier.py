@@ -46,7 +46,10 @@ LOST = {"reason": "lost"}
 
 
 class DossierSource:
-    """Reads a session's dossier parts. `row` is the received report, or None at the cell."""
+    """Reads the files for a session's archival dossier.
+
+    `row` is the report that the committee received, or None on the cell's own installation.
+    """
 
     def __init__(
         self,
@@ -93,7 +96,7 @@ class DossierSource:
             yield parts.EVIDENCE + name, data
 
     def _keys(self, conn: Connection) -> bytes:
-        """Returns the dossier's key file, with the other side's key rotations since the report."""
+        """Returns the dossier's public key file, adding the paired installation's key rotations."""
         keys = json.loads(self.export[KEYS])
         if self.row:
             rotations = keys["installation"]["rotations"]

@@ -32,7 +32,10 @@ class AccessThresholds:
 
 @dataclass(frozen=True, slots=True)
 class UnusualAccess:
-    """One person's unusual access. `dossiers` is a night's total, or the peak in the window."""
+    """One person's bulk or night-time reading of session dossiers.
+
+    `dossiers` is the night's total, or the highest count within the time window.
+    """
 
     kind: Literal["many", "night"]
     name: str

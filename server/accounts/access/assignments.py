@@ -128,7 +128,7 @@ def apply_assignment(
 
 
 async def list_grants(call: Call) -> Grants:
-    """Lists the caller's own grants, and those for cells they follow or administer."""
+    """Lists temporary access grants: the caller's, and those to cells they oversee or manage."""
     return await call.services.database.read(_grants, call)
 
 
@@ -184,7 +184,7 @@ def _require_purpose(purpose: str) -> str:
 
 
 async def request_grant(call: Call[AskBody]) -> Grants:
-    """Requests temporary access to a session or cell that the officer does not follow."""
+    """Requests temporary access to a session or cell to which the officer is not assigned."""
     body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
     me = actor.account_id or ""
 

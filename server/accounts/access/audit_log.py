@@ -66,7 +66,7 @@ async def log_cross_session_access(
 ) -> None:
     """Logs a search, a spreadsheet export that spans sessions, or the reading of an opinion.
 
-    It goes into the reader's own chain and into that of each session in `shown`. Raises
+    The entry goes into the reader's own access log and into that of each session in `shown`. Raises
     Unavailable if it cannot be written.
     """
 

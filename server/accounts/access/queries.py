@@ -46,7 +46,7 @@ def entries_since(conn: Connection, when: datetime) -> Sequence[AccessLineRow]:
 
 
 def reported_by(conn: Connection, peer_id: str) -> set[str]:
-    """Returns the sessions of which that installation sent a report."""
+    """Returns the ids of the sessions whose reports came from this paired installation."""
     return set(conn.execute(select(inbox.c.session_id).where(inbox.c.peer_id == peer_id)).scalars())
 
 
@@ -68,7 +68,9 @@ def reaches_access_head(conn: Connection, session_id: str) -> bool:
 
 
 def advance_access_head(conn: Connection, line: AccessLineRow) -> None:
-    """Moves the stored log head only to its direct successor, so that no loss is hidden."""
+    """Stores the entry as the access log's latest, but only if it directly follows the previous
+    latest, so that deleted entries stay detectable.
+    """
     this = {"session_id": line.session_id}
     values: dict[str, Any] = {"seq": line.seq, "head": line.hash}
     moved = access_head.update().filter_by(**this, head=line.prev).values(**values)

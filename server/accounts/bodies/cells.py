@@ -27,7 +27,9 @@ def create_cell(
     committee: str = "",
     managed: Managed | None = None,
 ) -> str:
-    """Creates a local cell and returns its id. `committee` is used only in the root body.
+    """Creates a cell on this installation and returns its id.
+
+    `committee`, the parent committee's name, is used only for cells of the root Party body.
 
     A caller that creates many passes `managed`, from `rules.locked_tree`.
     """
@@ -65,7 +67,10 @@ def cell_values(
 def cells_to_move(
     conn: Connection, actor: Actor, managed: Managed, cells: Collection[Cell], body_id: str
 ) -> dict[Cell, PlacedCell]:
-    """Returns the given cells that are not yet in the body. Raises NotFound if unmanaged."""
+    """Returns the given cells that are not yet under the target Party body.
+
+    Raises NotFound for a cell that the actor does not administer.
+    """
     known = queries.placed_cells(conn, actor.today)
     if any(key not in known or known[key].body_id not in managed for key in cells):
         raise NotFound("tree_cell_not_found")

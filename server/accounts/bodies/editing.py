@@ -21,7 +21,10 @@ def create_body(
     code: str = "",
     decision: Decision = NO_DECISION,
 ) -> str:
-    """Creates a body and returns its id. Without a decision it has its parent's start date."""
+    """Creates a Party body and returns its id.
+
+    It exists from the day of the founding `decision`, or else from its parent's start date.
+    """
     managed = rules.locked_tree(conn, actor)
     parent = rules.existing_body(managed, parent_id)
     name, code = rules.valid_name(managed.tree, "", parent_id, name, code)
@@ -49,7 +52,10 @@ def rename_body(
     decision: Decision = NO_DECISION,
     revision: str | None = None,
 ) -> None:
-    """Changes a body's name, level or code. Without a decision, no former name is recorded."""
+    """Changes a Party body's name, level or code.
+
+    The former name is recorded only if an official `decision` is cited.
+    """
     managed = rules.locked_tree(conn, actor)
     tree, body = managed.tree, rules.existing_body(managed, body_id)
     require_revision(revision, body_revision(body))

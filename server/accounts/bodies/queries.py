@@ -60,7 +60,9 @@ def forget_cell(conn: Connection, cell_id: str) -> None:
 
 
 def leaders_and_administrators(conn: Connection, bodies: Collection[str], day: date) -> list[str]:
-    """Returns the leaders of these bodies' cells, their administrators, and the installation's."""
+    """Returns the accounts that lead these Party bodies' cells, administer these bodies, or
+    administer the whole installation.
+    """
     placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=role.c.cell_id)
     body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
     concerned = (

@@ -89,7 +89,11 @@ class _Effect:
 
 
 def request_change(conn: Connection, actor: Actor, body_id: str, change: Change) -> bool:
-    """Makes the change, or returns True if it waits for a second person. Raises Refused."""
+    """Reorganises Party bodies or cells, or files the change for a second person's approval and
+    returns True.
+
+    Raises Refused.
+    """
     access_grants.require_recent_factor(conn, actor)
     tree = rules.locked_tree(conn, actor).tree
     attempt = conn.begin_nested()  # a change that must wait is validated by trying it
@@ -106,7 +110,10 @@ def request_change(conn: Connection, actor: Actor, body_id: str, change: Change)
 
 
 def _own_gaining_account(conn: Connection, actor: Actor, gaining: Collection[str]) -> str:
-    """Returns an account in `gaining` that the actor may control, if any dossiers exist."""
+    """Returns an account that gains access to dossiers and that the actor may control.
+
+    Returns "" if there is none, or if no dossiers exist.
+    """
     if not approvals.has_reports(conn):
         return ""
     behind = second_person.people_behind(conn, actor.account_id or "")

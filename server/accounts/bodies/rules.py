@@ -30,7 +30,10 @@ NO_DECISION = Decision(ALWAYS, "")  # for what existed before it was entered
 
 
 def valid_decision(day: date, document: str, today: date) -> Decision:
-    """Validates a decision. Future days are refused, so today's tree is always the latest."""
+    """Validates the date and document of a decision to change the tree of Party bodies.
+
+    Future dates are refused, so today's tree is always the latest.
+    """
     document = one_line(document)
     if not PARTY_FOUNDED <= day <= today:
         raise BadInput("tree_day_unfit")

@@ -25,9 +25,9 @@ StaffRole = Literal["officer", "body_administrator", "administrator"]
 def add_staff(
     conn: Connection, actor: Actor, body_id: str, role: StaffRole, name: str, phone: str
 ) -> tuple[str, bool]:
-    """Gives the role to the account of that phone, or to a new one without a password.
+    """Gives a staff role to the account with this phone, creating one without password if needed.
 
-    Returns the account, and whether the role waits for a second person. Raises Refused.
+    Returns the account's id and whether a second person must still approve. Raises Refused.
     """
     managed = rules.locked_tree(conn, actor)
     body = _require_may_give(managed, body_id, role)
@@ -152,9 +152,9 @@ def change_person(
 
 
 def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) -> None:
-    """Asks a colleague to vouch for a reset, as a cell's leader does for a member.
+    """Asks a colleague to endorse resetting a staff account's password and second factors.
 
-    Once the colleague has agreed, the reset waits for an administrator like any other.
+    Once the colleague has agreed, the reset needs an administrator's approval like any other.
     """
     managed = rules.locked_tree(conn, actor)
     account, reason = (
@@ -173,7 +173,10 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
 
 
 def apply_reset_request(conn: Connection, colleague: Actor, account_id: str, reason: str) -> None:
-    """Records a colleague's vouching for a reset. Raises Conflict if now a cell's member."""
+    """Records a colleague's endorsement of a staff account's reset.
+
+    Raises Conflict if its owner has since joined a cell.
+    """
     _require_in_no_cell(conn, colleague, account_id)
     recovery.vouch_for_reset(conn, colleague, account_id, reason)
 

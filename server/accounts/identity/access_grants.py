@@ -26,7 +26,7 @@ MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another i
 
 
 class Grantor(Protocol):
-    """The person who grants, and the time of the action."""
+    """The person who grants a credential or privilege, and the time of the action."""
 
     @property
     def account_id(self) -> str | None: ...
@@ -137,7 +137,8 @@ def prepare_grant(
     others: Iterable[str] = (),
     **words: str,
 ) -> None:
-    """Requires a step-up, revokes what is replaced, notifies the account and `others`.
+    """Prepares granting a credential or privilege: requires a recent second factor, revokes the
+    credentials it replaces, and notifies the account and `others`.
 
     Call it before writing the grant. Raises Refused.
     """
@@ -156,7 +157,7 @@ def prepare_grant(
 def notify_administrators(
     conn: Connection, grant: PrivilegeGrant, giver: Grantor, **words: str
 ) -> None:
-    """Notifies the other administrators of a grant that is not to a person."""
+    """Notifies the other administrators of access granted to a system rather than a person."""
     params = {"by": accounts.name_of(conn, giver.account_id) or say("pair.command_line"), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
     notify_accounts(conn, f"others_{grant.name}", others, params, giver.now)

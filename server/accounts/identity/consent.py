@@ -1,8 +1,8 @@
-"""Joins a roster entry to an account that exists already, once both sides have agreed.
+"""Links a cell's roster entry to an existing account, once both sides have agreed.
 
-The account's side gives `consent`. The entry's cell then `confirm`s that the member is the one who
-signs in, because others have held the password's link. Meanwhile the entry counts in the roster,
-but has no `account_id`, so no query finds the cell's content for that account.
+The account's owner or manager gives `consent`. The cell then `confirm`s that the member really
+holds the account, because others have seen its password link. Until then the entry counts in the
+roster but has no `account_id`, so the account cannot read the cell's content.
 """
 
 from collections.abc import Collection
@@ -28,7 +28,7 @@ STEPS: tuple[Step, ...] = ("consent", "confirm")
 
 
 def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
-    """Returns who may decide a step of linking an account; administrators are the fallback."""
+    """Returns who may approve this step of linking an existing account to a cell's roster."""
     if step == "consent":
         own = [account_id] if _has_password(conn, account_id) else []
         return [*own, *control.holders(conn, "consent", account_id, day)]
@@ -40,7 +40,7 @@ def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: da
 
 
 def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bool = False) -> None:
-    """Links a new or returning roster entry (`asked`) to its account, or requests consent."""
+    """Links a new or returning member's roster entry to their account, or requests consent to."""
     member = _locked(conn, member_id)
     account_id = member.named_account
     account = control.load(conn, account_id)
@@ -61,7 +61,10 @@ def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bo
 
 
 def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
-    """Repeats an entry's pending request, or asks to manage an account that it only shares."""
+    """Repeats the request to link a roster entry to its account.
+
+    If it is already linked, asks that the entry's cell take over managing the account.
+    """
     member = _locked(conn, member_id)
     if member.left_at or not member.named_account:
         raise NotFound
@@ -89,7 +92,11 @@ def withdraw(conn: Connection, member: MemberRow, now: datetime) -> None:
 
 
 def after_departure(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """Completes a transfer that an administrator of both cells began with the new entry."""
+    """Withdraws a departed member's account-linking requests.
+
+    Links the account to the member's new cell if an administrator of both cells had already
+    requested that.
+    """
     withdraw(conn, member, actor.now)
     account_id = member.named_account
     for row in approvals.find(conn, kind="consent", account_id=account_id, state="waiting"):
@@ -99,16 +106,19 @@ def after_departure(conn: Connection, actor: Actor, member: MemberRow) -> None:
 
 
 def after_card(conn: Connection, giver: Actor, account_id: str) -> None:
-    """Blocks the account's other cells after it gets a new code card, until they confirm."""
+    """After somebody else issues an account's card of sign-in codes, suspends its access to cells
+    that do not manage it, until each confirms the member's identity.
+    """
     for member in control.entries_of(conn, account_id):
         if member.control == "shares" and not member.left_at and giver.account_id != account_id:
             _close(conn, giver, member)
 
 
 def after_link(conn: Connection, giver: Actor, account_id: str, agreed: Collection[str]) -> None:
-    """Limits an account with a new password to its managing cell and the cells in `agreed`.
+    """After a one-time link sets an account's password, suspends its access to all cells but the
+    one that manages it and those in `agreed`.
 
-    A cell in which the account holds an office was asked when the link was made.
+    Cells in which it holds an office stay accessible: they were asked when the link was made.
     """
     account = control.load(conn, account_id)
     stay_open = {*agreed, *(cell_id for _, cell_id in account.offices)}
@@ -154,7 +164,10 @@ def _accept(
 
 
 def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """Makes this cell manage the account. A card in use stays, as it may be the only factor."""
+    """Makes the member's cell the manager of their account's credentials.
+
+    A code card in use stays valid, as it may be the only second factor.
+    """
     account_id, to = member.named_account, accounts.cell_name(conn, member.cell_id) or ""
     entries = control.entries_of(conn, account_id)
     for former in (entry for entry in entries if entry.control == "manages"):

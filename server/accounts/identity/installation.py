@@ -21,7 +21,10 @@ FIRST_LINK_LASTS = timedelta(days=2)
 
 
 def register_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
-    """Creates the installation's row at first start. Raises KeysUnusable for foreign keys."""
+    """Creates the installation's row at first start.
+
+    Later, raises KeysUnusable if the configured keys belong to another installation.
+    """
     row = accounts.installation_row(conn)
     if row is None:
         values = {"id": keys.installation_id, "kind": config.installation_kind, "created_at": now}
@@ -64,7 +67,7 @@ def one_time_link_url(config: Config, token: str, query: str = "") -> str:
 
 @dataclass(frozen=True, slots=True)
 class Countersigner:
-    """The key of the committee that countersigns for the caller, and other committees' key ids."""
+    """The committee that countersigns session logs, with its key and other committees' key ids."""
 
     key: models.SigningKey | None = None
     name: str = ""
@@ -75,7 +78,10 @@ class Countersigner:
 def countersigner_of(
     conn: Connection, today: date, cell_id: str | None, session_id: str = ""
 ) -> Countersigner:
-    """Returns the countersigning committee of the session, else of the cell, else the first."""
+    """Returns the committee that countersigns the logs of the session or, failing that, the cell.
+
+    Given neither, returns the first paired committee.
+    """
     paired = peers.committees(conn)
     known_session = bool(session_id) and sessions.stage(conn, session_id) is not None
     if not paired:

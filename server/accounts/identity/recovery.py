@@ -1,4 +1,4 @@
-"""Handlers for account recovery: one-time links, cards and two-person resets."""
+"""Account recovery: password links, printed code cards, and resets that two people approve."""
 
 from datetime import datetime, timedelta
 
@@ -149,7 +149,7 @@ async def issue_card(call: Call) -> models.Card:
 
 
 async def _account(call: Call, power: Power) -> AccountRow:
-    """Returns the account of the member in the path. `prepare_grant` checks the power."""
+    """Returns the account of the member in the URL. `prepare_grant` checks the permission."""
 
     def read(conn: Connection) -> AccountRow:
         member = people.member_by_id(conn, call.path["member_id"])
@@ -209,7 +209,7 @@ def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> 
 
 
 def _is_outdated(conn: Connection, row: NamedReset, actor: Actor) -> bool:
-    """Returns whether a pending reset's requester may no longer vouch for the account."""
+    """Returns whether a pending account reset's requester has lost the right to request it."""
     return row.approved_at is None and not control.allows(
         conn, row.secretary_id, "vouch", row.account_id, actor.today
     )

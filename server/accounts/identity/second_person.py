@@ -57,7 +57,9 @@ def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
 
 
 def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Returns whether a readmission needs approval, as others may control the account by now."""
+    """Returns whether readmitting a former member to a cell needs a second person's approval,
+    because others may control their account by now.
+    """
     elsewhere = any(other != cell_id for _, other in permissions.memberships(conn, account_id))
     exposed = elsewhere or approvals.reset_was_requested(conn, account_id)
     returns = exposed and approvals.was_member(conn, account_id, cell_id)
@@ -67,8 +69,8 @@ def return_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_
 def people_behind(conn: Connection, account_id: str, cell_id: str = "") -> set[str]:
     """Returns the account and the administrators who could have set its password.
 
-    They may have done so through other accounts, such as an invented secretary's. The leaders of
-    `cell_id` are not followed: anybody who controls one of them can read that cell already.
+    This includes indirect control, such as through a fake secretary's account. Password links
+    issued by leaders of `cell_id` are ignored: they can read that cell already.
     """
     reached = {account_id: True}
     while more := {
@@ -81,7 +83,9 @@ def people_behind(conn: Connection, account_id: str, cell_id: str = "") -> set[s
 
 
 def _opens_content(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
-    """Returns whether a role would expose content the actor lacks, and an approver exists."""
+    """Returns whether a role gives access to records that the actor cannot read, and a second
+    person exists who could approve it.
+    """
     if cell_id:
         leads = actor.account_id in accounts.leaders_of(conn, cell_id)
         gains = not leads and approvals.has_content(conn, cell_id)
@@ -126,7 +130,11 @@ def withdraw(
 
 
 def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_id: str) -> bool:
-    """Requests approval if an invitation opens content the inviter lacks. Returns True if so."""
+    """Requests a second person's approval if the invited account can read records that the inviter
+    cannot.
+
+    Returns whether approval was requested.
+    """
     withdraw(conn, account_id, "invitation", actor.now)  # the earlier links have ended
     roles = sorted(permissions.roles_held(conn, account_id), key=str)
     opened = [(held_in, "", say(f"role.{role}")) for role, held_in in roles if held_in]
@@ -148,7 +156,7 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
 
 
 def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: str) -> None:
-    """Requests approval of a reset link from each non-managing cell where it opens an office."""
+    """Asks the other cells in which the account holds an office to approve its reset link."""
     withdraw(conn, account_id, "invitation", actor.now)
     account, name = control.load(conn, account_id), accounts.name_of(conn, account_id)
     for role, cell_id in sorted(account.offices):
@@ -160,7 +168,7 @@ def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: st
 
 
 def require_link_approved(conn: Connection, account_id: str, link_id: str) -> set[str]:
-    """Returns the cells that agreed to the link. Raises Conflict if one has not, or has refused."""
+    """Returns the cells that approved a password link; raises Conflict if pending or refused."""
     requests = approvals.find(conn, kind="invitation", account_id=account_id)
     requests = [row for row in requests if row.change["link_id"] == link_id]
     for row in requests:

@@ -174,7 +174,7 @@ async def _begin(call: Call, *, return_to: str = "", link_to: str = "") -> Respo
 async def _identify(
     call: Call[SsoCallbackBody], link_to: str
 ) -> tuple[flow.Attempt, flow.Identity]:
-    """Validates the callback and returns this browser's attempt and the provider's identity."""
+    """Validates the single sign-on callback; returns the sign-in attempt and the identity."""
     provider, attempt = _provider(call), _read_attempt_cookie(call)
     if (
         attempt is None
@@ -211,7 +211,9 @@ def _provider(call: Call) -> "Provider":
 
 
 def _subject_hash(call: Call, identity: flow.Identity) -> str:
-    """Hashes the identity with the claim's name, so changing that setting swaps no accounts."""
+    """Hashes an OpenID identity together with the name of the claim that holds it, so that
+    configuring another claim cannot match the wrong account.
+    """
     settings = _provider(call).settings
     parts = (settings.issuer, settings.subject_claim, identity.subject)
     return call.services.keys.mac("outside-identity", "\0".join(parts).encode())
@@ -222,7 +224,7 @@ def _json(answer: Model) -> Response:
 
 
 def _set_attempt_cookie(call: Call, response: Response, attempt: flow.Attempt | None) -> Response:
-    """Sets the attempt's cookie, or with None deletes it."""
+    """Stores the single sign-on attempt in an encrypted cookie, or with None deletes it."""
     config, keys = call.services.config, call.services.keys
     response.set_cookie(
         f"{cookie_name(config)}-sso",

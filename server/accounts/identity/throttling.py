@@ -18,7 +18,7 @@ LONGEST = timedelta(minutes=15)
 
 @dataclass(frozen=True, slots=True)
 class Limit:
-    """A throttle rule: after `free` failures, each blocks for `first`, doubled every time."""
+    """A throttle rule: after `free` failures, the wait starts from `first` and keeps doubling."""
 
     kind: str
     free: int
@@ -46,7 +46,7 @@ def key(keys: Keyring, limit: Limit, *parts: str) -> Key:
 
 
 def count_attempt(conn: Connection, keys: list[Key], now: datetime) -> None:
-    """Counts one try against every key. Raises TooMany, counting nothing, while one is blocked."""
+    """Counts an attempt against each throttle key, or raises TooMany if any key is blocked."""
     rows = [(key, throttle.lock_row(conn, key.hash, now)) for key in sorted(keys, key=_lock_order)]
     blocked = [(row.blocked_until, key.limit) for key, row in rows if row.blocked_until]
     until, longest = max(blocked, key=lambda pair: pair[0], default=(now, SOURCE))
@@ -61,7 +61,7 @@ def count_attempt(conn: Connection, keys: list[Key], now: datetime) -> None:
 
 
 def record_success(conn: Connection, keys: list[Key], now: datetime) -> None:
-    """Resets the keys after a success. An address only gets this one attempt refunded."""
+    """Clears the failure counts after a success. An IP address's count only drops by one."""
     for key in sorted(keys, key=_lock_order):
         throttle.lock_row(conn, key.hash, now)
     throttle.forget(conn, [key.hash for key in keys if key.limit is not SOURCE])

@@ -1,4 +1,7 @@
-"""The committee's messages to members, who have no account here: a link, and no content."""
+"""E-mail and SMS from the committee to members without an account on its installation.
+
+They contain a link and no content.
+"""
 
 from datetime import datetime
 from typing import Literal

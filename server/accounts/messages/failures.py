@@ -38,7 +38,7 @@ class NotSent(Exception):
 
 
 class Unconfirmed(NotSent):
-    """The message was handed over, and the answer was missing or not recognised.
+    """A message reached the mail server or SMS gateway, but its reply was missing or unclear.
 
     It may have been delivered and charged, so only a person decides to send it again.
     """

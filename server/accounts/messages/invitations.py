@@ -47,7 +47,10 @@ async def release_next(services: CoreServices, way: str) -> None:
 
 
 def addressed(conn: Connection, message: MessageRow, now: datetime) -> InvitationMessage | None:
-    """Adds the invitee's name and phone. Drops the message and returns None for a dead link."""
+    """Adds the invitee's name and phone to a queued invitation message.
+
+    Deletes the message and returns None if its link is no longer valid.
+    """
     if (invited := invitations.invited_by_link(conn, message.id)) is None:
         messages.drop(conn, message.id)
         invitations.end_link(conn, message.id, now)
@@ -58,7 +61,10 @@ def addressed(conn: Connection, message: MessageRow, now: datetime) -> Invitatio
 def skip_or_postpone(
     conn: Connection, message: InvitationMessage, now: datetime
 ) -> dict[str, object] | None:
-    """Returns updates that expire or defer the message. Otherwise restarts its link's lifetime."""
+    """Returns column updates that expire an invitation message or defer it until morning.
+
+    If it can be sent now, extends its link's expiry and returns None.
+    """
     if now >= message.due_at + TRIED_FOR:
         return {"state": "failed", "error": message.error or say("outgoing.error.expired")}
     if _is_night(now):

@@ -1,4 +1,4 @@
-"""Messages that tell a member that a notice or an answer waits: a link, and no content."""
+"""Alerts that tell a member of an unread notice or reply, with a link and no content."""
 
 from datetime import datetime
 

@@ -47,7 +47,7 @@ def enqueue_reminder(
 
 
 def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: str) -> None:
-    """Queues the summons to each coming session anew: what went to the old address is void.
+    """Queues the summonses to a member's upcoming sessions again after their address changed.
 
     The new message has its own id, so a delivery that is under way cannot mark it as sent.
     """

@@ -189,7 +189,9 @@ def _skip_or_postpone(
 
 
 def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> datetime:
-    """Returns the message's deadline: the session's start, or an earlier one already announced."""
+    """Returns when a message must arrive: by the session's start, or by an earlier start time that
+    the member was told before rescheduling.
+    """
     starts_at: datetime = message.starts_at
     notified_start = (
         messages.last_notified_start(conn, message) if message.kind in messages.NEWS else None
@@ -202,7 +204,9 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
 
 
 def _is_obsolete(conn: Connection, message: AddressedMessage) -> bool:
-    """Returns whether a session message is obsolete, e.g. its recipient has left or joined."""
+    """Returns whether a message about a session is obsolete, for example because its recipient has
+    left the cell or already joined the session.
+    """
     if message.left_at is not None and message.kind != "sign":
         return True
     if message.kind in ("cancelled", "sign"):

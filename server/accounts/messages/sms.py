@@ -206,7 +206,10 @@ def _mask_secrets(text: str, secrets: Iterable[str]) -> str:
 
 
 def _success_pattern(accepted: str) -> re.Pattern[str]:
-    """Compiles the success marker, ignoring spaces. 100 does not match 1005, nor OK NOK."""
+    """Compiles a regex for the text that marks success in an SMS gateway's reply.
+
+    It ignores spaces; "100" does not match "1005", nor "OK" "NOK".
+    """
     first, last = accepted[:1], accepted[-1:]
     before = ""
     if first.isdigit():

@@ -1,1 +1,1 @@
-"""Cells, their members and roles, and the rulings of bodies."""
+"""Cells, their members and roles, and Party bodies' decisions on configurable rules."""

@@ -1,4 +1,4 @@
-"""Handlers for cells, members, roles and authorisations."""
+"""Handlers for cells, members, roles and authorisations to meet online."""
 
 from dataclasses import replace
 from datetime import date
@@ -139,7 +139,7 @@ async def change_member(call: Call[models.MemberBody]) -> models.Member:
 
 
 async def request_account(call: Call) -> models.Member:
-    """Repeats the request that the member's entry waits for, or asks to manage their account."""
+    """Asks again to link a member to their existing account, or for the cell to manage it."""
     member_id = call.path["member_id"]
     await call.services.database.write(consent.ask_again, call.actor, member_id)
     return await _member_view(call, member_id)

@@ -1,4 +1,4 @@
-"""A second person's approval or refusal of a role, of access or of a former member's return."""
+"""A second person's approval or refusal of a role, of access or of a member's readmission."""
 
 from collections.abc import Callable
 from dataclasses import replace

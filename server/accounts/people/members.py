@@ -40,7 +40,7 @@ _EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS}
 
 
 class ReturnNeedsApproval(Conflict):
-    """A former member's return needs the cell's approval. Raised before any write."""
+    """Readmitting a former member needs the cell's approval. Raised before any write."""
 
     def __init__(self, account_id: str, cell_id: str, name: str) -> None:
         super().__init__("return_needs_approval", name=name)
@@ -63,7 +63,10 @@ def _roster_roles(member: MemberRow, roles: Iterable[RoleRow]) -> dict[str, Role
 
 
 def member_revision(member: MemberRow, roles: Iterable[RoleRow], *, with_record: bool) -> str:
-    """Hashes a member for edit conflicts. Administrators' hashes omit the guessable dates."""
+    """Hashes a member's fields and roles to detect edit conflicts.
+
+    Without `with_record`, omits the confidential dates, which could be guessed from the hash.
+    """
     names = (*_EDITABLE, *(RECORD_FIELDS if with_record else ()))
     return revision_of([getattr(member, name) for name in names], held_roles(member, roles))
 
@@ -192,9 +195,10 @@ def change_member(
 def _switches_account(
     conn: Connection, actor: Actor, member: MemberRow, values: Mapping[str, Any]
 ) -> bool:
-    """Returns whether a member's new phone number links the entry to a different account.
+    """Returns whether a member's new phone number links their roster entry to another account.
 
-    A leader can always empty the number of a waiting entry, so no other cell keeps a member out.
+    A leader can always clear the number while the link awaits approval, so that no other cell can
+    keep the member out.
     """
     owner = store.account_by_phone(conn, values["phone"])
     same = owner is not None and owner.id == member.named_account
@@ -206,7 +210,7 @@ def _switches_account(
 
 
 def _is_unused(conn: Connection, account_id: str) -> bool:
-    """Returns whether the account has never had a password, and has one entry and no role."""
+    """Returns whether the account never had a password, is on one roster and has no role."""
     account = accounts.by_id(conn, account_id)
     if account is None or account.password_hash or accounts.was_reset(conn, account_id):
         return False
@@ -214,7 +218,7 @@ def _is_unused(conn: Connection, account_id: str) -> bool:
 
 
 def _leave_account(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """Detaches an entry from its unused account and frees that account's mistyped number."""
+    """Detaches a roster entry from its unused account, and frees the mistyped phone number."""
     consent.withdraw(conn, member, actor.now)
     if account_id := member.account_id:
         accounts.end_links(conn, account_id, actor.now)
@@ -329,7 +333,9 @@ def _grant(
 
 
 def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
-    """Notifies the leaders when the actor adds their own account, or one they may have reset."""
+    """Notifies a cell's leaders when the actor adds to its roster their own account, or one whose
+    password they may have reset.
+    """
     if account_id == actor.account_id:
         second_person.tell_leaders(conn, actor, cell_id, "own_entry", account_id)
         return
@@ -444,7 +450,7 @@ def _prepare_new_address(
 def _prepare_access_grant(
     conn: Connection, way: access_grants.PrivilegeGrant, actor: Actor, account_id: str, **words: str
 ) -> None:
-    """Calls `prepare_grant`, unless the account has no password and so gains no access."""
+    """Runs the checks and notices for granting access, unless the account has no password."""
     account = accounts.by_id(conn, account_id)
     if account is not None and account.password_hash:
         access_grants.prepare_grant(conn, way, actor, account_id, **words)

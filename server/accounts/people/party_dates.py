@@ -1,4 +1,4 @@
-"""A member's Party dates and transfer destination, which only the cell's leaders see."""
+"""A member's admission dates and transfer destination, which only cell leaders see."""
 
 from calendar import monthrange
 from datetime import date
@@ -42,10 +42,10 @@ def next_anniversary(member: MemberRow, today: date) -> tuple[date, int] | None:
 def record_values(
     body: MemberBody, before: MemberRow | None, today: date, *, may_empty: bool
 ) -> dict[str, Any]:
-    """Validates and returns the leaders-only fields to store. Omitted ones stay unchanged.
+    """Validates and returns a member's admission dates and transfer destination for storing.
 
-    Without `may_empty` an empty value counts as left out: its sender was not shown the stored one.
-    Nor is that sender refused because of a stored date, which a few tries would then reveal.
+    Omitted fields stay unchanged. Without `may_empty` the caller cannot see the stored values, so
+    empty fields stay unchanged too, and no error depends on a stored date, which would reveal it.
     """
     values = {name: getattr(before or body, name) for name in RECORD_FIELDS}
     for name in body.model_fields_set & values.keys():

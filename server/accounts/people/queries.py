@@ -1,4 +1,4 @@
-"""Queries for answered proposals, party groups, and the offices in the committee's register."""
+"""Queries for roster changes, party groups, and the cell leaders reported to the committee."""
 
 from dataclasses import asdict
 

@@ -1,4 +1,4 @@
-"""The roster as the rules see it: members' standings and the eligibility test."""
+"""A cell's roster order, its members' standings and its eligibility to meet online."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,4 @@
-"""Handlers for the rules of a body, and for its rulings."""
+"""Handlers that show a Party body's procedural rules and record its decisions on them."""
 
 from datetime import date
 

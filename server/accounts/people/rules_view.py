@@ -1,4 +1,4 @@
-"""The rules in force on a day, each with its source, certainty and rulings."""
+"""Lists the procedural rules in force on a day, with their sources and local decisions."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -72,7 +72,9 @@ def _limit(ruling: Ruling, body_name: str) -> RuleLimit:
 def _list_rulings(
     levels: Sequence[Level], names: Sequence[str], resolved: Resolution, day: date
 ) -> defaultdict[str, list[RulingListed]]:
-    """Groups the rulings by rule, omitting inherited ones that this release cannot apply."""
+    """Groups Party bodies' decisions by the rule they set, omitting higher bodies' decisions that
+    this release cannot apply.
+    """
     listed = defaultdict[str, list[RulingListed]](list)
     for n, level in enumerate(levels):
         for ruling_id, ruling in level.rulings.items():
@@ -94,7 +96,7 @@ def _list_rulings(
 
 
 def is_applicable(ruling: Ruling) -> bool:
-    """Returns whether this release knows the ruling's rule and accepts its value."""
+    """Returns whether this release knows the rule that a decision sets, and accepts its value."""
     rules = rules_at(ruling.effective_from).entries
     return any(rule.key == ruling.key and rule.accepts(ruling.value) for rule in rules)
 

@@ -1,4 +1,4 @@
-"""Enters and withdraws rulings on rules: one transaction each, audited and notified."""
+"""Records and withdraws rulings: a Party body's decisions that set a procedural rule."""
 
 from datetime import date
 from typing import Any
@@ -25,7 +25,7 @@ from voting.ruleset import DAY_LISTS
 
 
 def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | None = None) -> None:
-    """Enters all rulings of one document atomically, for a body or by default the root."""
+    """Records the rule values that one document sets for a Party body, by default the root."""
     tree, body_id = _locked_body(conn, actor, body_id)
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
@@ -56,7 +56,9 @@ def _locked_body(conn: Connection, actor: Actor, body_id: str | None) -> tuple[T
 def _require_open(
     conn: Connection, tree: Tree, body_id: str, day: date, decided: list[tuple[Rule, RuleValue]]
 ) -> None:
-    """Raises Conflict if a ruling breaks a binding one above, or is reserved to the root."""
+    """Raises Conflict if a new rule value violates a higher Party body's binding decision, or if
+    only the root body may set that rule.
+    """
     above = rulings.RuleBook(conn).levels(body_id, day)[:-1]
     limits = rulings.resolve_levels(above, day).limits
     for rule, value in decided:

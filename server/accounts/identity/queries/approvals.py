@@ -1,4 +1,4 @@
-"""Queries for roles and access that need a second person, and for who can be that person."""
+"""Queries for requests that need a second person's approval, and for possible approvers."""
 
 from collections.abc import Collection
 from dataclasses import asdict
@@ -74,16 +74,19 @@ def active_holders(conn: Connection, roles: Collection[str], cell_id: str | None
 
 
 def active_members(conn: Connection, cell_id: str) -> set[str]:
-    """Returns the accounts of a cell's members who have a password and were ever summoned."""
+    """Returns the accounts of a cell's members who have a password and were ever sent a session's
+    summons.
+    """
     summoned = exists().where(summons.c.member_id == member.c.id, summons.c.sent_at.is_not(None))
     here = member.c.cell_id == cell_id, member.c.left_at.is_(None), summoned
     return _with_password(conn, select(member.c.account_id).where(*here))
 
 
 def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -> dict[str, bool]:
-    """Maps each issuer of these accounts' password links to whether they ever administered.
+    """Maps each issuer of these accounts' password links to whether they were ever an
+    administrator.
 
-    The cell's current and former leaders are omitted unless they did.
+    The cell's current and former leaders are omitted unless they were administrators too.
     """
     issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
     roles = conn.execute(select(role).where(role.c.account_id.in_(issuers))).all()
@@ -100,7 +103,7 @@ def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
 
 
 def reset_was_requested(conn: Connection, account_id: str) -> bool:
-    """Returns whether anybody has ever vouched for a reset of the account, approved or not."""
+    """Returns whether a reset of the account's credentials was ever requested."""
     requests = select(reset.c.id).filter_by(account_id=account_id)
     return conn.execute(requests.limit(1)).first() is not None
 

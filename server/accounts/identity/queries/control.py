@@ -1,4 +1,4 @@
-"""Reads the facts for `server.base.account_control`, and names who can help after a refusal."""
+"""Queries for who may manage an account's credentials; see `server.base.account_control`."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -90,14 +90,14 @@ def administers(conn: Connection, managed: Managed, account_id: str, day: date) 
 def require(
     conn: Connection, giver_id: str | None, power: Power, account_id: str, day: date
 ) -> None:
-    """Locks the account, and raises Refused unless the actor has this power over it."""
+    """Locks the account; raises Refused unless the actor has the permission `power` over it."""
     lock(conn, account_id)
     if not allows(conn, giver_id, power, account_id, day):
         raise refusal(conn, power, account_id, day)
 
 
 def holders(conn: Connection, power: Power, account_id: str, day: date) -> list[str]:
-    """Returns the other active people with this power over the account, cell leaders first."""
+    """Returns other active people with the permission `power` over the account, leaders first."""
     account, tree = load(conn, account_id), tree_on(conn, day)
     places = {body_of_cell(conn, ("", entry.cell_id), day) for entry in account.entries}
     places |= {tree.root, *(body_id for _, body_id in account.staff_roles)}
@@ -113,7 +113,7 @@ def names(conn: Connection, account_ids: Iterable[str]) -> str:
 
 
 def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refused:
-    """Builds the error for a missing power over an account, naming who can help."""
+    """Builds the error for a missing permission over an account, naming who can help."""
     cell_id = load(conn, account_id).managing_cell
     if helpers := holders(conn, power, account_id, day):
         text = "account_elsewhere" if cell_id else "account_of_no_cell"

@@ -71,7 +71,7 @@ class Invitee:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """The number of a cell's invitees who share a stage, an error and contact channels."""
+    """A count of a cell's invitees with the same activation stage, send error and channels."""
 
     body_id: str
     cell_id: str
@@ -316,7 +316,9 @@ def has_held(conn: Connection, way: str) -> bool:
 
 
 def release(conn: Connection, way: str, now: datetime, *, most: int, most_pending: int) -> None:
-    """Makes the next held invitations due, unless a message is due or too many wait for a retry."""
+    """Moves the next batch of held invitations into the send queue, unless other messages are due
+    or too many invitations are still pending.
+    """
     pending = message.c.state.in_(("waiting", "sending")), message.c.way == way
     count = select(func.count()).select_from(message).where(*pending)
     if conn.scalar(count.where(message.c.next_try_at <= now)):

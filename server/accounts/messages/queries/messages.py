@@ -84,7 +84,7 @@ def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
 
 @dataclass(frozen=True, slots=True)
 class NewsMessage(MessageRow):
-    """A message that tells a member of an unread notice or answer."""
+    """A queued alert that tells a member of an unread notice or reply."""
 
     phone: str
     email: str
@@ -180,7 +180,7 @@ def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
 
 
 def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
-    """Returns the start time that this person was last sent on this channel."""
+    """Returns the session start time last announced to this member on this channel."""
     query = select(message.c.starts_at).where(
         message.c.session_id == like.session_id,
         message.c.member_id == like.member_id,

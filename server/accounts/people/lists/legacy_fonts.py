@@ -85,7 +85,7 @@ def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
 
 
 def is_mostly_unicode(texts: Sequence[str]) -> bool:
-    """Returns whether most accented texts are Unicode, so that ambiguous ones count as such."""
+    """Returns whether most non-ASCII texts are Unicode rather than in a legacy font encoding."""
     marked = [text for text in texts if not text.isascii()]
     return 2 * sum(map(_could_be_old, marked)) < len(marked)
 

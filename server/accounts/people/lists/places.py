@@ -1,4 +1,4 @@
-"""Follows the commune, base committee and cell of each row down an organisation's list.
+"""Determines the commune, base committee and cell of each row in an imported member list.
 
 A list gives them in columns, written in every row or only where they change, in heading rows, in
 the titles above the table, or as the names of its sheets.
@@ -38,7 +38,7 @@ _LEVELS = ("commune", "base", "party_cell")
 
 @dataclass(frozen=True, slots=True)
 class Unit:
-    """A body or a cell as the list names it. Units with equal keys are equal."""
+    """A Party body or cell named in an imported list. Units are compared by key."""
 
     key: str
     name: str = field(compare=False)
@@ -62,7 +62,7 @@ def body_key(name: str) -> str:
 
 
 def are_namesakes(first: Unit | None, other: Unit | None) -> bool:
-    """Returns whether two units with the same key differ in kind, like “thôn 1” and “xóm 1”."""
+    """Returns whether two matching place names differ in kind, like “thôn 1” and “xóm 1”."""
     if first is None or other is None or first.name == other.name:
         return False
     kinds = [_KIND.search(unit.name.casefold()) for unit in (first, other)]
@@ -104,7 +104,7 @@ class PlaceTracker:
         self.place = Place(commune, base, titled.cell or self.place.cell)
 
     def follow_heading(self, row: Row) -> bool:
-        """Updates the current place from a heading row. Returns whether the row names a place."""
+        """Updates the current commune, committee and cell from a heading; False if it has none."""
         if any(row.cells.get(level) for level in _LEVELS):
             alone = [value for level in _LEVELS if (value := row.cells.get(level))]
             if len(alone) == 1 and self._heading(alone[0]):
@@ -121,7 +121,10 @@ class PlaceTracker:
         return self.place
 
     def _follow_columns(self, row: Row, *, literal: bool) -> None:
-        """Updates the place from a row. If `literal`, a blank in a full column means none."""
+        """Updates the current commune, committee and cell from a row's columns.
+
+        If `literal`, a blank in a normally filled column means "none" rather than "as above".
+        """
         was = self.place
         texts = {level: row.cells.get(level, "")[:300] for level in _LEVELS}
         if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):

@@ -42,9 +42,9 @@ _SIGNED = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class ParsedLine:
-    """One line of the list; `member` is None when it has errors (sentences).
+    """One parsed line of an imported member list; `member` is None if it has errors.
 
-    Its phone is empty when the list has none for them.
+    The member's phone is empty if the list gives none.
     """
 
     line: int

@@ -162,7 +162,11 @@ def _table(
 def _fill_merged(
     sheet: Sheet, fields: list[Field | None], rows: list[tuple[int, list[str]]]
 ) -> frozenset[Field]:
-    """Writes a merged body, cell or code into each of its rows. Returns the columns with any."""
+    """Copies the values of merged spreadsheet cells into every row they span, in the columns for
+    Party bodies, cells and codes.
+
+    Returns the columns filled.
+    """
     lines, filled = [line for line, _ in rows], set[Field]()
     ends: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
     for column, first, last in sorted(sheet.merged):
@@ -181,7 +185,10 @@ def _fill_merged(
 def _fields(
     titles: list[str], rows: list[tuple[int, list[str]]], organisation: bool
 ) -> tuple[list[Field | None], str]:
-    """Maps columns to fields, preferring shorter titles. Also returns a duplicate name title."""
+    """Maps a member list's columns to fields, preferring shorter titles.
+
+    Also returns the name column's title if it occurs twice.
+    """
     fields = [_field_of(title, organisation) for title in titles]
     twice = ""
     for n, title in enumerate(titles):
