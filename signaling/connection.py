@@ -109,7 +109,7 @@ class Connection:
 
     @property
     def primary(self) -> Peer:
-        """The transport whose connection makes the participant active."""
+        """The media transport that must connect before the participant counts as active."""
         return self.subscriber if self.subscriber_primary else self.publisher
 
     @property
@@ -145,7 +145,7 @@ class Connection:
             self.send_queue.send(message)
 
     def flush_feed(self, max_queued: int = MAX_QUEUED_BATCHES) -> None:
-        """Sends the direct feed's next batch, unless `max_queued` messages are still unsent."""
+        """Sends a local recorder its next packet batch, unless `max_queued` are still unsent."""
         socket = self.send_queue
         if self.feed is None or socket is None or socket.queue.qsize() >= max_queued:
             return
@@ -266,7 +266,7 @@ class Connection:
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
     def is_idle(self, now: float) -> bool:
-        """Whether `tick` can be skipped now, as it mostly can."""
+        """Whether no periodic media upkeep is due yet, so that `tick` can be skipped."""
         return now < self.downlink.idle_until and now < self._uplink.idle_until
 
     def tick(self, now: float, load_state: LoadState) -> DisconnectReason | None:

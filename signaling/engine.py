@@ -155,7 +155,7 @@ class Engine:
                 await self._room_opened.wait()
 
     def _update_shedding(self, behind: float, now: float) -> bool:
-        """Returns whether the shedding level has changed."""
+        """Adapts video load shedding to the process's lag; returns whether its level changed."""
         before = self.shedder.shed_level
         if (shed_level := self.shedder.update(behind, now)) > before:
             waits = round(max(behind, self.shedder.behind) * 1000)

@@ -35,7 +35,7 @@ class ShedLevel(IntEnum):
 
 
 class LoadState(NamedTuple):
-    """The load as it applies to one room."""
+    """The server's overload indicators and level of video reduction for one room."""
 
     shed_level: ShedLevel = ShedLevel.NONE
     late: bool = False
@@ -63,7 +63,7 @@ class LoadShedder:
 
     @property
     def late(self) -> bool:
-        """Whether apparent network delay may be our own lag."""
+        """Whether this process lags enough for that to be mistaken for network delay."""
         return self.behind > RECOVER_LAG
 
     def update(self, behind: float, now: float) -> ShedLevel:
@@ -96,7 +96,7 @@ class LoadShedder:
         return self.shed_level
 
     def _shed(self, now: float) -> None:
-        """Sheds one more level. If the last recovery failed, doubles only that level's backoff."""
+        """Reduces video by one more level; doubles that level's backoff if recovery failed."""
         self.shed_level = ShedLevel(self.shed_level + 1)
         if now - self._grew < MAX_BACKOFF:
             self._backoff[self.shed_level] = min(

@@ -36,7 +36,7 @@ ALPHABET = string.ascii_letters + string.digits
 
 @dataclass(frozen=True, slots=True)
 class JoinParameters:
-    """How a client wants to join, the same for both modes."""
+    """The options with which a client joins or resumes, parsed from its signalling URL."""
 
     single: bool
     auto_subscribe: bool = True

@@ -1,6 +1,6 @@
-"""SDP answers to the client's offers: which section carries which track, with which codec. Pure.
+"""SDP answers to the client's offers: which section carries which track and codec. Pure.
 
-They are for its only transport in single-connection mode, for its publishing one in dual mode.
+They are for the client's only peer connection or, if it has two, for the publishing one.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ class Sent:
 
 @dataclass(frozen=True, slots=True)
 class Received:
-    """A negotiated section in which the client sends; `cid` is its own name for the track."""
+    """A negotiated SDP section in which the client sends; `cid` is its own id for the track."""
 
     mid: str
     track_sid: str
@@ -282,7 +282,7 @@ class Answerer:
         )
 
     def _lose(self, mid: str) -> None:
-        """Requeues the track of a section that the client has stopped."""
+        """Requeues an outgoing track whose SDP media section the client has stopped."""
         self._released.discard(mid)
         sent = self._sent.pop(mid, None)
         if sent is not None:
@@ -307,7 +307,7 @@ class Answerer:
         bound: list[Bound],
         unsupported: list[str],
     ) -> None:
-        """Puts a track into a section in which the client only receives."""
+        """Assigns an outgoing track and its codec to a client's receive-only SDP section."""
         mid = section.mid
         sent = self._sent.get(mid)
         if sent is None and mid not in self._released:
@@ -354,7 +354,7 @@ def name_section(section: sdp.Section, sent: Sent, with_rtx: bool) -> None:
 
 
 def _receive(section: sdp.Section, reply: sdp.Section, published: Published) -> Received | None:
-    """Answers a sending section with the one codec its track is to use."""
+    """Answers an SDP section in which the client sends, choosing one codec for its track."""
     fitting = [codec for codec in section.codecs.values() if codec.name == published.codec]
     if published.codec == "h264":
         fitting.sort(

@@ -79,7 +79,7 @@ class Negotiator:
         self._plan_flush()
 
     def on_answer(self, message: SessionDescription) -> None:
-        """Applies the client's SDP answer in dual mode. Raises MalformedMessage."""
+        """Applies the SDP answer for a separate receiving connection. Raises MalformedMessage."""
         if self._single or message.id not in (0, self._offerer.version):
             return
         answer = sdp.parse(message.sdp)
@@ -96,7 +96,10 @@ class Negotiator:
         self._plan_flush()
 
     def offer_now(self, restart: bool = False) -> None:
-        """Sends an SDP offer in dual mode; `restart` renews the ICE credentials."""
+        """Sends an SDP offer for the client's separate receiving connection.
+
+        `restart` renews the ICE credentials.
+        """
         if restart and self._subscriber.started:
             self._subscriber.restart_ice()
         offer = self._offerer.offer(self._local(self._subscriber))

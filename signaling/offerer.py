@@ -1,4 +1,4 @@
-"""The server's SDP offers, for the subscribing transport in dual-connection mode. Pure."""
+"""The server's SDP offers to clients with a separate peer connection for receiving. Pure."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ DEPENDENCY_ID = 8
 
 @dataclass(slots=True)
 class _Slot:
-    """One section of our offers; a slot that loses its track is offered inactive once."""
+    """A reusable SDP media section; after losing its track it is offered inactive once."""
 
     mid: str
     kind: str

@@ -62,7 +62,7 @@ class PublishedTracks:
         return Published(info.sid, codec, not info.disable_dtx, info.stereo, red)
 
     def configure(self, received: Iterable[Received], extensions: dict[str, int]) -> None:
-        """Starts receiving the sections that our answer has accepted."""
+        """Starts receiving the client's tracks that our SDP answer has accepted."""
         self._received, self._extensions = list(received), extensions
         self._configure_uplink()
 
@@ -104,7 +104,7 @@ class PublishedTracks:
                 )
 
     def _unclaimed(self, kind: str) -> Published | None:
-        """Accepts a section before its `add_track`; its packets are dropped until that comes."""
+        """Accepts an SDP section offered before `add_track`; drops its packets until then."""
         if not self._participant.permission.can_publish or self._participant.hidden:
             return None
         return Published("", "opus" if kind == "audio" else self._room.config.video_codecs[0])

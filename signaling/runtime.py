@@ -209,11 +209,11 @@ class RoomRuntime:
             connection.downlink.speaking(tracks)
 
     def plan_quality(self) -> None:
-        """Schedules dynacast for the next tick, because a subscriber's preference changed."""
+        """Makes the next tick recompute which video layers publishers must send."""
         self._next_quality = 0.0
 
     def _announce_wanted(self, now: float) -> None:
-        """Tells publishers which layers somebody takes; fewer only after a while (dynacast)."""
+        """Tells publishers which video layers subscribers need; reductions are delayed."""
         for publisher in self.connections.values():
             for track_sid, track in publisher.published.tracks.items():
                 if track.kind != "video":
@@ -229,7 +229,7 @@ class RoomRuntime:
                     publisher.send(announcement(track_sid, track.codec, top, layers))
 
     def forget_announced(self, connection: Connection) -> None:
-        """Makes dynacast announce again: a resumed client may have missed the last message."""
+        """Has a resumed client told again which video layers to send, in case it missed that."""
         for track_sid in connection.published.tracks:
             self._dynacast.forget(track_sid)
 

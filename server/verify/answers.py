@@ -100,7 +100,7 @@ class Presence:
 
 @dataclass(frozen=True, slots=True)
 class Statement:
-    """A member's confirmation or dispute of a session; a direct witness if sent by `device`."""
+    """A member's confirmation or dispute of a session's record, and how it was sent."""
 
     answer: Literal["confirmed", "disputed"]
     way: Literal["device", "verified_contact", "cell_contact", "call"]
@@ -108,10 +108,10 @@ class Statement:
 
 @dataclass(frozen=True, slots=True)
 class Outside:
-    """What the committee knows beside the log. People are keyed by their id in the log (p01).
+    """Evidence about a session that the upper committee has in addition to the log.
 
-    A ground in `lawful` whose code begins with `permit` replaces what the log alone says of the
-    permit. `asked`: the committee has asked the members to confirm.
+    People are keyed by their id in the log (p01). A reason in `lawful` whose code begins with
+    `permit` replaces what the log says of the permit. `asked`: members were asked to confirm.
     """
 
     lawful: Sequence[Ground] = ()
@@ -133,10 +133,10 @@ class Outside:
 
 
 def worst(tones: Iterable[Tone]) -> Tone:
-    """Returns the most severe of the tones, ignoring "info"; "good" if there is none."""
+    """Returns the worst severity level, ignoring "info"; "good" if there is none."""
     return min((tone for tone in tones if tone != "info"), key=WORST_FIRST.index, default="good")
 
 
 def worst_first(grounds: Iterable[Ground]) -> tuple[Ground, ...]:
-    """Returns the grounds without duplicates, most severe first and otherwise in order."""
+    """Sorts a verdict's reasons by severity, worst first and stably, without duplicates."""
     return tuple(sorted(dict.fromkeys(grounds), key=lambda row: WORST_FIRST.index(row.tone)))

@@ -33,7 +33,7 @@ class VerifiedEntry:
 
 
 def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
-    """The entries before the first invalid one, which is reported in `findings`."""
+    """Parses a log up to its first invalid entry, which it reports in `findings`."""
     log: list[VerifiedEntry] = []
     prev, destroyed = FIRST_PREV, 0
     for number, raw in enumerate(lines, 1):

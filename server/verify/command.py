@@ -26,7 +26,7 @@ STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
 def verify(path: Path, judge: Judge | None = None) -> Findings:
     """Runs every check on the evidence at a path: a folder, a ZIP file or a bare log.
 
-    `judge` also runs once the hash chain is valid, as this package does not know the session law.
+    `judge` replays an intact log under the rules of procedure, which this package does not know.
     """
     findings, evidence = Findings(), None
     try:
@@ -92,7 +92,7 @@ def main(
 
 
 def _print_answers(answers: Answers, printed: Collection[str]) -> None:
-    """Prints the verdict's three answers, with the grounds not already printed."""
+    """Prints whether the session was lawful, unaltered and confirmed, with any new reasons."""
     for topic, question in QUESTIONS.items():
         reply: Answer = getattr(answers, topic)
         _print_sanitised(f"{question} {reply.headline}. {reply.sentence}")

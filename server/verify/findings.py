@@ -91,7 +91,7 @@ class Findings:
 
 
 def box_code(motion: str) -> str:
-    """The code of the findings about one secret vote on devices."""
+    """Returns the code that tags verification findings about one encrypted vote."""
     return f"box:{motion}"
 
 

@@ -204,7 +204,7 @@ class Subscriber:
             self.request_keyframe(sid)
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
-        """Delivers a batch of the direct feed, which needs no NACKs or receiver reports."""
+        """Delivers a batch of packets sent over the local WebSocket, which needs no NACKs."""
         self._feed, sent = self._feed or FeedLag(), feed.sent_ns(message)
         waited, now = self._feed.note(sent, time.monotonic_ns()), now_ns()
         batch = feed.parse(message, now - waited - sent)
@@ -346,7 +346,7 @@ def _offered_tracks(
 
 
 class FeedLag:
-    """Measures how long direct-feed batches wait unread. The engine's clock may be offset."""
+    """Measures how long packet batches from the server wait unread, despite clock offset."""
 
     def __init__(self) -> None:
         self._offset_ns: int | None = None  # our clock minus the engine's, by the quickest batch

@@ -120,7 +120,7 @@ class MediaTransport:
         return max(self._late, self._loop.time() - self._due)
 
     def note_media(self) -> None:
-        """Notes that media came through the direct feed, which shows that the server is alive."""
+        """Notes that media arrived over the WebSocket, which shows that the server is alive."""
         self._heard = True
 
     def send_rtp(self, packet: bytes) -> None:

@@ -54,7 +54,7 @@ class CompactAudio:
 
 
 class CompactStream:
-    """Repacks one Opus track into `layer`, which a down track forwards like any other.
+    """Repacks an Opus track into fewer, longer packets (`layer`) for a slow link.
 
     With `redundant`, the packets are RED and each repeats the one before it.
     """

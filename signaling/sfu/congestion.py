@@ -115,7 +115,7 @@ class BandwidthEstimator:
         return self._heard is not None and (self.stalled or now - self._heard < SILENCE)
 
     def stable_below(self, now: float) -> float | None:
-        """Returns the delay below which lossless feedback changes nothing; None if unstable."""
+        """Returns the one-way delay up to which the link counts as stable; None if it is not."""
         wide = self.limit is None and not self.stalled and self.trusted(now)
         clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._stats.loss()
         least = self._stats.least
@@ -191,7 +191,7 @@ class BandwidthEstimator:
             self._emptying = False
 
     def assume(self, limit: float, now: float) -> None:
-        """Limits a link that has never been limited, until probes show that it carries more."""
+        """Sets a guessed bandwidth limit, if there never was one; probes may raise it later."""
         if self._lowered_at == float("-inf"):
             self._lower(limit, now)
 
@@ -202,7 +202,7 @@ class BandwidthEstimator:
             self._stats.forget_loss()  # that loss came from the overflowing queue
 
     def _longer_route(self, queue: float, now: float) -> bool:
-        """Whether a delay that appeared at once may be a longer route: it does not grow."""
+        """Whether a sudden delay is not growing, and so may be a route change, not congestion."""
         if self._jump is None:
             return False
         at, begun = self._jump

@@ -144,7 +144,7 @@ class Downlink:
             self._next_choice = 0.0
 
     def _note_rate_limits(self) -> None:
-        """Notes frame-rate limits in preferences; one on an audio track requests compact audio."""
+        """Notes requested frame-rate limits; one on an audio track means low-bitrate audio."""
         limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
         self._by_frames = "video" in limited
         self._compact.requested = "audio" in limited and not self.unlimited
@@ -283,7 +283,7 @@ class Downlink:
             self._send_rtcp(b"".join(reports[at : at + REPORTS]))
 
     def _probe(self, now: float) -> None:
-        """Runs the probe of the link, if one is due."""
+        """Starts or continues a bandwidth probe by sending padding, if one is due."""
         estimator, log = self._estimator, self._log
         if estimator.probe is None:
             target = estimator.probe_due(self._need, now)
@@ -335,7 +335,7 @@ class Downlink:
         self._settled_at = now
 
     def _choose_audio(self, now: float) -> None:
-        """Decides whether audio is compact, and whether it is redundant."""
+        """Turns low-bitrate audio and audio redundancy (RED) on or off, by bandwidth and loss."""
         estimator, compact, red = self._estimator, self._compact, self._red_policy
         before, trusted = (compact.on, red.on), estimator.trusted(now)
         loss = estimator.loss if trusted else self.worst_loss
@@ -352,7 +352,7 @@ class Downlink:
                 entry.down.send_red = red.on
 
     def _note_speakers(self, now: float) -> None:
-        """Keeps both sides of a dialogue visible, and the last speaker during a silence."""
+        """Updates the set of recent speakers, whose video stays on under server overload."""
         self._heard |= dict.fromkeys(self._speaking, now)
         last = max(self._heard.values(), default=now)
         self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < SPEAKER_HOLD)

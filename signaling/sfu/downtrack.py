@@ -144,7 +144,7 @@ class DownTrack:
 
     @property
     def audio_layer(self) -> Layer:
-        """The form of an audio track that this subscriber should get: compact, RED or plain."""
+        """The variant of an audio track for this subscriber: low-bitrate, redundant or plain."""
         if self.compact is not None:
             return self.compact.layer
         red = self.source.red
@@ -185,11 +185,11 @@ class DownTrack:
             layer.attach(self)
 
     def standby(self, wanted: int, any_layer: bool = False) -> None:
-        """Stands by for layers above the target, up to `wanted`, and switches at their first
-        keyframe. A layer that dynacast is just starting would otherwise be waited for twice.
+        """Watches higher video layers, up to `wanted`, to switch at their first keyframe.
 
-        Not every publisher answers keyframe requests. With `any_layer`, the first picture is that
-        of whichever layer has a keyframe first, and each step towards the target is taken.
+        A layer that the publisher is just starting would otherwise be waited for twice. Not every
+        publisher answers keyframe requests. With `any_layer`, video starts on whichever layer has a
+        keyframe first, and takes each step towards the target.
         """
         self._wanted, self._any_layer = wanted, any_layer
         self._update_standby()
@@ -247,7 +247,7 @@ class DownTrack:
             self.pacer.forget(self)
 
     def leave(self) -> bool:
-        """Leaves the current layer, which was interrupted; returns whether it is the target."""
+        """Stops forwarding an interrupted layer; returns whether that layer is still wanted."""
         layer = self.current
         if layer is not None:
             self._clock = layer.clock

@@ -1,4 +1,4 @@
-"""The engine's end of the direct feed: collects a recorder's packets into batches."""
+"""Batches media packets for a recorder on this machine, to be sent over its WebSocket."""
 
 from __future__ import annotations
 

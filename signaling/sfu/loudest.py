@@ -60,7 +60,7 @@ class Voice:
         return not self.preferred and self._overlap > BACKGROUND
 
     def begins(self, now: float) -> bool:
-        """Returns whether the voice's sentence began recently enough to send from its start."""
+        """Whether the speaker began talking so recently that the start can still be sent."""
         return self.speaks(now) and now - self.began < TRIAL + PAUSE
 
     def needed_from(self, now: float) -> float:
@@ -108,7 +108,10 @@ class Loudest:
             self._trial = None
 
     def _judge(self, voice: Voice, now: float) -> None:
-        """Selects or drops the voice on trial once time is up or one is silent or background."""
+        """Decides whether a provisionally forwarded speaker replaces the weakest selected one.
+
+        It waits for the trial to end, unless either voice is silent or is background noise.
+        """
         if len(self._selected) >= self.limit:
             weakest = self._weakest(now)
             wins = self._beats(voice, weakest, now)

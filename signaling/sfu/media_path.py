@@ -120,7 +120,10 @@ class NativeFeedback:
         return _summary(summary) if self._read(summary, body, len(body)) else None
 
     def gather(self, ceiling: float, latest: float | None) -> None:
-        """Lets C accumulate feedback without loss or delay above `ceiling`, until `take`."""
+        """Lets the C code sum up transport feedback until `take`, while the link is stable.
+
+        Stable means no loss, and no delay above `ceiling`.
+        """
         if self._transport is not None:
             summary = self._gathered
             summary.known, summary.has_latest, summary.latest = 0, latest is not None, latest or 0.0

@@ -57,7 +57,7 @@ def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
 def _export(
     log: Sequence[VerifiedEntry], box: LoggedBox, ballots: Mapping[str, str], folder: Path
 ) -> bool:
-    """Writes a box's Belenios archive if it passes our checks, which are stricter than theirs."""
+    """Exports an encrypted vote for the Belenios verifier, if it passes our stricter checks."""
     print_sanitised(f"Dòng {box.seq}: {box.title}")
     findings = proof_findings(log, box, BoxEvidence(ballots))
     if faults := [what for level, what in findings if level != "ok"]:

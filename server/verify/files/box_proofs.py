@@ -69,7 +69,7 @@ def _findings(log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidenc
 def proof_findings(
     log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence
 ) -> list[tuple[Level, str]]:
-    """Verifies a keyed ballot box's proofs and count; server signatures are not checked here."""
+    """Verifies an encrypted vote's proofs and count, but not the servers' signatures."""
     try:
         election = box.read()
     except BoxInvalid:

@@ -77,7 +77,7 @@ _NO_SIGNATURES = (
 
 @dataclass(frozen=True, slots=True)
 class Means:
-    """Optional inputs for verifying a dossier: law replay, signature check, known fingerprints."""
+    """Optional inputs for verifying a dossier: extra checkers and trusted key fingerprints."""
 
     judge: Judge | None = None
     signatures: SignatureVerifier | None = None
@@ -155,7 +155,7 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
 
 
 def export_in(source: Source) -> Source:
-    """The export inside a dossier; any other evidence as it is. Raises Unreadable."""
+    """Returns the session export inside a dossier, or else the source. Raises Unreadable."""
     folders = find_bags(source)
     if len(folders) > 1:
         raise Unreadable(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí chọn từng hồ sơ một.")
@@ -250,7 +250,7 @@ def _countersigners(evidence: Evidence) -> list[PublicKey]:
 
 
 def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence) -> list[PublicKey]:
-    """Every key that signed anything here in the committee's name."""
+    """Returns every key that signed a part of the dossier in the upper committee's name."""
     keys = _countersigners(evidence)
     for receipt in read_json(data, RECEIPTS) or ():
         keys += [
@@ -280,7 +280,7 @@ def _check_signing_key(
     known: Sequence[str],
     findings: Findings,
 ) -> bool:
-    """Whether the sealing key is one that the log names, or follows from one."""
+    """Checks that the dossier was signed by a key named in the log, or by its successor."""
     record, key = seal["record"], PublicKey.from_text(seal["spki"])
     side = "cell" if of_cell else "committee"
     logged = list(evidence.cell) if of_cell else _countersigners(evidence)

@@ -80,7 +80,7 @@ def former_report(version: int) -> str:
 
 
 def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
-    """That part of the metadata which follows from the log."""
+    """Returns the dossier's metadata (title, creator, dates) derived from the session log."""
     first = log[0].data or {}
     began = next((entry for entry in log if entry.type == "opened"), log[0])
     ended = next((entry for entry in log if entry.type in ENDS), log[-1])

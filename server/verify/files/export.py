@@ -82,7 +82,7 @@ def check_export(
 
 
 def answers_of(evidence: Evidence | None, findings: Iterable[Finding]) -> Answers:
-    """Returns the verdict (lawful, intact, witnesses) from the evidence alone."""
+    """Judges from an export alone whether its session was lawful, unaltered and confirmed."""
     if evidence is None:
         return answer((), findings)
     return answer(evidence.log, findings, manifest=evidence.manifest)
@@ -131,7 +131,7 @@ def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]
 def _later_keys(
     log: Sequence[VerifiedEntry], rotations: Sequence[dict[str, str]], findings: Findings
 ) -> tuple[PublicKey, ...]:
-    """The keys that followed the one named by the first entry, each signed by the one before."""
+    """Returns the server's rotated signing keys, checking that each was signed by the last."""
     first = log[0].data
     if first is None:
         return ()

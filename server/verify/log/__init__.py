@@ -1,1 +1,1 @@
-"""Checks a session log independently of the law that wrote it."""
+"""Checks a session log without the server code that wrote it."""

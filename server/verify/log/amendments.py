@@ -26,7 +26,7 @@ STANDING_CHANGES = {
 
 
 def last_summons(log: Sequence[VerifiedEntry]) -> VerifiedEntry:
-    """The entry with the roster that the session was held with: entry 1 or its last amendment."""
+    """Returns the log entry with the session's final roster: entry 1 or its last amendment."""
     summons = log[0]
     for entry in log:
         if entry.type == "opened":
@@ -43,7 +43,7 @@ def roster_of(log: Sequence[VerifiedEntry]) -> Sequence[Row]:
 
 
 def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
-    """The last name that the log gives each pseudonym, also of those taken off the roster."""
+    """Maps each person's id in the log to their latest name, even if taken off the roster."""
     summonses = (row for row in log[: last_summons(log).seq] if row.type in ("convened", AMENDED))
     rows = (row for entry in summonses for row in (entry.data or {}).get("roster", ()))
     return {str(row["id"]): str(row["name"]) for row in rows}

@@ -1,4 +1,4 @@
-"""Reads the boxes of secret votes from a log, and their ballots from beside it."""
+"""Reads encrypted votes from a session log, and their ballots from the export's files."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,7 +19,7 @@ Data = Mapping[str, Any]
 
 @dataclass(slots=True)
 class LoggedBox:
-    """What the log says of one box, unchecked. A step that was not reached is empty."""
+    """The unverified log data of one encrypted vote. Steps not reached are empty."""
 
     installation: str
     session: str
@@ -52,7 +52,7 @@ class LoggedBox:
 
     @property
     def trustees(self) -> list[str]:
-        """The box's trustees, in the order of Belenios's owner ids, which start at 1."""
+        """The holders of the vote's decryption key, in the order of Belenios's ids (from 1)."""
         return [CELL, COMMITTEE, *self.board]
 
     @property
@@ -61,7 +61,7 @@ class LoggedBox:
         return {self.trustees.index(row["trustee"]) + 1: row["share"] for row in self.opened_by}
 
     def read(self) -> belenios.Box:
-        """Checks the trustees' proofs, and the election against the slip. Raises BoxInvalid."""
+        """Parses the encrypted vote, checking its key proofs and questions. Raises BoxInvalid."""
         about = belenios.description(self.installation, self.session, self.motion, self.motion_hash)
         return belenios.read_box(
             self.id, about, self.slip, self.keyed["election"], self.keyed["trustees"]
@@ -141,7 +141,7 @@ def ballots_in(source: Source) -> Mapping[str, str]:
 
 
 class _BallotFiles(Mapping[str, str]):
-    """Reads a file only when it is asked for: a session may have hundreds of megabytes."""
+    """Encrypted ballots by hash, read lazily, as a session may have hundreds of megabytes."""
 
     def __init__(self, source: Source) -> None:
         matches = filter(None, map(_BALLOT_FILE.fullmatch, source.names()))

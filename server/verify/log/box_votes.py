@@ -51,7 +51,10 @@ class BoxVoteChecker:
     result: str = ""
 
     def requested(self, attempt: int, elected: Collection[str]) -> str:
-        """Checks a box request's id, format and board. `attempt` is the previous box's, or 0."""
+        """Checks a new encrypted vote's id, format and counting board; returns a fault or "".
+
+        `attempt` is the number of the previous attempt at this vote, or 0.
+        """
         box, data = self.box, self.box.request
         expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
         if data["attempt"] <= attempt or box.id != expected:
@@ -106,7 +109,7 @@ class BoxVoteChecker:
         return self.roll.people[person].name
 
     def _signed(self, statement: Data, signature: str) -> bool:
-        """Whether a board member's device signed the statement. The log lacks the servers' keys."""
+        """Whether a vote counter's device signed the statement. The log lacks the servers' keys."""
         key = self.roll.people[statement["trustee"]].keys.get(statement["device"])
         return key is not None and key.verify(statement, signature)
 

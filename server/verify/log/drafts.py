@@ -41,7 +41,7 @@ class Adoption:
 
 @dataclass(frozen=True, slots=True)
 class _PartResult:
-    """The text that a part must have, or must not have, after a vote; None means no part."""
+    """The wording that a vote requires or forbids for a part of a draft; None means no part."""
 
     item: str
     part: str

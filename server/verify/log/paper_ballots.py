@@ -49,7 +49,7 @@ class PaperVoteChecker:
     result: str = ""
 
     def note_voters_in_room(self) -> None:
-        """Adds those now in the room to the voters who may have received a slip."""
+        """Adds the members now in the room to those who may have received a paper ballot."""
         in_room = [name for name, person in self.roll.people.items() if person.in_room]
         self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
 

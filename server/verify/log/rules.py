@@ -1,4 +1,4 @@
-"""Notes which rules of a log a body has set, and which differ from those built in."""
+"""Reports logged rules that a Party body set itself or that differ from the defaults."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -42,7 +42,7 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None
 def note_decision_mismatches(
     log: Iterable[VerifiedEntry], rules: RuleSet, findings: Findings
 ) -> None:
-    """Notes items voted under another kind of decision, and so majority, than was convened."""
+    """Flags agenda items whose vote used another decision type (majority) than was planned."""
     payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
     results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
     announced = {(entry.data or {}).get("motion") for entry in results}

@@ -1,4 +1,4 @@
-"""The verifier's independent fold: one pass over the log that reports inconsistencies."""
+"""Recomputes a session in one independent pass over its log, reporting inconsistencies."""
 
 import hashlib
 from collections.abc import Mapping, Sequence
@@ -218,7 +218,7 @@ class SessionChecker:
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
     def _corrected(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        """Checks that an addendum answers the latest report's return and has the next version."""
+        """Checks that a correction is to the latest report, which was sent back, and its number."""
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
         if data["version"] != self.corrections + 1:

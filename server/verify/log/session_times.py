@@ -132,7 +132,7 @@ def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
 def slip_pauses(
     log: Iterable[VerifiedEntry], until: float | None = None
 ) -> dict[str, dict[str, list[Span]]]:
-    """When camera and microphone paused for a secret slip, by motion and person.
+    """Returns when camera and microphone paused for secret voting, by motion and person.
 
     A pause lies within its vote, whatever the log says. One that has not ended lasts `until` that
     time, or is left out.
@@ -160,7 +160,7 @@ def slip_pauses(
 
 
 def span_of(segment: Mapping[str, Any]) -> Span:
-    """When a segment of the manifest was recorded."""
+    """Returns a recording segment's start and end, in seconds since 1970."""
     begin = segment["start_utc_ms"] / 1000
     return begin, begin + segment["duration_ms"] / 1000
 

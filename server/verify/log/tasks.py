@@ -40,7 +40,7 @@ class WorkChecker:
         self.total: int | None = None
 
     def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
-        """How one of `WORK_ENTRY_TYPES` contradicts the entries before it; empty if it does not."""
+        """Returns how an entry on a task, petition, note or score contradicts the log, or ""."""
         letter = _LETTERS.get(line.type)
         if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
             return "đánh số không liên tục"
@@ -133,7 +133,7 @@ class WorkChecker:
 
 
 def _about(line: VerifiedEntry, data: Data) -> str:
-    """The id of what is taken back or corrected: the field `task` of `task-withdrawn`."""
+    """Returns the id of the task, petition or note that a log entry withdraws or corrects."""
     return str(data[line.type.partition("-")[0]])
 
 

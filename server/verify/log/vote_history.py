@@ -25,7 +25,7 @@ def short_title(text: object) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Cast:
-    """A signed ballot, or a hand that the secretary entered, which has no `key`."""
+    """A member's vote: signed by a device `key`, or a raised hand entered by the secretary."""
 
     choice: Choice
     seq: int
@@ -83,7 +83,7 @@ class HeldVote:
 
     @property
     def counted(self) -> dict[str, Cast]:
-        """Each member's ballot that counts. A signed one outranks a hand."""
+        """The counted vote of each member; a signed ballot overrides a recorded show of hands."""
         return {
             person: max(casts, key=lambda cast: (bool(cast.key), cast.seq))
             for person, casts in self.casts.items()
@@ -92,9 +92,9 @@ class HeldVote:
 
     @property
     def replaced(self) -> dict[str, Cast]:
-        """The earlier ballot of each member whose choice another key changed.
+        """The original votes of members whose choice was later changed with another device key.
 
-        A member who corrects their entered hand on a device that they had before is not among them.
+        Excludes members who corrected their recorded show of hands on an already certified device.
         """
         overridden = {}
         for person, final in self.counted.items():
@@ -106,7 +106,7 @@ class HeldVote:
 
     @property
     def only_from_new_key(self) -> set[str]:
-        """Who voted only with keys that were certified after the vote opened."""
+        """The members who voted only with device keys certified after the vote opened."""
         return {who for who in self.counted if all(cast.new_key for cast in self.casts[who])}
 
     def could_change(self, people: Collection[str]) -> bool:
@@ -121,7 +121,7 @@ class HeldVote:
         return bool(in_favour + len(people) >= needed)
 
     def _seats_are_safe(self, needed: int, more: int) -> bool:
-        """Whether `more` ballots could not change who is elected. False for a classification."""
+        """Whether `more` extra ballots could not change who is elected; False if no election."""
         seats = int((self.opening.data or {})["slip"].get("seats", 0))
         elected, others = self.for_names[:seats], self.for_names[seats:]
         if not elected or elected[-1] < needed:
@@ -129,7 +129,7 @@ class HeldVote:
         return not others or others[0] + more < elected[-1]
 
     def count(self, instead: Mapping[str, Cast] | None = None) -> Tally:
-        """The tally, with the ballots `instead` in place of those members' own."""
+        """Tallies the vote, optionally substituting the ballots in `instead`, keyed by member."""
         casts = {**self.counted, **(instead or {})}
         votes = (Vote(who, cast.choice, Origin.DEVICE, cast.seq) for who, cast in casts.items())
         return tally(self.base, votes, self.threshold)

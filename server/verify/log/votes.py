@@ -1,4 +1,4 @@
-"""The verifier's independent recount: bases, ballot signatures and order, tallies."""
+"""Independently checks each vote's eligible voters, ballot signatures, order and tally."""
 
 import hashlib
 from collections.abc import Mapping

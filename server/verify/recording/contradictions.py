@@ -166,7 +166,7 @@ def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[F
 
 
 def _longer_than_it_ran(track: Sequence[Record]) -> bool:
-    """Whether a track holds more than can have arrived while it was written.
+    """Whether a track's media is longer than the time spent recording it, a sign of forgery.
 
     A segment's start is an estimate, which delay and the sender's clock move either way. But the
     recorder writes each segment when it ends, and notes that time by its own clock.
@@ -179,7 +179,7 @@ def _longer_than_it_ran(track: Sequence[Record]) -> bool:
 
 
 def _content(record: Record) -> tuple[str, int]:
-    """Hash and size of what a file holds: encrypting the same data twice gives different files."""
+    """Returns a segment's plaintext hash and size, as equal data encrypts to different files."""
     if decrypted_name(record):
         return str(record["clear_sha256"]), record["bytes"] - SEAL
     return record["sha256"], record["bytes"]

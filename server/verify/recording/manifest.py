@@ -40,7 +40,7 @@ class Manifest:
 
 @dataclass(frozen=True, slots=True)
 class Supplement:
-    """The list of late-sent speech: its bytes, and its pieces up to any broken line."""
+    """The parsed list of audio clips uploaded after a lost connection, up to any broken line."""
 
     data: bytes
     pieces: Sequence[supplement.Piece]
@@ -68,7 +68,7 @@ def decrypted_name(record: Mapping[str, Any]) -> str:
 
 
 def hashes_by_name(record: Mapping[str, Any]) -> dict[str, str]:
-    """The hash of a segment by each name under which it may stand in an export."""
+    """Maps a recording segment's encrypted and decrypted file names to their hashes."""
     clear = {decrypted_name(record): record["clear_sha256"]} if decrypted_name(record) else {}
     return {record["file"]: record["sha256"], **clear}
 
@@ -79,7 +79,7 @@ def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
 
 
 def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
-    """The manifest, or the number of the first line that does not follow the one before it."""
+    """Parses the recording's manifest; returns a line number if its hash chain breaks there."""
     records: list[dict[str, Any]] = []
     heads: dict[str, int] = {}
     prev = FIRST_PREV
@@ -100,7 +100,7 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
 
 
 def read_supplement(data: bytes) -> Supplement:
-    """Parses the hash-chained list of late-sent speech, up to its first broken line."""
+    """Parses the hash-chained list of audio clips uploaded late, up to its first broken line."""
     *lines, torn = data.split(b"\n")
     chain = read_manifest(lines)
     while isinstance(chain, int):
@@ -190,7 +190,7 @@ def _late_pieces(
     findings: Findings,
     home: LocalKnowledge | None,
 ) -> Sequence[supplement.Piece]:
-    """Checks the supplement's list, and returns its pieces, each with the result as `valid`."""
+    """Verifies audio clips uploaded after a lost connection; returns them with a `valid` flag."""
     late, names = _supplement_in(source), set(source.names())
     valid = False
     if late.broken_line:
@@ -282,7 +282,7 @@ def _destroyed(
     part: bool,
     home: LocalKnowledge | None,
 ) -> bool:
-    """Whether a valid certificate explains missing files; a cell needs one of its own."""
+    """Whether a valid destruction certificate explains missing files; a cell needs its own."""
     known, destroyed = home.committees if home else (), False
     for certificate in read_json(source, DESTRUCTION) or ():
         if check_certificate(certificate, log, manifest.heads, known, findings):

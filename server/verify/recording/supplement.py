@@ -58,7 +58,7 @@ _SENTENCES: Mapping[Fault, str] = {
 
 
 def piece_of(line: Mapping[str, Any]) -> Piece | None:
-    """Converts a signed late-speech line to a recording segment; None if it is malformed."""
+    """Converts the record of an audio clip uploaded late to a segment; None if malformed."""
     if line["type"] != TYPE or shape_mismatch(line, _LINE) is not None:
         return None
     signed = line["statement"]
@@ -103,9 +103,9 @@ def supplied_times(pieces: Sequence[Piece], person: str) -> list[Span]:
 
 
 def late_segments(pieces: Sequence[Piece], manifest: Sequence[Mapping[str, Any]]) -> list[Piece]:
-    """The pieces, each with `silenced`: the spans, in ms from its start, that were recorded live.
+    """Marks where audio clips uploaded late overlap the live recording (`silenced`, in ms).
 
-    Live sound wins even if it reached the recorder after the piece was accepted.
+    The spans count from the clip's start. Live sound wins even if it arrived after the clip.
     """
     speakers = {piece["statement"]["person"] for piece in pieces}
     live = {person: times.recorded_times(manifest, person) for person in speakers}
@@ -124,7 +124,7 @@ def _device_of(line: Mapping[str, Any]) -> Device:
 
 
 class PieceRule:
-    """Validates late-sent speech against a log, of which it needs only `ENTRY_TYPES`."""
+    """Validates audio clips uploaded after a lost connection against the log's `ENTRY_TYPES`."""
 
     def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         self.allowed = times.speaking_times(log)
@@ -149,7 +149,7 @@ class PieceRule:
         return self.deadline_ms is not None and now_ms > self.deadline_ms
 
     def fault(self, line: Mapping[str, Any], earlier: Sequence[Piece]) -> Fault | None:
-        """Returns a late-speech piece's fault (signature, deadline, turn, overlap), or None."""
+        """Returns a late audio upload's fault (signature, deadline, turn, overlap), or None."""
         statement = line["statement"]
         begin, end = statement["from_ms"], statement["to_ms"]
         if not self._is_signed(line):
@@ -169,13 +169,13 @@ class PieceRule:
                 yield piece, fault
 
     def erasure_explains(self, piece: Piece, fault: Fault) -> bool:
-        """Whether the piece might pass if no content of the log had been destroyed."""
+        """Whether erased log entries could explain why an audio clip uploaded late is invalid."""
         if fault == "late_signature":
             return _device_of(piece) not in self._keys and "device-certified" in self._erased
         return fault == "late_not_allowed" and not self._erased.isdisjoint(times.ENTRY_TYPES)
 
     def has_newer_key(self, piece: Piece) -> bool:
-        """Whether the key of a valid piece was certified only after the time of its speech."""
+        """Whether an uploaded audio clip's signing key was certified only after it was spoken."""
         return self._certified[_device_of(piece)] > times.segment_times(piece)[1]
 
     def _is_signed(self, line: Mapping[str, Any]) -> bool:
@@ -193,9 +193,9 @@ def check_pieces(
     manifest: Sequence[Mapping[str, Any]],
     findings: Findings,
 ) -> bool:
-    """Checks signatures and times against the log, and names what was sent late. True if all hold.
+    """Checks the signatures and times of audio clips uploaded late; True if all are valid.
 
-    `manifest` has the recorder's records.
+    It also lists the clips in `findings`. `manifest` has the recorder's records.
     """
     rule = PieceRule(log)
     faults = list(rule.faults(pieces))

@@ -1,1 +1,1 @@
-"""Computes the three answers about a session from the findings of all checks."""
+"""Decides from all checks whether a session was lawful, unaltered and confirmed by members."""

@@ -1,4 +1,4 @@
-"""Computes a verdict's three answers from a log, its findings and the committee's evidence.
+"""Decides whether a session was lawful, is unaltered and is confirmed by its members.
 
 Pure. The committee, the cell's own check, `chibo verify` and the verifier page all call `answer`.
 """
@@ -119,7 +119,7 @@ def vote_sentence(vote: VoteWitnesses) -> str:
 
 
 def _grounds(findings: Iterable[Finding], topic: Topic) -> list[Ground]:
-    """Converts a topic's findings to an answer's grounds; broken ones also count for `intact`."""
+    """Turns a topic's check results into reasons for the verdict; `intact` gets all failures."""
     return [
         Ground(
             "doubt" if check.doubt and check.level != "broken" else _TONES[check.level],
@@ -217,7 +217,7 @@ def _summary(history: History, grounds: Sequence[Ground]) -> str:
 
 
 def _leading(grounds: Sequence[Ground]) -> str:
-    """Returns the first ground's sentence, and how many others are equally severe."""
+    """Returns the text of a verdict's first reason, and how many others are equally severe."""
     more = sum(ground.tone == grounds[0].tone for ground in grounds) - 1
     return grounds[0].sentence + (f" Còn {more} điểm khác." if more else "")
 

@@ -1,4 +1,4 @@
-"""The verdict's grounds and figures for secret votes on devices. Pure."""
+"""The remarks and figures on encrypted secret votes in a session's verification result. Pure."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -44,7 +44,7 @@ def box_grounds(history: History) -> Iterator[Ground]:
 
 
 def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
-    """Turns a voided vote's ground into a doubt, with the counts, if its box was decrypted."""
+    """Flags a vote voided after its ballots were decrypted as suspicious, adding the counts."""
     if not (vote.on_devices and vote.sheet):
         return void
     sentence = f"{void.sentence} Khi hủy, hòm phiếu đã mở: {_all_figures(history, vote)}."
@@ -66,7 +66,7 @@ def pause_grounds(history: History) -> Iterator[Ground]:
 
 
 def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> SecretVote | None:
-    """Summarises a counted encrypted vote; `checks` are the integrity grounds about it."""
+    """Summarises an encrypted vote's turnout, result and integrity checks; None if uncounted."""
     if not vote.on_devices or not vote.sheet:
         return None
     slip = slip_of((vote.opening.data or {})["slip"])

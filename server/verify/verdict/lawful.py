@@ -1,4 +1,4 @@
-"""The verdict's grounds on a session's lawfulness: permit, eligibility, notice and quorum."""
+"""Assesses a session's lawfulness: permit, eligibility to meet online, notice and quorum."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
@@ -27,7 +27,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
 
 
 def attendance(history: History) -> tuple[int, int] | None:
-    """Returns the peak number of voters present, at roll call or any vote, and the base."""
+    """Returns the peak number of voters present, at roll call or a vote, and the total eligible."""
     roll = history.first("roll-call-finished")
     if roll is None or roll.data is None:
         return None
@@ -83,7 +83,7 @@ def _eligibility(history: History, rules: RuleSet) -> Ground:
 
 
 def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
-    """Yields grounds on notice period (never a fault), late documents and an early opening."""
+    """Yields findings on the notice period (never a fault), late documents and an early start."""
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))

@@ -1,4 +1,4 @@
-"""The verdict's grounds on votes that were voided, repeated, or lack members' ballots."""
+"""Reports votes that were voided or repeated, or that lack some members' ballots."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -88,7 +88,7 @@ def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
 
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
-    """Whether the repeat would have ended otherwise, had those who voted before not changed."""
+    """Whether a repeated vote's outcome is due to members changing their earlier choices."""
     if void.secret or repeat.secret or not _same_question(void, repeat):
         return False
     earlier = {who: cast for who, cast in void.counted.items() if who in repeat.base.members}
@@ -140,7 +140,7 @@ def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
 
 
 def _put_out(history: History) -> Iterator[Ground]:
-    """Reports removed or barred members, one ground per group that missed the same votes."""
+    """Reports members removed or barred from a session, grouped by the votes that they missed."""
     missed: dict[tuple[str, ...], list[HeldVote]] = {}
     for vote in history.announced:
         out = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
@@ -186,7 +186,7 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
 
 
 def _may_lack_votes(vote: HeldVote) -> bool:
-    """Whether missing ballots may matter: a failed vote or one on names, but never on paper."""
+    """Whether uncast ballots may matter: in a failed vote or an election, unless on paper."""
     if vote.secret and not vote.on_devices:
         return False
     return bool(vote.for_names) or not vote.result["passed"]

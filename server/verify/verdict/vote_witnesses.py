@@ -58,7 +58,7 @@ class Recorded:
 def weigh_vote(
     history: History, vote: HeldVote, recorded: Recorded, direct: Collection[str]
 ) -> WeighedVote:
-    """Assesses whether a result stands on the ballots of `direct`, who confirmed by device."""
+    """Assesses whether enough voters (`direct`) vouched for a result on their own devices."""
     ballots = _Ballots(history, vote, recorded, set(direct))
     grounds = tuple(ballots.grounds())
     confirmed, wanted = ballots.confirmations()
@@ -141,7 +141,7 @@ class _Ballots:
         return len(self.in_favour | people) >= self.needed
 
     def confirmations(self) -> tuple[int, int]:
-        """Returns how many members' direct confirmations support the result, and how many must."""
+        """Returns how many voters vouched for the result by device, and how many must."""
         if self.vote.secret:  # nobody's choice is known, so a majority must vouch for the count
             voters = self.vote.secret_voters & set(self.vote.base.members)
             majority = Threshold.MORE_THAN_HALF.needed(self.base)

@@ -1,4 +1,4 @@
-"""The verdict's third answer: which members confirm that the session happened as logged."""
+"""Assesses whether enough members confirm that a session happened as logged."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -36,7 +36,7 @@ _INDIRECT: Mapping[str, str] = {
 def witnesses_answer(
     history: History, recorded: Recorded, outside: Outside | None, more: Sequence[Ground]
 ) -> tuple[Answer, tuple[VoteWitnesses, ...]]:
-    """Returns the answer to "who confirms it?", and each vote's figures of confirmation."""
+    """Judges whether enough members confirmed the session's record, overall and for each vote."""
     statements = outside.statements if outside else {}
     direct = {
         person
@@ -75,7 +75,7 @@ def witnesses_answer(
 
 
 def _limits(state: Ground, grounds: Sequence[Ground]) -> Iterator[str]:
-    """Yields the caveats that belong in the answer's summary, not only in its details."""
+    """Yields the caveats to show in the summary of how far members confirmed a session."""
     for code in _UNFOLDED[state.tone]:
         yield from [ground.sentence for ground in grounds if ground.code == code][:1]
     count = sum(ground.code in ("result_only", "secret") for ground in grounds)
@@ -84,7 +84,7 @@ def _limits(state: Ground, grounds: Sequence[Ground]) -> Iterator[str]:
 
 
 def alarmed(grounds: tuple[Ground, ...]) -> Answer:
-    """Builds the "who confirms it?" answer when its worst ground is a dispute or a doubt."""
+    """Builds the verdict on members' confirmation of a session that is disputed or suspicious."""
     first = grounds[0]
     usual = "Có người báo sai" if first.tone == "bad" else "Cần hỏi lại"
     return Answer(first.tone, _DOUBT_HEADLINES.get(first.code, usual), first.sentence, grounds)
@@ -127,7 +127,7 @@ def _indirect(outside: Outside | None) -> Iterator[Ground]:
 
 
 def _presence(history: History, recorded: Recorded, direct: set[str]) -> Iterator[Ground]:
-    """Reports how many attendees are seen or heard; a doubt if one could have faked it all."""
+    """Reports how many attendees the recording shows; warns if one person could have faked it."""
     attended = history.attended
     if history.terms["mode"] == ONE_ROOM or not attended:
         return
