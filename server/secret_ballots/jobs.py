@@ -41,7 +41,7 @@ class BoxJob:
         self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
 
     async def parts(self) -> list[str]:
-        """Returns the job's partitions: each committee id and "" for none, if there are several."""
+        """Returns the job's partitions: committee ids plus "" (no committee); [] if under two."""
         committees = await self.services.database.read(routing.committee_ids)
         return [*committees, ""] if len(committees) > 1 else []
 

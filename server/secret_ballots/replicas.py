@@ -1,6 +1,6 @@
-"""Compares with the committee which secret votes it allows, and which ballots it has.
+"""Checks that cell and committee allow the same secret votes and store the same ballots.
 
-A ruling that only the cell has entered thus raises an alarm before any session depends on it.
+A rule override that only the cell has entered thus raises an alarm before a session needs it.
 """
 
 from datetime import date, timedelta

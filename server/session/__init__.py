@@ -1,1 +1,1 @@
-"""A session as pure functions: its log, its minutes, its law, and what screens see of it."""
+"""Pure logic of a meeting: event log, minutes, rules of procedure and screen views."""

@@ -89,7 +89,7 @@ def _owing_shares(box: Box) -> list[str]:
 
 
 async def send_key_round(call: Call[models.KeyRoundBody]) -> models.BoxStatus:
-    """Stores a board member's key-generation message. A repeat changes nothing."""
+    """Stores a vote counter's key-generation message for a ballot box. Idempotent."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     if box.stage is not BoxStage.KEYING:
@@ -105,7 +105,7 @@ async def send_key_round(call: Call[models.KeyRoundBody]) -> models.BoxStatus:
 
 
 async def report_part(call: Call[models.KeyPartBody]) -> Done:
-    """Notes whether a board member's device holds its key part. Shown to the chair, not logged."""
+    """Records for the chair, outside the log, whether a vote counter's device has its key part."""
     current, me = await _find(call)
     await call.services.database.write(cell_boxes.note_part, current.box.id, me, call.body.held)
     await session_service(call.services).hub.gather_now(current.state.session)
@@ -158,7 +158,7 @@ async def list_ballots(call: Call) -> models.BoxBallots:
 
 
 async def send_share(call: Call[models.BoxShareBody]) -> Ack:
-    """Verifies and logs a board member's decryption share; a surplus one is only acknowledged."""
+    """Verifies and logs a vote counter's decryption share; an unneeded one is not logged."""
     current, me = await _find(call)
     services, body, box = call.services, call.body, current.box
     signed = body.device, body.tally, body.share, body.signature

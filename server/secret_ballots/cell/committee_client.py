@@ -65,7 +65,7 @@ class CommitteeTrustee:
     async def sign(
         self, election: str, trustees: str, signatures: Sequence[protocol.TrusteeSignature]
     ) -> protocol.TrusteeSignature:
-        """Requests the committee's signature on an election signed by the cell and the board."""
+        """Asks the committee to sign the election parameters that the other trustees signed."""
 
         def body(entries: list[KeyPayload]) -> protocol.BoxElection:
             return protocol.BoxElection(
@@ -152,7 +152,7 @@ class CommitteeTrustee:
     async def _post_synced(
         self, route: str, body: Model, answer: type[M], log: Sequence[Entry]
     ) -> M:
-        """Posts the request, and if need be first the headers that the committee lacks."""
+        """Posts a request; if the committee lacks log headers, sends them and retries."""
         try:
             return await self._post(route, body, answer)
         except PeerRefused as refusal:
@@ -167,7 +167,7 @@ class CommitteeTrustee:
         await self._send_headers(log, max(seq, 0))
 
     async def _send_headers(self, log: Sequence[Entry], after: int) -> None:
-        """Sends the log headers after entry `after` now, without logging a countersignature."""
+        """Sends the committee the log headers after entry `after`, without logging its reply."""
         if await self.services.database.read(restores.not_to_countersign, [self.session]):
             raise _own_refusal("restored")
         state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))
@@ -202,7 +202,7 @@ def _own_refusal(code: str, **params: str) -> BoxRefused:
 
 
 def _refused(refusal: PeerRefused) -> BoxRefused:
-    """Converts a peer's refusal to BoxRefused with our own text, so it cannot inject any."""
+    """Converts the committee's refusal to BoxRefused, using local text to prevent injection."""
     if refusal.code == "history_differs":
         return _own_refusal(refusal.code)
     try:

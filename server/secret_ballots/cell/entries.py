@@ -45,5 +45,5 @@ def for_key(log: Sequence[Entry], current: CurrentBox) -> list[WholeEntry]:
 
 
 def for_count(log: Sequence[Entry]) -> list[WholeEntry]:
-    """Returns the log entries that a board member needs to add up the ballots."""
+    """Returns the log entries that a vote counter's device needs to add up the ballots."""
     return [WholeEntry.from_row(entry) for entry in log if entry.type in _FOR_COUNT]

@@ -33,7 +33,7 @@ class KeyRounds:
         return [person for person in board if message_name(key_round, person) not in self.stored]
 
     def messages(self, key_round: KeyRound) -> list[str]:
-        """Returns the board members' messages of a round in order; empty until all have arrived."""
+        """Returns the vote counters' messages of a key-generation round; [] until all arrive."""
         board = () if self.missing(key_round) else self.current.box.board
         return [self.stored[message_name(key_round, person)] for person in board]
 
@@ -46,12 +46,12 @@ class KeyRounds:
 
     @property
     def waiting(self) -> list[str]:
-        """The board members whose message is missing, or else the server whose turn it is."""
+        """Whom key generation waits for: vote counters yet to send, or else one of the servers."""
         asks_committee = COMMITTEE_KEY not in self.stored or ELECTION in self.stored
         return self.missing(self.round) or [COMMITTEE_TRUSTEE if asks_committee else CELL_TRUSTEE]
 
     def accept(self, person: str, body: KeyRoundBody) -> str:
-        """Validates a board member's message and returns the text to store. Raises Refused."""
+        """Validates a key-generation message and returns the text to store. Raises Refused."""
         if ROUNDS.index(body.round) > ROUNDS.index(self.round):
             raise Conflict("box_round_early")
         if body.round == "signature":
@@ -75,7 +75,7 @@ class KeyRounds:
             belenios.check_verification_key(body.payload, index, certs, self.messages("polynomial"))
 
     def assemble(self) -> dict[str, str]:
-        """Builds the election and trustees texts. Raises BoxInvalid without the cell's key."""
+        """Builds Belenios's election and trustees JSON; BoxInvalid if it lacks the cell's key."""
         current, servers = self.current, (self.stored[CELL_KEY], self.stored[COMMITTEE_KEY])
         trustees = belenios.make_trustees(*servers, *map(self.messages, ROUNDS[:-1]))
         box = current.box

@@ -1,4 +1,4 @@
-"""The cell's server as a trustee: the next step on one box, derived from what is stored."""
+"""The cell server's steps in an encrypted vote: key generation, decryption and counting."""
 
 import os
 from dataclasses import dataclass
@@ -161,7 +161,7 @@ class CellTrustee:
         return BoxCounted(current.motion.id, box.id, tally, result, sheet)
 
     async def _verify_committee(self, statement: object, device: str, signature: str) -> None:
-        """Verifies the committee's signature, which the session law cannot, lacking its key."""
+        """Verifies the committee's signature, which log validation skips for lack of the key."""
 
         def keys(conn: Connection) -> list[PublicKey]:
             committee = routing.bound_committee(conn, self.current.state.session)
@@ -173,6 +173,6 @@ class CellTrustee:
             raise Conflict("box_committee_unsigned")
 
     async def _log(self, event: BoxKeyed | BoxShare) -> None:
-        """Appends the event after validating it locally, as the application reports no refusal."""
+        """Validates an event, then has the app server log it, since that reports no refusal."""
         if system_events(self.current.state, event, self.services.clock()):
             await self.app.append_event(self.current.state.session, event)

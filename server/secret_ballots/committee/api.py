@@ -43,7 +43,7 @@ MAX_AGE = timedelta(hours=24)
 
 
 async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
-    """Creates our key part for a box in the countersigned log, if our rules allow the vote."""
+    """Creates the committee's part of a ballot box's key, if its rules allow the logged vote."""
     database, log = call.services.database, await _verified_log(call, protocol.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     rules = await database.read(_rules, call, call.now)
@@ -69,7 +69,7 @@ async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
 def _store_key(
     conn: Connection, keys: Keyring, new: CommitteeBox, secret: str
 ) -> tuple[CommitteeBox, bool]:
-    """Stores a box's key unless it has one. Returns the box and if an old part was erased."""
+    """Stores a box's key unless it has one. Returns (box, whether an earlier key was erased)."""
     peers.followed_row(conn, new.peer_id, new.session_id)  # locks the session
     if old := committee_boxes.get(conn, new.id):
         _part(conn, keys, old)
@@ -87,7 +87,7 @@ def _store_key(
 
 
 async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSignature:
-    """Signs one election for a key part, after the other trustees have signed it."""
+    """Signs a box's election parameters after the other trustees, and never a second version."""
     database, keys, body = call.services.database, call.services.keys, call.body
     secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
     log = await _verified_log(call, protocol.KEY_ENTRIES)
@@ -112,7 +112,7 @@ async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSig
 
 
 async def receive_ballots(call: Call[protocol.SentBallots]) -> protocol.BallotsHeld:
-    """Stores ballots whose proofs hold, so that the count need not check them."""
+    """Verifies and stores a cell's encrypted ballots, so the count need not check their proofs."""
     database = call.services.database
     row = await database.read(_own_box, call)
     if row.stage != "counted":
@@ -250,7 +250,7 @@ def _signed_part(conn: Connection, keys: Keyring, row: CommitteeBox) -> str:
 
 
 def _rules(conn: Connection, call: Call[Any], at: datetime) -> RuleSet:
-    """Returns the rules of the body that oversees the cell, ignoring the cell's own rulings."""
+    """Returns the rules of the Party body above the cell, ignoring the cell's own overrides."""
     peer_id, session_id, _ = _subject(call)
     session = peers.followed_row(conn, peer_id, session_id)
     assert session is not None

@@ -55,7 +55,7 @@ def _require(holds: object, code: str = "box_log_unusable", **params: str | int)
 
 @dataclass(frozen=True, slots=True)
 class CountersignedLog:
-    """All countersigned headers of a log, with selected events, not yet checked for lawfulness."""
+    """The log headers that the committee countersigned, with some unvalidated events."""
 
     headers: Sequence[Mapping[str, Any]]
     events: Sequence[log_events.LoggedEvent]
@@ -97,7 +97,7 @@ class CountersignedLog:
 
 
 def read_request(log: CountersignedLog, installation: str, session: str, box: str) -> Request:
-    """Reads a box's request, which must be the latest for a live motion of a running session."""
+    """Returns a ballot box's logged key request; refuses one that is invalid or obsolete."""
     requests = [entry for _, entry in log.each(log_events.BoxRequested)]
     [event] = (entry for entry in requests if entry.box == box)
     [motion] = (new for _, new in log.each(log_events.MotionProposed) if new.motion == event.motion)
@@ -138,7 +138,7 @@ def check_election(
     secret: str,
     cell_keys: Sequence[PublicKey],
 ) -> None:
-    """Checks that the election has our key part, fits the slip and has all other signatures."""
+    """Checks election parameters: our key part, the ballot's options, the others' signatures."""
     event = request.event
     try:
         box = belenios.read_box(
@@ -172,7 +172,7 @@ def counted_ballots(
     texts: Mapping[str, str],
     rules: RuleSet,
 ) -> list[str]:
-    """Validates the cast ballots against the proven `texts`; returns each voter's last hash."""
+    """Checks the logged ballots against the verified `texts`; returns each voter's last hash."""
     motion = request.address.motion
     [keyed] = (event for _, event in log.each(log_events.BoxKeyed) if event.box == box.id)
     _require((keyed.election, keyed.trustees) == (box.election, box.trustees), "box_key_differs")
@@ -216,7 +216,7 @@ def counted_ballots(
 def _check_base(
     log: CountersignedLog, seq: int, opened: log_events.VoteOpened, rules: RuleSet
 ) -> None:
-    """Checks that the voting base has only eligible voters, and omits only those away."""
+    """Checks that a vote's list of voters has only eligible members and omits only those away."""
     noted = {
         note.person: note.standing for at, note in log.each(log_events.StandingNoted) if at < seq
     }
@@ -256,7 +256,7 @@ def other_shares(
     tally: str,
     cell_keys: Sequence[PublicKey],
 ) -> dict[int, str]:
-    """Verifies and returns the logged decryption shares of the cell and the board, by owner."""
+    """Verifies and returns the cell's and vote counters' decryption shares, by trustee number."""
     board, digest = request.event.board, belenios.digest(tally)
     owners = {CELL_TRUSTEE: belenios.CELL} | {p: belenios.BOARD + i for i, p in enumerate(board)}
     shares = {}

@@ -52,7 +52,7 @@ def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> prot
 
 
 async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
-    """Stores resent ballots that a report's log counts. Their retention runs from the vote."""
+    """Stores counted ballots that a cell resends for its report. Retention runs from the vote."""
     peer_id, session_id = call.principal.peer_id or "", call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
     if row is None:

@@ -41,7 +41,7 @@ def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
 
 
 def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> list[str]:
-    """Returns the boxes with a key part that predate `before` or whose session has ended."""
+    """Returns boxes whose key should be erased: made before `before`, or their session ended."""
     session = (followed.c.peer_id == c.peer_id) & (followed.c.session_id == c.session_id)
     query = select(c.id).select_from(committee_box.join(followed, session))
     over = followed.c.stage.in_(ended) | (c.created_at < before)

@@ -1,1 +1,1 @@
-"""Session law: every command, who may give it and when, and the events that it produces."""
+"""Rules of procedure ("session law"): who may give which command when, and its events."""

@@ -1,4 +1,4 @@
-"""Session law for agenda items, the floor, notes and chat."""
+"""Session commands for agenda items, speaking turns, notes and chat."""
 
 import hashlib
 
@@ -134,7 +134,7 @@ def withdraw_floor(case: CommandContext) -> Events:
 
 
 def lower_hand(case: CommandContext) -> Events:
-    """Removes a member from the speakers' queue; only if disconnected, so none is silenced."""
+    """Removes a member from the speakers' queue, unless present, so that nobody is silenced."""
     body: PersonCommand = case.body
     member = member_of(case.state, body.person)
     if body.person not in case.state.queue:

@@ -1,4 +1,4 @@
-"""Predicates for whether a lawful command has anything to act on, so that the UI offers it."""
+"""Predicates that let the UI offer a permitted command only if it has anything to act on."""
 
 from server.session.law.case import CommandContext
 from server.session.law.leaderless import entitled_to_chair
@@ -110,7 +110,7 @@ def to_announce(case: CommandContext) -> bool:
 
 
 def may_ask_chair(case: CommandContext) -> bool:
-    """Whether another possible chair is connected and has not been asked if they are there."""
+    """Whether the actor can ask "are you there?": a possible chair is online and not yet asked."""
     state = case.state
     others = set(entitled_to_chair(state)) - {case.actor}
     return state.question is None and any(state.members[p].connected for p in others)

@@ -1,4 +1,4 @@
-"""Session law for a ballot box's key, ballots and shares, which are not commands.
+"""Validates the log events of an encrypted vote: its key, ballots and decryption shares.
 
 Each function returns the events to append, none if the log has them, or raises Unlawful. Proofs are
 not checked here: the caller checks them before, and the verifier afterwards. The same holds for
@@ -118,7 +118,7 @@ def ballot_events(
 def share_events(state: State, event: events.BoxShare) -> Events:
     """Validates a decryption share and returns its event; none for a repeated or surplus share.
 
-    The order is the cell, enough of the board, then the committee, which learns the result first.
+    The order is the cell, enough vote counters, then the committee, which learns the result first.
     """
     motion, box = _box(state, event.motion, event.box)
     trustee = event.trustee

@@ -1,4 +1,4 @@
-"""Core types of the session law, and the checks that all commands share.
+"""Core types for validating session commands, and the checks that all commands share.
 
 A `Law` states who may give a command, in which stages, under which further
 preconditions, and which events result.
@@ -34,7 +34,7 @@ ROOM = "room"  # stands for the member where the meeting room's own device sends
 
 @dataclass(frozen=True, slots=True)
 class TrackFact:
-    """A track as the recorder last reported it, of a member or of the `ROOM`."""
+    """The recorder's last reported status of a member's or the meeting room's media track."""
 
     person: str
     source: str  # camera, microphone, screen_share, ...
@@ -44,7 +44,7 @@ class TrackFact:
 
 @dataclass(frozen=True, slots=True)
 class RecorderFacts:
-    """The recorder's last signed statement."""
+    """The status that the session's video recorder last reported in a signed checkpoint."""
 
     at: datetime  # received
     state: str
@@ -55,7 +55,7 @@ class RecorderFacts:
 
 @dataclass(frozen=True, slots=True)
 class ExternalFacts:
-    """Inputs of the law from outside the log, loaded just before a command is decided."""
+    """Facts from outside the session log, loaded just before a command is validated."""
 
     factor_at: datetime | None = None  # second factor proven on this device
     code_good: bool = False  # the rotating code of the meeting room
@@ -70,7 +70,7 @@ class ExternalFacts:
 
 @dataclass(frozen=True, slots=True)
 class CommandContext:
-    """One command with everything that the law needs to decide it."""
+    """A session command with all that is needed to validate it: state, sender, time and facts."""
 
     state: State
     body: Any  # the request, of the type `Law.carries`
@@ -83,7 +83,7 @@ Events = list[Event]
 
 
 class Lookup(Enum):
-    """Data from outside the log that is loaded only for commands whose law needs it."""
+    """Kinds of data from outside the log that are loaded only for commands that need them."""
 
     RECORDING = auto()  # the recorder's last statement
     ROSTER = auto()  # status changes since the convening, and a revoked permit
@@ -118,7 +118,7 @@ _NOT_PRESENT = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
 def check_preconditions(law: Law, case: CommandContext) -> None:
-    """Raises Unlawful unless role, stage and `ready` hold."""
+    """Raises Unlawful unless the sender's role, the stage and `law.ready` permit the command."""
     check_role(law.role, case)
     state = case.state
     if state.stage not in law.stages:

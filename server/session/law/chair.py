@@ -1,4 +1,4 @@
-"""Session law for the chair: handover, asking whether the chair is there, takeover."""
+"""Session commands to hand over the chair, ask if the chair is still there, or take over."""
 
 from datetime import datetime, timedelta
 from math import ceil
@@ -39,7 +39,7 @@ def answer_due(state: State) -> datetime | None:
 
 
 def takeover_allowed_at(state: State) -> datetime | None:
-    """Returns when a deputy may take over; None while the chair is connected and unasked."""
+    """Returns when a deputy may replace an absent or unresponsive chair; None if neither."""
     absent_since = chair_away_since(state)
     takeover = timedelta(seconds=state.rules.number("chair.takeover_seconds"))
     times = (absent_since and absent_since + takeover, answer_due(state))

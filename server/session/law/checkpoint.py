@@ -1,4 +1,4 @@
-"""The checkpoint that the recorder signs and posts; the session law decides on it."""
+"""Models of the signed status report that the recorder posts during a session."""
 
 from server.base.model import Model
 

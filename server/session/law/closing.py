@@ -1,4 +1,4 @@
-"""Session law for recess, conclusion, minutes and ending the session."""
+"""Session commands for recess, conclusion, minutes and ending the session."""
 
 from server.base.times import to_text
 from server.session.law import recording

@@ -1,4 +1,4 @@
-"""Session law for convening, and for the leaders' changes before the opening."""
+"""Validates the convening of a session, and changes made to it before it opens."""
 
 from datetime import date, datetime, timedelta
 
@@ -18,7 +18,7 @@ from voting.rules import RuleSet, rules_of_log
 
 
 def require_convenable(convened: events.Convened, now: datetime) -> None:
-    """Raises Unlawful unless roster, eligibility, authorisation and papers allow convening."""
+    """Raises Unlawful unless roster, online eligibility, permit and attachments allow convening."""
     ids = [line.id for line in convened.roster]
     rules = held_under(rules_of_log(convened.rules), convened.kind, convened.mode)
     known = convened.chair in ids and (convened.deputy is None or convened.deputy in ids)

@@ -1,4 +1,4 @@
-"""Session law for device keys and their revocation, which leaves earlier signatures valid."""
+"""Limits and revokes members' device keys in a session. Earlier signatures stay valid."""
 
 from collections.abc import Collection
 from typing import Literal

@@ -1,4 +1,4 @@
-"""Session law for proposing, accepting and setting aside amendments to a draft resolution."""
+"""Session commands to propose, accept and set aside amendments to a draft resolution."""
 
 from dataclasses import replace
 
@@ -135,7 +135,7 @@ def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
 
 
 def restore_part(case: CommandContext) -> Events:
-    """Undoes the last change of one part, and sets aside the amendment that made it."""
+    """Undoes the last change to a draft's paragraph, and sets aside the amendment behind it."""
     body: RestorePart = case.body
     draft = changeable_draft(case.state, body.item)
     require_version(case.state, draft, body.version)

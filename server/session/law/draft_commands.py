@@ -139,7 +139,7 @@ def _put_command(
 
 
 def unlawful_circulation(state: State, line: log_events.LoggedEvent) -> str:
-    """Returns why a draft version or withdrawal logged without a command is unlawful, or ""."""
+    """Returns why a draft's logged publication or withdrawal breaks the rules, or ""."""
     event, by_command = line.event, line.command is not None and line.actor in state.members
     if by_command or not isinstance(event, log_events.DraftRevised | log_events.DraftWithdrawn):
         return ""

@@ -1,6 +1,6 @@
 """Request bodies of the commands about draft resolutions.
 
-The lengths here only bound the work of tidying; `require_fit_text` names the limit that was passed.
+The length limits here only bound parsing; `require_fit_text` enforces the user-facing ones.
 """
 
 from datetime import date
@@ -83,7 +83,7 @@ class AmendmentCommand(Command):
 
 
 class Put(VoteOpening):
-    """Puts a question to the vote; without `open` only proposes it, to allow a secret ballot."""
+    """A request to put a question to the vote; `open=False` only proposes it, for a secret vote."""
 
     open: bool = True
 

@@ -70,7 +70,7 @@ def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> 
 
 
 def wording_warning(state: State, text: ResolutionText) -> Unlawful | None:
-    """Returns a warning if a passage sanctions, elects or admits somebody, needing another vote.
+    """Warns if a draft sanctions, elects or admits somebody, which needs its own kind of vote.
 
     A resolution may also plan or report such things, so a passage counts only if it has the
     keywords and either names a person or begins with them.

@@ -1,4 +1,4 @@
-"""Session law for putting a draft resolution, one of its parts or an amendment to the vote.
+"""Session commands that put a draft resolution, a part of it or an amendment to the vote.
 
 The motion's text is generated here, and its hash covers the hash of the version that it is about.
 """
@@ -104,7 +104,7 @@ def _proposal(
 
 
 def _put(case: CommandContext, proposed: MotionProposed) -> Events:
-    """Proposes the motion and opens its vote if asked; a secret vote may need a board first."""
+    """Proposes a motion and opens its vote if asked, unless secret: that needs counters first."""
     body: Put = case.body
     motion = proposed_motion(case.state, proposed)
     if not body.open or motion.slip is not None:
@@ -115,12 +115,12 @@ def _put(case: CommandContext, proposed: MotionProposed) -> Events:
 
 
 def whole_motion(state: State, draft: Draft) -> Motion:
-    """The motion that `put-draft` would make now."""
+    """Returns the motion that putting the whole draft resolution to the vote would create."""
     return proposed_motion(state, _whole_proposal(state, draft))
 
 
 def amendment_motion(state: State, draft: Draft, amendment: DraftAmendment) -> Motion:
-    """The motion that `put-amendment` would make now. Raises Unlawful."""
+    """Returns the motion that putting an amendment to the vote would create. Raises Unlawful."""
     return proposed_motion(state, _amendment_proposal(state, draft, amendment))
 
 

@@ -1,4 +1,4 @@
-"""Session law for a draft resolution's versions, made by editing or by the result of a vote."""
+"""Validates new versions of a draft resolution, made by editing or by a vote's result."""
 
 from contextlib import suppress
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Session law for guests: an officer asks to sit in, and the chair decides.
+"""Guests at a session: an officer asks to attend, and the chair admits or refuses them.
 
 Guests are officers of the upper committee and are not included in any count.
 """

@@ -1,4 +1,4 @@
-"""Session law for what each kind and mode of session may discuss and decide."""
+"""Checks of what a session may discuss and decide, given its kind and whether it is online."""
 
 from collections.abc import Iterable
 
@@ -13,7 +13,7 @@ from voting.ruleset import RuleSet
 
 
 def content_bars(mode: str, contents: Iterable[str], rules: RuleSet) -> tuple[OnlineBar, ...]:
-    """Returns the rules that bar the declared contents from a session in this mode."""
+    """Returns the rules that forbid these agenda topics in this meeting mode, such as online."""
     return bars_in(mode, DecisionKind.ORDINARY, [Content(name) for name in contents], rules)
 
 

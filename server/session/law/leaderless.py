@@ -1,4 +1,4 @@
-"""Session law for a leaderless session, which ends without a resolution.
+"""Ends a session that has nobody to chair it, without a resolution.
 
 A session is leaderless while nobody entitled to the chair attends. Two timeouts run
 from the moment when the last such person was disconnected: after the first the session
@@ -26,7 +26,7 @@ from voting.errors import RuleMissing
 
 @dataclass(frozen=True, slots=True)
 class LeaderlessDeadlines:
-    """When a session became leaderless, when its secretary may end it, and when it times out."""
+    """When a session lost its last chair, when its secretary may end it, and when it times out."""
 
     since: datetime
     secretary_at: datetime
@@ -64,7 +64,7 @@ def leaderless_since(state: State) -> datetime | None:
 def leaderless_deadlines(
     state: State, reachable_since: datetime | None = None
 ) -> LeaderlessDeadlines | None:
-    """Returns a leaderless session's deadlines. The timeout restarts at `reachable_since`."""
+    """Returns when a session with no chair ends; the timeout restarts at `reachable_since`."""
     since = leaderless_since(state)
     if since is None:
         return None

@@ -1,4 +1,4 @@
-"""Session law for decisions about people: who may be named, order of votes, effects.
+"""Rules for motions about people, such as elections: candidates, order of votes, effects.
 
 The motion's text is generated here from the request, so that its wording and its effect
 cannot differ.
@@ -198,7 +198,7 @@ def require_settled(state: State, motion: Motion) -> None:
 
 
 def require_in_order(state: State, matter: Matter) -> None:
-    """Raises Unlawful unless this kind of matter can be decided now, whomever it names."""
+    """Raises Unlawful unless this kind of motion (election, sanction, ...) may be decided now."""
     purpose = matter.purpose
     require_votable(state, KINDS[purpose])
     # A session that cannot elect a counting board cannot vote in secret.
@@ -241,7 +241,7 @@ def _official(state: State) -> int:
 
 
 def procedure_applies(state: State, procedure: Purpose, motion: Motion) -> bool:
-    """Whether that step of procedure can be asked about this motion now."""
+    """Whether a nomination, withdrawal, secret vote or second round may be moved on this motion."""
     if procedure is Purpose.SECOND_ROUND:
         return next_round(state, motion) is not None
     if motion.stage is not MotionStage.PROPOSED or motion.repeated_by:
@@ -271,7 +271,7 @@ def next_round(state: State, motion: Motion) -> Slip | None:
 
 
 def waiting_motions(state: State) -> list[Motion]:
-    """Motions of the current item that are to be put, or put again, oldest first."""
+    """Returns the current agenda item's motions that await a vote or a revote, oldest first."""
     return [
         motion
         for motion in state.motions_on(state.current or "")
@@ -291,7 +291,7 @@ def question_waiting(state: State) -> Motion | None:
 def next_to_put(state: State) -> Motion | None:
     """Returns the newest waiting motion, so that amendments and procedure are voted first.
 
-    Voided motions without a `matter` come last, oldest first.
+    Voided free-text motions come last, oldest first.
     """
     left = waiting_motions(state)
     first = [motion for motion in left if motion.stage is MotionStage.PROPOSED or motion.matter]

@@ -41,13 +41,13 @@ def devices_allowed(state: State, kind: DecisionKind, item: str | None) -> bool:
 
 
 def needs_names(item: AgendaLine, decision: str) -> bool:
-    """Whether this kind of decision must name people. A state secret's question names none."""
+    """Whether a motion of this kind must name people; a yes/no vote on a state secret need not."""
     rows = decision in (DecisionKind.CLASSIFY_MEMBER, DecisionKind.ELECT_COMMITTEE)
     return decision in ON_PAPER and (rows or not item.secret)
 
 
 def wording_warning(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | None:
-    """A warning if the text suggests a graver kind of decision than the one chosen."""
+    """Returns a warning if a motion's text suggests a stricter kind of decision than chosen."""
     if not state.rules.flag("vote.wording_checked"):
         return None
     match = read(text, (member.line.name for member in state.members.values()))

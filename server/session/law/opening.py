@@ -1,4 +1,4 @@
-"""Session law for the opening, the roll call, check-in and leaving."""
+"""Session commands for the opening, the roll call, check-in and leaving."""
 
 from datetime import date, datetime, timedelta
 
@@ -166,7 +166,7 @@ def require_factor(case: CommandContext, member: Member) -> None:
 
 
 def logged_sso(case: CommandContext) -> events.SingleSignOn | None:
-    """Returns the single sign-on details to log; None before law 2, which has no such field."""
+    """Returns the single sign-on details to log; None before procedure version 2 added them."""
     return case.facts.sso if case.state.convened.under_law(2) else None
 
 
@@ -303,7 +303,7 @@ def abbreviate_names(names: list[str]) -> str:
 
 
 def require_half(state: State) -> None:
-    """Raises Unlawful unless enough are present for the roll call and any attendance floor."""
+    """Raises Unlawful unless attendance meets the roll call's quorum and any set minimum."""
     count = quorum_now(state)
     needed = max(needed_for_roll(state, count.base), count.floor_needed or 0)
     if count.present < needed:

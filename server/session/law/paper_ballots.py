@@ -1,4 +1,4 @@
-"""Session law for paper ballots: counting board, figures, tally sheet, confirmations."""
+"""Session commands for counting paper ballots: entering, photographing and signing the tally."""
 
 import base64
 import hashlib
@@ -71,7 +71,7 @@ class ConfirmCount(MotionCommand):
 
 
 def barred_from_counting(state: State, motion: Motion) -> tuple[str, ...]:
-    """Returns who may not count this vote: those it names, unless it classifies everybody."""
+    """Returns who may not count this vote: those it names, except in the rating of members."""
     matter = motion.matter
     if matter is None or matter.purpose is Purpose.CLASSIFY:
         return ()

@@ -1,8 +1,4 @@
-"""Session law for the recording: the required confirmation, and the recorder's events.
-
-It checks that the recorder has confirmed what it must, and turns the recorder's
-statements into log events.
-"""
+"""Checks that a session is being recorded, and turns the recorder's reports into log events."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta

@@ -1,4 +1,4 @@
-"""The exception for a command that the session law refuses.
+"""The exception for a session command that the rules of procedure refuse.
 
 It carries a code, which selects three sentences in texts/session.toml.
 """
@@ -38,7 +38,7 @@ class Unlawful(Refused):
 
     @property
     def arithmetic(self) -> str:
-        """The figures behind the refusal, such as "Có 12, cần 14." (12 of 14 needed), or ""."""
+        """The figures behind the refusal, such as "Có 12, cần 14." (have 12, need 14), or ""."""
         return self._optional("arithmetic")
 
     @property

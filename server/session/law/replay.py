@@ -1,4 +1,4 @@
-"""Replays a log's commands through the session law to find unlawful entries.
+"""Replays a log's commands to find entries that break the rules of procedure.
 
 Whoever tampers with a cell's server can write entries that the law refuses, and others
 will still countersign them. Inputs from outside the log (the second factor on a device,
@@ -65,7 +65,7 @@ _NO_COMMAND = (
 
 @dataclass(frozen=True, slots=True)
 class Breach:
-    """An entry that the session's law would not have written, and the law's reason."""
+    """A log entry that breaks the session's rules of procedure, with the reason."""
 
     seq: int
     type: str
@@ -74,7 +74,7 @@ class Breach:
 
 @lru_cache(maxsize=4)  # an officer's file check repeats the request many times
 def replay_findings(log: bytes) -> tuple[Finding, ...]:
-    """Replays a JSONL log and reports its unlawful entries; nothing if content was destroyed."""
+    """Replays a JSONL log and reports rule violations; none if its content was erased."""
     return tuple(replace(finding, topic="lawful", code=LAW_REPLAYED) for finding in _findings(log))
 
 
@@ -99,12 +99,12 @@ def _findings(log: bytes) -> Iterator[Finding]:
 
 
 def _is_conclusive(convened: log_events.Convened) -> bool:
-    """Whether this release has the session's law and wording versions. Law 0 was not kept."""
+    """Whether this release can replay the log's procedure (from version 1) and wording exactly."""
     return 1 <= convened.law <= log_events.LAW and convened.wording <= log_events.WORDING
 
 
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
-    """Yields, in order, the log entries that the session law would not have written."""
+    """Replays a session's log and yields the entries that break the rules of procedure."""
     state = initial_state(session, log[0])
     if why := _unlawful(state.convened, log[0].time) or _miscounted(state):
         yield Breach(log[0].seq, log[0].event.TYPE, why)
@@ -142,7 +142,7 @@ def _unlawful_amendment(state: State, actor: str, event: log_events.SummonsAmend
 
 
 def _miscounted(state: State) -> str:
-    """Returns a message if the logged online-eligibility figures contradict roster and rules.
+    """Returns a message if the logged figures that justify meeting online contradict the roster.
 
     Only the base and threshold are checked; who cannot meet in one place is the cell's claim.
     """

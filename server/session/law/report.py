@@ -1,4 +1,4 @@
-"""Session law for the report after the end: receipt, review and correction."""
+"""Log events for a finished session's report to the committee: receipt, review, correction."""
 
 import re
 
@@ -13,7 +13,7 @@ _SECTION = re.compile(r"^\[([^\]\n]{1,40})\] ", re.MULTILINE)
 
 
 def unanswered_parts(note: str, answer: str) -> list[str]:
-    """Returns the sections (`[Biên bản] …`) of a returned report's note that lack an answer."""
+    """Returns the `[headings]` of the committee's request for corrections that `answer` omits."""
     _, *parts = (part.strip() for part in _SECTION.split(answer))
     answered = {name for name, words in zip(parts[::2], parts[1::2], strict=True) if words}
     sections = dict.fromkeys(name.strip() for name in _SECTION.findall(note))
@@ -36,7 +36,7 @@ def ready_to_correct(case: CommandContext) -> None:
 
 
 def correct_report(case: CommandContext) -> Events:
-    """Logs an addendum to a returned report; the worker then seals a new version."""
+    """Logs an addendum to a report that the committee sent back; the worker then reissues it."""
     body: CorrectReport = case.body
     review = open_return(case.state)
     text = body.text.strip()
@@ -50,7 +50,7 @@ def correct_report(case: CommandContext) -> Events:
 
 
 def numbering_events(state: State, event: events.DocumentsNumbered) -> Events:
-    """Logs the documents' numbers once, after the end and before sealing. Raises Unlawful."""
+    """Logs official document numbers once, after the session and before its report is signed."""
     if state.stage not in ENDED or (state.report_sealed and not state.numbers):
         raise Unlawful("not_for_others_to_note")
     return [] if state.numbers else [event]

@@ -108,7 +108,10 @@ class MotionCommand(Command):
 
 
 class VoteOpening(Command):
-    """Options for opening a vote. A required reason may be omitted, but not sent empty."""
+    """Options for opening a vote: its duration, and the chair's reasons for overriding warnings.
+
+    A required reason may be omitted, but not sent empty.
+    """
 
     seconds: int = Field(default=120, ge=15, le=3600)
     why_ordinary: OneLine | None = Field(default=None, max_length=500)

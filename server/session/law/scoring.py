@@ -1,4 +1,4 @@
-"""Session law for the score: criteria are measured from the log, or claimed and agreed."""
+"""Commands for a session's quality score: points measured from the log or self-assessed."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -110,7 +110,7 @@ def score_to_agree(case: CommandContext) -> bool:
 
 
 def score_outdated(case: CommandContext) -> bool:
-    """Whether the automatically measured points have changed since the score was claimed."""
+    """Whether the session's measured quality points changed since its score was proposed."""
     score = case.state.work.score
     if score is None:
         return False

@@ -1,4 +1,4 @@
-"""Session law for choosing an encrypted ballot, asking for its key, and its conditions."""
+"""Rules for when a secret vote may use encrypted ballots, request its key, open and close."""
 
 from dataclasses import replace
 from typing import Literal
@@ -33,7 +33,7 @@ SecretMethod = Literal["paper", "devices", "either"]
 
 
 def method_for(state: State, motion: Motion) -> SecretMethod:
-    """How a secret vote is taken, or was; `either` while the chair has the choice."""
+    """Returns a secret vote's method: "paper", "devices", or "either" if the chair may choose."""
     if motion.stage is not MotionStage.PROPOSED:
         return "devices" if motion.box else "paper"
     if not devices_allowed(state, motion.kind, motion.item):
@@ -107,7 +107,7 @@ def require_allowed(state: State, motion: Motion) -> None:
 
 
 def request(state: State, motion: Motion, without: list[str] | None = None) -> BoxRequested:
-    """Builds the event that requests a new ballot box key. Raises Unlawful without a board."""
+    """Builds the event that requests a ballot box key. Raises Unlawful if counters are too few."""
     assert motion.slip is not None
     able = (person for person in trustees_of_board(state, motion) if person not in (without or ()))
     board = tuple(able)[:MAX_TRUSTEES]
@@ -138,13 +138,13 @@ def require_ready(state: State, motion: Motion) -> None:
 
 
 def trustees_away(state: State, box: Box) -> list[str]:
-    """Returns the board members who owe a share and are absent, offline or signed out."""
+    """Returns vote counters who owe a decryption share and are absent, offline or signed out."""
     able = with_device(state).union(box.opened_by)
     return [person for person in box.board if person not in able]
 
 
 def trustees_without_part(box: Box, facts: ExternalFacts) -> list[str]:
-    """Returns the board members who owe a share and whose device has lost its key part."""
+    """Returns vote counters who owe a decryption share and whose device has lost its key part."""
     return [p for p in box.board if (box.id, p) in facts.without_part and p not in box.opened_by]
 
 
@@ -184,9 +184,9 @@ def require_counted(state: State, box: Box) -> None:
 
 
 def exposed_by_repeat(state: State, motion: Motion) -> list[str] | None:
-    """The few voters whose choice a comparison with an earlier count would show.
+    """Returns voters whose secret choice would leak by comparing a revote with a voided count.
 
-    Empty if that count had the same voters or quite others; None if there was no such count.
+    Empty if the voters are the same or differ widely; None if there was no such count.
     """
     counts = [
         set(earlier.box.ballots if earlier.box else earlier.counting.voters)
@@ -206,7 +206,7 @@ def exposed_by_repeat(state: State, motion: Motion) -> list[str] | None:
 
 
 def open_box(state: State) -> Box | None:
-    """The box that takes ballots now."""
+    """Returns the encrypted ballot box of the vote that is open now, if any."""
     motion = state.pending
     return motion.box if motion and motion.stage is MotionStage.OPEN else None
 

@@ -1,4 +1,4 @@
-"""Session law for the sheet of names: the whole room's attendance or hands in one command.
+"""Bulk commands that enter the whole meeting room's attendance or show of hands at once.
 
 Each person still gets a log entry of their own, judged as if it had been given alone. If one
 is refused, nothing is written.
@@ -35,7 +35,7 @@ class EnterHands(MotionCommand):
 
 
 def ready_for_sheet(case: CommandContext) -> None:
-    """Raises Unlawful without a meeting room, or before law 2, which knows no bulk entry."""
+    """Refuses bulk entry if there is no meeting room or the procedure version is below 2."""
     opening.ready_with_room(case)
     if not case.state.convened.under_law(2):
         raise Unlawful("sheet_before_law")

@@ -1,4 +1,4 @@
-"""Session law for showing an attachment to everybody."""
+"""Session commands for showing an attachment on everybody's screen."""
 
 from collections.abc import Sequence
 from itertools import islice

@@ -1,7 +1,6 @@
-"""Session law for members who are suspended, prosecuted or detained after convening.
+"""Logs that a member was suspended, prosecuted or detained after the session was convened.
 
-The cell's own roster is not in the log, so a change there would not show a recount who
-counts from when. The log entry made here does.
+Changes to the cell's roster are not in the log, and a recount must know who could vote when.
 """
 
 from server.base.times import VIETNAM
@@ -15,7 +14,7 @@ from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, el
 
 
 def ready_to_note_standing(case: CommandContext) -> None:
-    """Raises Unlawful during a vote, because its voting base must not change."""
+    """Refuses a change of a member's status during a vote, as the electorate must stay fixed."""
     if motion := case.state.pending:
         raise Unlawful("standing_during_vote", number=case.state.items[motion.item].line.number)
 

@@ -16,7 +16,7 @@ __all__ = ["Event", "presence_events", "silence", "system_events"]
 
 
 def presence_events(state: State, alive: frozenset[str], now: datetime) -> Events:
-    """Returns connection and disconnection events from the unexpired leases. Idempotent.
+    """Returns the connect and disconnect events that bring the log in line with `alive`.
 
     Before the waiting room opens, visitors only read: nothing is recorded or logged.
     """
@@ -40,7 +40,7 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 
 
 def system_events(state: State, event: Event, now: datetime) -> Events:
-    """Returns another process's event, unless redundant. Raises Unlawful on a contradiction."""
+    """Validates an event sent by the worker or recorder and returns it, unless redundant."""
     match event:
         case log_events.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:

@@ -1,4 +1,4 @@
-"""Session law for tasks, petitions, the steps of an item and corrections of notes."""
+"""Session commands for tasks, petitions, an agenda item's steps and corrections of notes."""
 
 from datetime import date, datetime, timedelta
 

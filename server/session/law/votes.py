@@ -1,4 +1,4 @@
-"""Session law for motions and ballots."""
+"""Session commands to propose motions and to open, cast, close and announce votes."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -166,7 +166,7 @@ def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
 
 
 def _too_few(motion: Motion, count: Quorum) -> Unlawful:
-    """Builds the refusal for too few present: for the majority, or else the attendance floor."""
+    """Builds the error for too few present to reach a vote's majority or minimum attendance."""
     two_thirds = motion.rule.threshold is Threshold.AT_LEAST_TWO_THIRDS
     code, needed = (
         ("vote_lacks_two_thirds", count.needed_two_thirds)

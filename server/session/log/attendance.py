@@ -27,7 +27,7 @@ def in_room_without_device(state: State) -> frozenset[str]:
 
 
 def base_now(state: State, kind: BaseKind = BaseKind.OFFICIAL) -> Base:
-    """The voting base as it would be if a motion opened now."""
+    """Returns the members over whom a majority would be computed if a vote opened now."""
     excused = [
         person
         for person, m in state.members.items()
@@ -111,7 +111,7 @@ class AttendanceFigures:
 
 @dataclass(frozen=True, slots=True)
 class AttendanceCounts:
-    """The attendance figures of minutes and report, of the whole roster with its guests.
+    """A session's attendance figures for its minutes and report, including visiting members.
 
     Everybody attended, or stands in one of the lists: marked absent, never called because the
     roll was broken off, or removed before having been counted.

@@ -82,7 +82,7 @@ class BoxAddress:
     def key_statement(
         self, election: str, trustees: str, trustee: str, device: str
     ) -> dict[str, str]:
-        """Returns the statement that a trustee signs to approve the election and trustees texts."""
+        """Returns the statement that a key holder signs to approve the election parameters."""
         hashes = {"election": text_digest(election), "trustees": text_digest(trustees)}
         return self._statement("box-key", trustee, device) | hashes
 

@@ -35,7 +35,7 @@ def method_of(state: State, motion: Motion) -> Method[Any]:
 
 
 def box_is_live(state: State, motion: Motion) -> bool:
-    """Whether the motion has a box whose key may still be needed."""
+    """Whether the motion has an encrypted ballot box whose key may still be needed."""
     if motion.box is None or motion.box.stage is BoxStage.COUNTED or state.stage in ENDED:
         return False
     waits = motion.stage is MotionStage.PROPOSED and not motion.repeated_by
@@ -75,7 +75,7 @@ def standing_matters(state: State, *purposes: Purpose) -> Iterator[tuple[Motion,
 
 
 def board_of(state: State, before: int = 0) -> tuple[str, ...]:
-    """The counting board that was elected last, or last before that entry of the log."""
+    """Returns the vote counters elected most recently, or last before log entry `before`."""
     boards = [
         (motion.opened_seq, matter.names)
         for motion, matter in standing_matters(state, Purpose.BOARD)
@@ -130,7 +130,7 @@ def item_decided(state: State, item: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class AdoptedText:
-    """The version of a draft that passed. The people of its tasks are pseudonyms."""
+    """The version of a draft resolution that passed. Task assignees are given by pseudonym."""
 
     item: str
     item_number: int

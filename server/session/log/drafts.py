@@ -37,7 +37,7 @@ class DraftVersion:
 
 @dataclass(frozen=True, slots=True)
 class DraftAmendment:
-    """A member's proposal to put `new` in place of `old`; None is a part that is not there."""
+    """A proposal to replace a draft's paragraph `old` (None: insert) by `new` (None: delete)."""
 
     id: str
     person: str
@@ -86,7 +86,7 @@ class Draft:
         return tuple(change for change in self.amendments if change.fate == "open")
 
     def applies(self, amendment: DraftAmendment) -> bool:
-        """Whether the amendment's part is unchanged since it was proposed."""
+        """Whether the paragraph that the amendment targets is unchanged since it was proposed."""
         return self.current.text.part(amendment.part) == amendment.old
 
     def contains(self, amendment: DraftAmendment) -> bool:
@@ -111,7 +111,7 @@ class Draft:
         return with_part(self.current.text, part, ids_up_to(earlier, part_id))
 
     def origin(self, part_id: str) -> DraftVersion | None:
-        """Returns the version that last changed this part; None if it is as circulated.
+        """Returns the version that last changed a paragraph; None if it is as sent to members.
 
         A change that was undone does not count, nor does the version that undid it.
         """
@@ -128,7 +128,7 @@ class Draft:
         return None if unchanged or not changes else changes[-1][0]
 
     def may_be_asked(self, question: DraftQuestion) -> bool:
-        """Whether an earlier proposed question still concerns the draft's current version."""
+        """Whether a motion proposed earlier still fits the draft's version and may be voted on."""
         amendment = self.amendment(question.amendment)
         live = amendment is None or amendment.fate in ("open", "taken", "set_aside")
         standing = not self.withdrawn and self.adopted_by is None

@@ -13,7 +13,7 @@ CELL_TRUSTEE, COMMITTEE_TRUSTEE = "cell", "committee"  # the other trustees are 
 
 @dataclass(frozen=True, slots=True)
 class OpeningOrder:
-    """The chair's order to open the vote as soon as its key is there."""
+    """The chair's order to open a secret vote as soon as its encryption key is ready."""
 
     seconds: int
     why_ordinary: str | None = None
@@ -22,9 +22,9 @@ class OpeningOrder:
 
 @dataclass(frozen=True, slots=True)
 class BoxRequested:
-    """Asks the trustees for a new key, in place of any earlier one for this motion.
+    """A new encryption key was requested for a secret vote, replacing any earlier one.
 
-    `attempt` counts the motion's keys from 1. `threshold` of the `board` can open the box.
+    `attempt` numbers the keys from 1. Decrypting takes `threshold` of the counters in `board`.
     """
 
     TYPE: ClassVar[str] = "box-requested"
@@ -47,7 +47,7 @@ class KeySignature:
 
 @dataclass(frozen=True, slots=True)
 class BoxKeyed:
-    """The ballot box's key is ready: every trustee has checked and signed both texts."""
+    """A ballot box's key is ready: all key holders checked and signed the election parameters."""
 
     TYPE: ClassVar[str] = "box-keyed"
     motion: str
@@ -113,7 +113,7 @@ class BoxShare:
 
 @dataclass(frozen=True, slots=True)
 class BoxCounted:
-    """The box was decrypted: `tally` is the encrypted sum, `sheet` the result as on paper."""
+    """A secret vote was decrypted: `tally` is the encrypted sum, `sheet` the plain counts."""
 
     TYPE: ClassVar[str] = "box-counted"
     motion: str

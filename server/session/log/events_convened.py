@@ -17,7 +17,7 @@ Declared = Literal["state_secret", "discipline", "personnel", "election"]  # by 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RosterLine:
-    """A member as convened. `id` is the pseudonym p01, p02, ...; guests are not on the roster."""
+    """A member on a session's roster, which omits guests. `id` is a pseudonym such as p01."""
 
     id: str
     member_id: str
@@ -73,7 +73,7 @@ class Authorisation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EligibilitySum:
-    """The figures of the test for meeting online (03-HD/TW II.1.1), as of the convening."""
+    """The member counts at convening that decide if a cell may meet online (03-HD/TW II.1.1)."""
 
     members: int
     denominator: int
@@ -116,12 +116,12 @@ class Convened:
     answers: tuple[AnswerLine, ...] = ()
 
     def under_law(self, version: int) -> bool:
-        """Whether the session runs under this version of the session law or a later one."""
+        """Whether the session uses this version of the rules of procedure, or a later one."""
         return self.law >= version
 
     @property
     def accepted_wordings(self) -> tuple[int, ...]:
-        """The wording versions that the session's documents may use, the current one first.
+        """The versions of the text templates that the session's documents may use, newest first.
 
         A session of release 0.1.0 has wording 0 in what was written before the upgrade.
         """
@@ -186,8 +186,8 @@ class Rescheduled:
 class SummonsAmended:
     """The session's roster was replaced before the opening.
 
-    Members keep their pseudonyms. Standings that `StandingNoted` gave are not in `roster`, and
-    stay in force; `eligibility` is calculated with them.
+    Members keep their pseudonyms. Suspensions and prosecutions logged by `StandingNoted` are not in
+    `roster` but stay in force, and `eligibility` accounts for them.
     """
 
     TYPE: ClassVar[str] = "summons-amended"

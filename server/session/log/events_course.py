@@ -98,7 +98,7 @@ class Concluded:
 class MinutesRead:
     """The minutes were read out; holds their text and its SHA-256.
 
-    `verbatim`: the sealed minutes hold it word for word. Earlier versions sealed other words.
+    `verbatim` is true if the final signed minutes have this exact text, unlike in older releases.
     """
 
     TYPE: ClassVar[str] = "minutes-read"

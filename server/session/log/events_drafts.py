@@ -25,7 +25,7 @@ class DraftQuestion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftRevised:
-    """The next version of an item's draft, given by what differs from the one before."""
+    """A draft resolution got a new version, stored as its changes from the previous one."""
 
     TYPE: ClassVar[str] = "draft-revised"
     item: str

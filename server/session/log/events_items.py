@@ -65,7 +65,7 @@ class Muted:
 
 @dataclass(frozen=True, slots=True)
 class AllMuted:
-    """Every microphone is switched off, except those of the `spared` members or of "room"."""
+    """The chair muted everybody except `spared`: members, or "room" for the room's device."""
 
     TYPE: ClassVar[str] = "all-muted"
     spared: tuple[str, ...]

@@ -31,7 +31,7 @@ class Disconnected:
 
 @dataclass(frozen=True, slots=True)
 class DeviceCertified:
-    """A member's device key was certified for the session, by second factor or vouching."""
+    """A device key was bound to a member, identified by second factor or by leaders vouching."""
 
     TYPE: ClassVar[str] = "device-certified"
     person: str
@@ -146,7 +146,7 @@ PeopleEvent = (
 
 @dataclass(frozen=True, slots=True)
 class GuestAsked:
-    """An officer asked to attend as a guest; the committee signed the names in `dispatch`."""
+    """An officer asked to observe; `dispatch` is the committee's signed message naming them."""
 
     TYPE: ClassVar[str] = "guest-asked"
     guest: str

@@ -29,10 +29,10 @@ class RecordingGap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Checkpointed:
-    """One of the recorder's signed statements; `hash` is the SHA-256 of its body as posted.
+    """The recorder posted a signed status report; `hash` is the SHA-256 of that request body.
 
-    `manifest_seq` and `manifest_head` name the last record of the recording's own chain, which
-    so cannot be rewritten later without contradicting this log.
+    `manifest_seq` and `manifest_head` name the last record of the recording's hash chain, so
+    rewriting the recording later would contradict this log.
     """
 
     TYPE: ClassVar[str] = "checkpointed"
@@ -103,7 +103,7 @@ class ReportReceived:
 
 @dataclass(frozen=True, slots=True)
 class DocumentsNumbered:
-    """The session's documents got their numbers from the cell's register begun in `year`."""
+    """The session's documents got official serial numbers, in the series begun in `year`."""
 
     TYPE: ClassVar[str] = "documents-numbered"
     year: int
@@ -125,7 +125,7 @@ class ReportReviewed:
 
 @dataclass(frozen=True, slots=True)
 class ReportCorrected:
-    """An addendum to a returned report; what was sealed stays as it is. The actor wrote it."""
+    """An addendum was written to a report that the committee sent back; the original is kept."""
 
     TYPE: ClassVar[str] = "report-corrected"
     version: int  # of the report that this makes, from 2

@@ -29,7 +29,7 @@ class MotionProposed:
 
 @dataclass(frozen=True, slots=True)
 class VoteOpened:
-    """A vote was opened, which fixes its base. Members in `if_voting` count only if they vote."""
+    """A vote opened, fixing its electorate (`base`). Those in `if_voting` count only by voting."""
 
     TYPE: ClassVar[str] = "vote-opened"
     motion: str
@@ -122,7 +122,7 @@ class VoteVoided:
 
 @dataclass(frozen=True, slots=True)
 class CountEntered:
-    """A paper vote's counts were entered, replacing earlier counts and their confirmations."""
+    """A paper vote's counts were entered, replacing earlier ones and the counters' signatures."""
 
     TYPE: ClassVar[str] = "count-entered"
     motion: str
@@ -152,7 +152,7 @@ class CountConfirmed:
 
 @dataclass(frozen=True, slots=True)
 class CountAnnounced:
-    """A secret vote's result was announced, with a verdict for each row of the ballot."""
+    """A secret vote's result was announced, with the outcome for each name or question."""
 
     TYPE: ClassVar[str] = "count-announced"
     motion: str

@@ -1,4 +1,4 @@
-"""The fold of the events of an encrypted ballot."""
+"""Applies the log events of an encrypted vote to the session's state."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""The fold of draft resolutions, their amendments, and the results of votes on them."""
+"""Applies events on draft resolutions, amendments and their votes to the session's state."""
 
 from dataclasses import replace
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""The fold of motion and ballot events."""
+"""Applies motion and ballot events to the session's state."""
 
 from dataclasses import replace
 from typing import Any

@@ -118,6 +118,6 @@ def with_part(text: ResolutionText, part: Part, after: Iterable[str] = ()) -> Re
 
 
 def ids_up_to(text: ResolutionText, part_id: str | None) -> list[str]:
-    """That part's id and those before it, the nearest first; none if the text lacks it."""
+    """Returns a paragraph's id and all ids before it in reverse order; [] if it is unknown."""
     ids = [part.id for part in text.parts]
     return ids[ids.index(part_id) :: -1] if part_id is not None and part_id in ids else []

@@ -1,6 +1,6 @@
 """The session's state machine: its stages and the legal transitions between them.
 
-A draft has no log and therefore no stage here.
+A session that is not yet convened has no log and therefore no stage here.
 """
 
 from enum import StrEnum

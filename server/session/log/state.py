@@ -73,7 +73,7 @@ class Arrival:
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """An addendum to a returned report, with the officer's reason; made in log entry `seq`."""
+    """An addendum, logged at `seq`, to a report that the committee sent back for `reason`."""
 
     version: int
     corrects: str
@@ -197,7 +197,7 @@ class MotionStage(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class CastChoice:
-    """A choice that counts now: the member's own ballot, or a hand entered by name."""
+    """A member's current vote: cast on their device, or a raised hand entered for them."""
 
     choice: Choice
     at: datetime
@@ -341,7 +341,7 @@ class ScheduleChange:
 
 @dataclass(frozen=True, slots=True)
 class Amendment:
-    """The summons was amended: from which roster and chair, by whom and when."""
+    """A change of a convened session's roster: the previous roster and chair, author and time."""
 
     event: SummonsAmended
     roster_before: tuple[RosterLine, ...]
@@ -475,7 +475,7 @@ class State:
 
     @property
     def shown(self) -> PaperShown | None:
-        """The place of an attachment that everybody is shown now."""
+        """The attachment and page that everybody is being shown now, if any."""
         last = self.showings[-1] if self.showings else None
         return last.place if last and last.end is None else None
 

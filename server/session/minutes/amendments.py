@@ -1,4 +1,4 @@
-"""What an amendment of the summons changes, in the words of minutes and screens."""
+"""Describes changes to a convened session's roster, for the minutes and screens."""
 
 from collections.abc import Iterator, Sequence
 

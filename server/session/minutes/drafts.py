@@ -46,7 +46,7 @@ class AmendmentFacts:
 
 @dataclass(frozen=True, slots=True)
 class RequestFacts:
-    """An edit that a member asked for aloud."""
+    """An edit of a draft resolution that a member requested orally, for the minutes."""
 
     version: int
     name: str
@@ -71,7 +71,7 @@ class DraftFacts:
 
 
 def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterable[Paragraph]:
-    """An item's votes, with its draft's amendments before them and the outcome after."""
+    """Yields the minutes' paragraphs on a draft's amendments, then `votes`, then its outcome."""
     yield from _debate(draft) if draft else ()
     yield from votes
     yield from _outcome(draft) if draft else ()

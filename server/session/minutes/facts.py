@@ -211,7 +211,7 @@ ENDS = (events.Closed, events.Adjourned, events.Abandoned)
 
 @dataclass(frozen=True, slots=True)
 class FoldedLog:
-    """The folded log of an ended session, from which its documents are written."""
+    """An ended session's state and facts, computed from its log to write minutes and report."""
 
     ended: SessionFacts
     read: (
@@ -221,7 +221,7 @@ class FoldedLog:
 
 
 def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
-    """Folds the log. Raises NotEnded if the session has not ended or never opened."""
+    """Computes state and document facts from a log. Raises NotEnded unless opened and ended."""
     if not log:
         raise NotEnded("an empty log")
     state = initial_state(session, log[0])
@@ -246,7 +246,7 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
 
 
 def extend_folded_log(folded: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
-    """Applies later entries to a folded log, to avoid folding a long log again."""
+    """Applies newer log entries to an already computed state, to avoid a full replay."""
     state = reduce(apply, later, folded.whole)
     return FoldedLog(replace(folded.ended, numbers=state.numbers), folded.read, state)
 

@@ -1,7 +1,7 @@
 """Builds the minutes (biên bản) with the fields of 42-HD/BTCTW and 05-HD/VPTW.
 
-The text that is read out is the text in the sealed report: the course of the session,
-to which closing adds its own facts and nothing else.
+The signed report has exactly the text that was read out, followed only by what happened between the
+reading and the close.
 """
 
 import hashlib
@@ -48,9 +48,9 @@ def text_hash(words: str) -> str:
 
 
 def minutes_to_read_out(state: State) -> str:
-    """The minutes as far as the session has come, to be shown and read; empty before it opened.
+    """Returns the text of the minutes so far, for reading aloud; "" before the opening.
 
-    It depends on nothing but the fold, so that whoever holds the log writes the same text.
+    It depends only on the log, so anybody who has the log can reproduce it.
     """
     if state.opened_at is None:
         return ""
@@ -132,7 +132,7 @@ def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
 
 
 def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
-    """The layout of wording 0; minutes sealed in that wording are compared with this."""
+    """Yields the minutes in the oldest layout (version 0), to verify reports signed in it."""
     yield paragraph(
         text(
             "opening_two_days" if facts.over_midnight else "opening_until",
@@ -167,7 +167,7 @@ def permit_sentence(facts: SessionFacts) -> str:
 
 
 def notice_sentence(facts: SessionFacts) -> str:
-    """When the session was convened, and for when."""
+    """Returns the sentence on when members were invited, and for what starting time."""
     sent, begins = (f"{time_vi(at)}, {date_vi(at)}" for at in (facts.convened_at, facts.starts_at))
     return text("notice", sent=sent, begins=begins)
 
@@ -289,7 +289,7 @@ def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
 
 
 def own_attendance(facts: SessionFacts) -> AttendanceFigures:
-    """Returns the attendance of the cell's own members; wording 0 also counted guests."""
+    """Returns attendance figures without visiting members, except in text version 0."""
     if not wording_before(1):
         return facts.own
     return AttendanceFigures(

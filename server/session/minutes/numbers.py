@@ -21,7 +21,7 @@ SYMBOLS = {
 
 
 def kinds_of(state: State) -> tuple[str, ...]:
-    """The documents that this session makes: a resolution only when one was passed."""
+    """Returns the session's document kinds: minutes, report, and a resolution if one passed."""
     passed = any(
         motion.kind is DecisionKind.RESOLUTION
         and motion.stage is MotionStage.ANNOUNCED
@@ -41,9 +41,9 @@ def term_began(rules: RuleSet, at: datetime) -> int:
 
 
 def register_years(rules: RuleSet, at: datetime) -> range:
-    """Returns the years so far of the document register that is current at that time.
+    """Returns the years that the current series of document numbers has spanned at `at`.
 
-    A register begins with the committee's term, or with the year if a Party body has ruled so.
+    Numbering restarts with the committee's term, or yearly if a Party body has ruled so.
     """
     local = at.astimezone(VIETNAM)
     if not rules.flag("numbers.by_term"):

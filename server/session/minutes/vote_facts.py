@@ -36,9 +36,9 @@ class DiscardedCount:
 
 @dataclass(frozen=True, slots=True)
 class VoteFacts:
-    """A motion that was put to the vote; the numbers are those of `voting.tally`, or all None.
+    """A vote's data for the minutes and report. The counts are None if it has no result.
 
-    Of classes and elections the four counts are None, and `paper` has a row for each name.
+    For elections and member ratings the counts are None too, and `paper` has a row per name.
     """
 
     motion: str

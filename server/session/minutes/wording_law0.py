@@ -1,7 +1,7 @@
-"""The frozen wording of the minutes in the first version, for sessions with `law: 0`.
+"""Generates the minutes in the first release's wording, for logs marked `law: 0`.
 
-Those sessions are judged by this text. Never change it: it must reproduce, letter by
-letter, the text that those cells agreed to.
+Old logs are verified against this text. Never change it: it must reproduce, letter by letter, the
+text that those cells agreed to.
 """
 
 from collections.abc import Iterable

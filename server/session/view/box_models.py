@@ -1,4 +1,4 @@
-"""The view model of an encrypted ballot. Its slip, figures and result are in `Motion.paper`."""
+"""The view model of an encrypted vote's progress. Options and result are in `Motion.paper`."""
 
 from typing import Literal
 

@@ -68,7 +68,7 @@ class ViewVersion:
         return _text({"kind": "snapshot", "view": view, "headers": self._headers_after(after)})
 
     def update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
-        """Returns the patch from version `since`, as sent to `then`; None if nothing changed."""
+        """Returns the patch from view version `since`, built for viewer `then`; None if equal."""
         key = (since.number, viewer)
         if key not in self._messages or viewer != then:
             self._messages[key] = self._update(since, viewer, then)

@@ -63,7 +63,7 @@ def next_step(case: CommandContext) -> NextStep:
 
 
 def _nobody_writes(state: State) -> bool:
-    """Whether a new session secretary is needed; being offline counts once minutes are due."""
+    """Whether the minute-taker must be replaced: absent, or offline when the minutes are due."""
     settled = state.minutes_agreed and not state.minutes_stale
     if state.stage not in CALLED or settled:
         return False
@@ -189,7 +189,7 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
 
 
 def _secretary_next(state: State) -> bool:
-    """Whether a congress, at its last election item, has a committee but no secretary yet."""
+    """Whether a congress has elected its committee and must now elect the cell's secretary."""
     left = [
         item.line.id
         for item in state.items.values()

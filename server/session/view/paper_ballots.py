@@ -1,4 +1,4 @@
-"""Builds the view of paper ballots, and the matters that the chair can propose."""
+"""Builds the view of paper ballots, and the chair's menu of elections and similar motions."""
 
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -23,7 +23,7 @@ def rule_text(rule: DecisionRule) -> str:
 
 
 def may_see_count(motion: Motion, me: str | None) -> bool:
-    """Whether the viewer may see the figures; a board's typo must not spread as a result."""
+    """Whether the viewer may see a tally: only counters until it is confirmed, in case of typos."""
     return me in motion.counting.board or len(motion.counting.confirmed) >= CONFIRMATIONS
 
 
@@ -67,7 +67,7 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
 
 
 def matter_offers(state: State) -> Iterator[MatterOffer]:
-    """Yields the matters that the chair can propose; procedural ones only if a motion fits."""
+    """Yields the chair's menu of predefined motions; procedural ones only where they apply."""
     for purpose in Purpose:
         if purpose not in PROCEDURE:
             yield _offer(state, Matter(purpose))

@@ -1,4 +1,4 @@
-"""View models for paper ballots and for the matters that the chair can propose."""
+"""View models for paper ballots and for the chair's menu of predefined motions."""
 
 from typing import Literal
 

@@ -1,8 +1,8 @@
-"""Joins the chair's lawful steps into one sequence with the agenda.
+"""Combines the chair's consecutive commands into single buttons, following the agenda.
 
-One press may give several commands (`Act.then`), and something may be due before the step
-(`NextStep.first`). Each command is one that the law knows by itself, so a program that follows
-only `NextStep.act` still gets from the opening to the close.
+One press may send several commands (`Act.then`), and another action may be due first
+(`NextStep.first`). Each command is also valid alone, so a program that follows only `NextStep.act`
+still gets from the opening to the close.
 """
 
 from server.session.law import applicable, secret_ballots
@@ -63,7 +63,7 @@ def _onwards(state: State) -> list[Act]:
 
 
 def _reading(state: State) -> list[Act]:
-    """Returns the action to read the minutes, unless the score that they contain is missing."""
+    """Returns the "read the minutes" action, or none while the session still needs its score."""
     return [] if _unscored(state) else [make_act("read_minutes", "read-minutes")]
 
 

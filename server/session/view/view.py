@@ -1,4 +1,4 @@
-"""Builds one member's view: a pure projection of the fold and the `ViewContext`."""
+"""Builds one member's view of a session from its state and the `ViewContext`. Pure."""
 
 from datetime import datetime, timedelta
 

@@ -60,7 +60,7 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
 
 
 def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
-    """Returns the step that starts a vote; another secret voting method is an alternative."""
+    """Returns the chair's button to start a vote, offering paper and devices if both work."""
     state = case.state
     if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
         return _opening_step(case, motion, others)
@@ -80,7 +80,7 @@ def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
 
 
 def _board_for(state: State, way: NextStep, on_devices: bool) -> Act | None:
-    """Offers to elect another counting board, if the present one rules out this method."""
+    """Offers to elect new vote counters if the current ones cannot count by this voting method."""
     board = matter_act(state, Purpose.BOARD)
     if not any(act and act.body == board.body for act in (way.act, *way.others)):
         return None

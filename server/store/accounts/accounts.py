@@ -79,7 +79,7 @@ def create_link(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def end_links(conn: Connection, account_id: str | None, now: datetime) -> None:
-    """Invalidates an account's unused one-time links; for None, the first-administrator ones."""
+    """Invalidates an account's unused one-time links; for None, the initial setup links."""
     conn.execute(
         update(one_time_link)
         .where(one_time_link.c.account_id == account_id, one_time_link.c.used_at.is_(None))

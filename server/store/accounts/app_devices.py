@@ -1,4 +1,4 @@
-"""Queries for devices with push messages or offline reading, and their part of the outbox."""
+"""Queries for devices registered for push or offline reading, and for queueing pushes."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Queries for need to know: officers' assignments, access requests and grants."""
+"""Queries for which officer may read which cell: assignments, access requests and grants."""
 
 import datetime as dt
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -47,7 +47,7 @@ def officers(conn: Connection) -> dict[str, str]:
 
 
 def officers_of(conn: Connection, body_id: str, today: date) -> dict[str, str]:
-    """Returns the names, by account id, of a body's officers, including merged bodies'."""
+    """Maps account ids to names for a Party body's officers, including merged bodies'."""
     tree = tree_on(conn, today)
     return officers_by_body(conn, tree).get(tree.heir(body_id), {})
 
@@ -65,20 +65,20 @@ def officers_by_body(conn: Connection, tree: Tree) -> dict[str, dict[str, str]]:
 
 
 def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
-    """Returns the officers assigned to the cell; without any, all officers of its body."""
+    """Returns the officers assigned to a cell, or else all of the Party body above it."""
     named = assigned(conn, today, cell).get(cell)
     return named or officers_of(conn, body_of_cell(conn, cell, today), today)
 
 
 def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Cell, dict[str, str]]:
-    """Returns each cell's assigned officers, even former ones, so leaving opens it to nobody."""
+    """Returns each cell's assigned officers. Former ones count, so leaving widens no access."""
     tree = tree_on(conn, today)
     placements, _ = scopes.placement_history(conn, tree, today, only)
     return scopes.present_assignments(scopes.assignments_by_body(conn, tree, only), placements)
 
 
 def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
-    """Replaces the officers assigned to a cell in its current body."""
+    """Replaces the officers assigned to a cell within the Party body that now oversees it."""
     today, chosen = now.astimezone(VIETNAM).date(), set(accounts)
     key = {"peer_id": cell[0], "cell_id": cell[1]}
     replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})
@@ -96,7 +96,7 @@ def cells(conn: Connection) -> dict[Cell, str]:
 def cells_where(
     conn: Connection, scope: AccessScope, wanted: Callable[[Cell], bool]
 ) -> dict[Cell, str]:
-    """Returns the names of the known cells that satisfy `wanted`, a predicate of the scope."""
+    """Returns the names of the cells that pass `wanted`, one of `scope`'s access checks."""
     return _names(conn, lambda table: scopes.cell_filter(scope, table, wanted))
 
 
@@ -117,7 +117,7 @@ def _names(conn: Connection, where: Callable[[Table], ColumnElement[bool]]) -> d
 
 
 def listed_cells(conn: Connection, scope: AccessScope) -> dict[Cell, str]:
-    """Returns the names of the cells that peers have announced in the officer's own bodies."""
+    """Returns the names of cells in the officer's Party bodies, as paired servers sent them."""
     query = select(told_cell).where(scopes.cell_filter(scope, told_cell, scope.in_own_body))
     return {(peer, cell): name for peer, cell, name in conn.execute(query)}
 
@@ -161,7 +161,7 @@ def session_access(
 def administered(
     conn: Connection, account_id: str, today: date, only: Cell | None = None
 ) -> AccessScope:
-    """Returns the access scope of the cells whose assignments the account administers."""
+    """Returns the scope of cells to which this administrator may assign officers."""
     whole = bodies_of_role(conn, account_id, "administrator")
     name = "administrator" if whole else "body_administrator"
     return access_scope(conn, account_id, today, only, name)
