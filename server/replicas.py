@@ -1,6 +1,6 @@
-"""The table of replicas: every kind of durable data that is compared with a peer.
+"""Lists every kind of data that is kept in sync with a paired installation.
 
-A prerequisite holds back the replicas after it, so a lost report and its destructions come first.
+A prerequisite kind holds back those after it, so a lost report and its destructions come first.
 """
 
 from server.archive import replicas as archive

@@ -41,7 +41,7 @@ def require_signature(key: PublicKey | None, posted: SignedBody) -> None:
 
 
 def require_fresh(time_ms: int, last: str | None, now: datetime) -> None:
-    """Raises Conflict for a statement not later than the `last` one, or made by a wrong clock."""
+    """Raises Conflict if a recorder's checkpoint is no newer than `last`, or its clock is off."""
     if last is not None and time_ms <= json.loads(last)["time_ms"]:
         raise Conflict("statement_old")
     drift = abs(now.timestamp() - time_ms / 1000)

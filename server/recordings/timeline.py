@@ -158,7 +158,7 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
 
 
 def gap_reason(reason: str) -> str:
-    """The recorder's reason for a gap, in Vietnamese."""
+    """Translates the recorder's reason for a gap in the recording into Vietnamese."""
     return reason_text(reason) if reason else say("recordings.gap.unknown")
 
 

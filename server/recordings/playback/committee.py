@@ -1,4 +1,4 @@
-"""Playback for officers: serves the committee's replicas and proxies the rest.
+"""Playback for officers: serves the committee's copies, and fetches the rest from the cell.
 
 Speakers are named from our own copy of the manifest, and no file that contradicts the
 manifest is served.
@@ -76,7 +76,7 @@ def _recording_view(recording: Recording) -> HandedRecording:
 
 
 async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str]:
-    """Names of the files in our own store."""
+    """Returns the names of a recording's files of which the committee has a copy."""
     files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
     return {file.name for file in files if file.kept_at}
 
@@ -198,7 +198,7 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
 
 
 async def _decrypt_locally(services: Services, row: ReceivedReport, record: Record) -> bytes | None:
-    """The segment as plaintext; None if it is encrypted and no key here decrypts it."""
+    """Returns a media segment decrypted, or None if no local key can decrypt it."""
     if is_encrypted(record) and not await session_keys.has_key(services, row.session_id):
         return None
     data = await received.load_verified_segment(services, row, record)
@@ -213,7 +213,7 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
 
 
 async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
-    """A thumbnail from our own copy. Raises NotFound."""
+    """Renders a thumbnail from the committee's copy of a recording. Raises NotFound."""
     reader, here = (
         await open_recording(services, row.session_id),
         await _stored_file_names(services, row),

@@ -34,7 +34,7 @@ class RecordingReader:
     identities: Sequence[str] = field(repr=False)
 
     async def read_plaintext(self, track: str, index: int) -> bytes:
-        """The segment as a WebM file. Raises NotFound, Conflict or Unavailable."""
+        """Returns a verified, decrypted WebM segment. Raises NotFound, Conflict or Unavailable."""
         record = self.records.get((track, index))
         if record is None:
             raise NotFound("no_recording")
@@ -94,9 +94,9 @@ def verify_and_decrypt(record: Record, data: bytes, identities: Sequence[str]) -
 
 
 def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
-    """A verified segment as WebM. Raises Conflict.
+    """Verifies and decrypts a media segment, and returns it as WebM. Raises Conflict.
 
-    A late piece is stored as its device signed it, and is converted here.
+    Audio uploaded after a dropout is stored as its device signed it, and is converted here.
     """
     clear = verify_and_decrypt(record, data, identities)
     if not is_late(record):

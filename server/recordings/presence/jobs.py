@@ -54,7 +54,7 @@ _MOST_OPEN: tuple[Result, ...] = ("noise", "dark", "tone", "still", "silence", "
 
 @dataclass(frozen=True, slots=True)
 class Measured:
-    """The content class of each sampled segment, by number, and the repeats between segments."""
+    """The analysis of sampled media: each segment's kind of content, and duplicated stretches."""
 
     contents: Mapping[int, str]
     repeats: Sequence[tuple[int, int, float]]

@@ -43,7 +43,7 @@ PICTURE = Likeness(video.RATE, 3, 0.85)
 
 
 class Repeat(NamedTuple):
-    """A match: trace `second` at time t equals trace `first` at t + `lag` seconds."""
+    """Duplicated media: segment `second` at time t matches `first` at t + `lag` seconds."""
 
     first: int
     second: int
@@ -91,7 +91,10 @@ def _trace(change: Trace, active: NDArray[np.bool_]) -> Trace:
 
 
 def find_repeats(traces: Sequence[Trace], like: Likeness) -> Iterator[Repeat]:
-    """Cross-correlates traces and yields each matching pair, or self-repeat, at its best lag."""
+    """Finds duplicated or looped media by cross-correlating the segments' fingerprints.
+
+    Yields each matching pair at its best lag.
+    """
     if not traces:
         return
     steps = max(map(len, traces))

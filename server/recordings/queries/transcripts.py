@@ -27,7 +27,7 @@ _listed = select(*(column for column in transcript.c if column.name != "sealed")
 
 
 def begin(conn: Connection, session_id: str, peer_id: str, cell_id: str, at: datetime) -> None:
-    """Creates a session's empty transcript, and locally its captions row, unless it exists."""
+    """Creates a session's empty transcript if it has none and, at a cell, its captions row."""
     values = {"session_id": session_id, "peer_id": peer_id, "cell_id": cell_id, "held_at": at}
     stage = "received" if peer_id else "open"
     if insert_if_absent(conn, transcript, {**values, "stage": stage, "places": {}}) and not peer_id:

@@ -1,4 +1,4 @@
-"""Live captioning from the recorder's open journals, so only recorded audio is used."""
+"""Makes live captions from the files being recorded, so only recorded audio is used."""
 
 import secrets
 from collections.abc import Callable, Sequence

@@ -190,7 +190,7 @@ class CpuLoad:
 
 
 def _spare_seconds() -> float:
-    """CPU time that is idle, in I/O wait, or ours and our decoders'. If unknown, one core."""
+    """Returns cumulative CPU seconds not used by other programs. Assumes one core if unknown."""
     try:
         idle, waiting = Path("/proc/stat").read_text().split(maxsplit=6)[4:6]
     except OSError:

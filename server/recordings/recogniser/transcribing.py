@@ -93,7 +93,7 @@ def transcribe_batch(
 
 
 def is_complete(track: str, job: ScribeJob) -> bool:
-    """Whether no further segment of that track will come."""
+    """Checks that no more audio segments will arrive for a track being transcribed."""
     return job.finished and not (job.expects_late and track.startswith(TRACK_PREFIX))
 
 
@@ -133,7 +133,7 @@ def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
 
 
 def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:
-    """The first segment, and those that follow it without a gap."""
+    """Yields the first audio segment, and those that follow it without a gap."""
     end = segments[0]["start_utc_ms"]
     for segment in segments:
         if abs(segment["start_utc_ms"] - end) > JOINS_MS:

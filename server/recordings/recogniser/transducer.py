@@ -165,7 +165,7 @@ class SherpaRecogniser:
 
 
 def read_vocabulary(folder: Path) -> str:
-    """The model's pieces and their scores, in the format of bpe.vocab; empty if unknown."""
+    """Returns a speech model's tokens and scores in bpe.vocab format; empty if unknown."""
     if (folder / "bpe.vocab").is_file():
         return (folder / "bpe.vocab").read_text("utf-8")
     if not (folder / "bpe.model").is_file():
@@ -185,7 +185,7 @@ def load_sherpa_safely(folder: Path) -> SherpaRecogniser:
 
 
 def trial_error(folder: Path) -> str:
-    """Why sherpa-onnx cannot run this model; empty if it can.
+    """Returns why sherpa-onnx cannot run this speech model, or "" if it can.
 
     The trial runs in a subprocess, because a model of the wrong kind makes sherpa-onnx exit.
     """

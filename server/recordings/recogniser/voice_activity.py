@@ -78,7 +78,7 @@ def has_voice(sound: Samples) -> bool:
 
 
 def _pitch(sound: Samples) -> tuple[Samples, Samples, Samples]:
-    """Each frame's period in samples, the autocorrelation at that period, and its level."""
+    """Returns each audio frame's pitch period in samples, its autocorrelation and its level."""
     frames = sliding_window_view(sound, PITCH_WINDOW)[::PITCH_STEP]
     window = np.hanning(PITCH_WINDOW).astype(np.float32)
     spectrum = np.abs(np.fft.rfft(frames * window, FFT_SIZE))

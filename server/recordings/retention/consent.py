@@ -98,9 +98,10 @@ def _wants_more(
     index: RecordingIndex,
     received: RecordingEvidence,
 ) -> bool:
-    """Requests the files that the rules or the sample call for; True if any is outstanding.
+    """Requests recording files that the committee needs before the cell may destroy them.
 
-    The sample is the same on every call, and the cell cannot predict it.
+    Returns True if any is outstanding. They are those that the rules require, and a fixed sample
+    that the cell cannot predict.
     """
     key = row.peer_id, row.session_id
     files = files_to_transfer(index, everything=True)
@@ -115,7 +116,7 @@ def _wants_more(
 
 
 def _lost_segments(index: RecordingIndex, received: RecordingEvidence) -> set[int]:
-    """Returns the manifest seqs of segments altered or missing at the cell and not held here."""
+    """Returns the numbers of segments lost or altered at the cell, of which we have no copy."""
     lost = set()
     for record in filterfalse(is_late, index.records.values()):
         arrivals = received.files.get(record["file"], {})

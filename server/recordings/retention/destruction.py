@@ -79,14 +79,14 @@ def mark_destroyed(conn: Connection, certificate: Certificate) -> None:
 
 
 class RecordingDestroyer:
-    """Certifies and deletes approved recordings, with backoff. There is one per worker."""
+    """Deletes recordings approved for destruction, signing a certificate first. One per worker."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
     async def step(self) -> bool:
-        """Destroys approved recordings, except those in backoff. True if any is approved."""
+        """Destroys recordings approved for it, except those in backoff. True if any was due."""
         approved = await self.services.database.read(retention.to_destroy)
         for row in approved:
             session_id = row.session_id
@@ -140,7 +140,10 @@ class RecordingDestroyer:
         await services.database.write(write)
 
     def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
-        """Who decided the destruction and under which rule, if still valid. Raises Conflict."""
+        """Returns who requested and approved a recording's destruction, and under which rule.
+
+        Raises Conflict if the decision no longer holds.
+        """
         today = self.services.clock().astimezone(VIETNAM).date()
         state, _ = retention_status.load_retention_state(conn, session_id, today)
         if obstacle := state.destruction_blocker(today):
@@ -151,7 +154,7 @@ class RecordingDestroyer:
         return {"rule": rule, "asked": state.asked, "approved": state.approved}
 
     async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
-        """Adds the committee's countersignature, which this server's operator cannot forge."""
+        """Has the committee countersign a destruction certificate, which a cell cannot forge."""
         database = self.services.database
         committee = await committee_for(self.services, session_id)
         if committee is None:
@@ -176,7 +179,7 @@ class RecordingDestroyer:
 
 
 async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
-    """Hashes the cell's segments, and counts intact and lost ones for the certificate."""
+    """Counts a cell's intact segments and lists lost ones, for the destruction certificate."""
     manifest = await _manifest(services, session_id)
     row = await services.database.read(status_store.by_session, session_id)
     if row is None or row.head not in manifest.heads:

@@ -76,7 +76,7 @@ def audit_and_notify(
     subject: str,
     record: ActionRecord,
 ) -> None:
-    """Writes to the audit log, and notifies the administrators and others who may decide."""
+    """Audits a retention decision, and notifies administrators and others who may decide."""
     reason = record["reason"]
     actor.audit(conn, action, f"{subject}: {reason}" if reason else subject)
     others = {

@@ -25,7 +25,7 @@ async def require_disk_space(services: CoreServices, data: bytes) -> None:
 
 
 async def store_replica(services: CoreServices, row: InboxRow, file: File, data: bytes) -> None:
-    """Stores a file whose hash was checked. Raises Unavailable if space is short."""
+    """Stores the committee's copy of a verified recording file. Raises Unavailable if full."""
     await require_disk_space(services, data)
     await services.blobs.put(_blob(row.session_id, file.sha256), data)
     key, now = (row.peer_id, row.session_id), services.clock()

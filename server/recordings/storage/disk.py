@@ -33,14 +33,14 @@ def recording_directory(services: CoreServices, session_id: str) -> Path:
 
 @dataclass(frozen=True, slots=True)
 class ManifestIndex:
-    """A recording's segments and late speech, indexed by (track, number) and by file name."""
+    """A recording's media files, late uploads included, by (track, number) and by file name."""
 
     timeline: Timeline
     records: Mapping[tuple[str, int], Record]
     files: Mapping[str, Record]
 
     def without(self, missing: Container[str]) -> "ManifestIndex":
-        """Leaves out the segments with these paths, and the tracks that have no other."""
+        """Returns a copy without the segments at these paths, and without tracks left empty."""
         records = {
             at: record for at, record in self.records.items() if record["file"] not in missing
         }

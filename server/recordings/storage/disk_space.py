@@ -24,7 +24,10 @@ def bytes_needed(conn: Connection, moved: bool, now: datetime, session_id: str =
 
 
 def estimate_bytes(rows: Iterable[PlannedSession], moved: bool) -> int:
-    """Estimates recording size with all cameras on; if `moved` to a store, for the peak day."""
+    """Estimates recordings' disk use with all cameras on.
+
+    If they are `moved` to another store, only the busiest day counts.
+    """
     by_day: dict[object, int] = {}
     for row in rows:
         size = row.people * max(row.minutes or 0, MIN_MINUTES) * PER_PERSON_MINUTE

@@ -27,7 +27,7 @@ async def show_late_speech(call: Call) -> LateSpeech:
 
 
 async def receive_late_piece(call: Call[LatePiece]) -> Done:
-    """Adds a signed piece of the caller's speech to the recording's supplement. Idempotent."""
+    """Stores signed audio of the caller's that the recording missed in a dropout. Idempotent."""
     state = await call.services.session.state(call.path["session_id"])
     person = await call.services.session.person(state.session, call.principal)
     await accept_piece(call.services, state, person, call.body, call.now)

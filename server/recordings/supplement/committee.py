@@ -1,4 +1,4 @@
-"""Receives a recording's late speech at the committee, and checks it for the verdict.
+"""Receives and verifies, at the committee, audio that speakers uploaded after dropouts.
 
 The list comes by its own route. Its files are then requested like any segment.
 """
@@ -44,7 +44,7 @@ MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
 
 
 async def receive_supplement(call: Call) -> Done:
-    """Stores a cell's list of late speech, which may only be appended to. Idempotent."""
+    """Stores a cell's append-only list of audio uploaded after dropouts. Idempotent."""
     assert isinstance(call.request, Request)
     services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
     row, data = await require_reported(services, *key), await call.request.body()
@@ -64,7 +64,7 @@ async def receive_supplement(call: Call) -> Done:
 
 
 def _continues(data: bytes, digests: Sequence[str]) -> bool:
-    """Checks by hash, as our copy may be damaged, that the data extends every earlier version."""
+    """Checks that every earlier version is a prefix of `data`. By hash, as ours may be damaged."""
     unmatched, prefix = set(digests), hashlib.sha256()
     for line in data.split(b"\n", MAX_PIECES)[:-1]:
         prefix.update(line + b"\n")
@@ -86,7 +86,7 @@ async def check_supplement(
     log: Sequence[VerifiedEntry],
     received: RecordingEvidence,
 ) -> list[Finding]:
-    """Verifies late speech: its signed statements against the log, and its files against those."""
+    """Verifies audio uploaded after dropouts against its signed statements and the session log."""
     if NAME not in received.files:
         return []
     data, findings = await evidence.load_supplement_copy(services, row), Findings()

@@ -104,7 +104,7 @@ class Coverage:
         return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
 
     def _is_expected(self, person: str) -> bool:
-        """Checks if any gap that overlaps a dropout or an upload is still not completely filled.
+        """Checks if a speaker's device may still upload audio to fill a dropout.
 
         The whole gap counts, as disconnections are logged late and pieces arrive one by one.
         """
@@ -175,7 +175,10 @@ def _parsed(row: Entry) -> VerifiedEntry:
 async def accept_piece(
     services: CoreServices, state: State, person: str, piece: LatePiece, now: datetime
 ) -> None:
-    """Validates and durably stores a piece of late speech. Idempotent. Raises Refused."""
+    """Validates and stores audio that a speaker uploads after a dropout. Idempotent.
+
+    Raises Refused.
+    """
     audio = _audio_of(piece)
     statement = {
         "purpose": supplement.PURPOSE,
@@ -250,7 +253,7 @@ def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
 
 @asynccontextmanager
 async def _locked(directory: Path) -> AsyncIterator[None]:
-    """Holds a cross-process file lock on a recording's late speech. A crash releases it."""
+    """Locks a recording against concurrent audio uploads from any process. A crash releases it."""
     with translate_os_errors():
         try:
             file = await asyncio.to_thread((directory / LOCK_FILE).open, "ab")

@@ -1,4 +1,4 @@
-"""API models of late speech. Times are epoch milliseconds."""
+"""API models for uploading speech lost in a dropout. Times are epoch milliseconds."""
 
 from typing import Literal
 

@@ -200,7 +200,7 @@ def _drops(member: Member) -> list[Span]:
 
 
 def _attended_spans(member: Member, now: datetime) -> list[Span]:
-    """Returns the member's recent attendance, without absences, which may have been ordered."""
+    """Returns when a member was recently present. Skips absences, which the chair may order."""
     absence_edges = (edge for absence in member.returns for edge in (absence.start, absence.end))
     last = member.since if member.attendance is Attendance.LEFT else now
     earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)

@@ -1,4 +1,4 @@
-"""Heartbeat of the transcription service, used by alarms, captions and the draft."""
+"""Heartbeat of the transcription service, to tell alarms and users when it has stopped."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

@@ -51,7 +51,7 @@ _running_queries: set[asyncio.Task[None]] = set()
 
 
 class _NoAnswer(ModelUnavailable):
-    """The model replied, but without an answer."""
+    """The language model replied with only reasoning, or was cut off before its answer."""
 
     def __init__(self, cause: AdviceFailure, reason: str) -> None:
         super().__init__(reason)
@@ -61,7 +61,7 @@ class _NoAnswer(ModelUnavailable):
 async def request_suggestions(
     services: CoreServices, session_id: str, body: AdviceBody, now: datetime
 ) -> None:
-    """Starts the request in the background and returns at once.
+    """Asks the language model for suggestions on a transcript, in the background.
 
     Raises Conflict if no model is configured or there is no material, and TooMany if too
     many requests are running.
@@ -94,7 +94,7 @@ async def request_suggestions(
 
 
 def expire_if_stale(advice: Advice, now: datetime) -> Advice:
-    """Marks a request as failed once it has timed out, in case its process died."""
+    """Marks a timed-out language model request as failed, in case its process died."""
     lost = advice.state == "waiting" and now - advice.asked_at > LLM_TIMEOUT
     return advice.model_copy(update={"state": "failed"}) if lost else advice
 

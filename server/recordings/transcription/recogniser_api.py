@@ -82,7 +82,10 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
 
 
 async def _expects_late(services: Services, state: State, now: datetime) -> bool:
-    """Checks if late speech may still arrive. A transcript is final once its hash is logged."""
+    """Checks if audio lost in a dropout may still be uploaded, so the transcript must wait.
+
+    A transcript is final once its hash is logged.
+    """
     coverage = await load_coverage(services, state, now)
     return await asyncio.to_thread(coverage.expects_more)
 

@@ -24,7 +24,7 @@ _KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị c�
 
 
 def append_utterances(text: Transcript, batch: TrackText, state: State) -> Transcript:
-    """Appends new utterances. The microphone gives the speaker, and the log the item."""
+    """Appends utterances to a transcript, each with its speaker and agenda item."""
     person, name = speaker(state, batch.participant)
     new = (
         Utterance(
