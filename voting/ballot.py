@@ -110,7 +110,7 @@ class DeviceKey:
 
 @dataclass(frozen=True, slots=True)
 class Motion:
-    """A motion put to the vote, with its text hash, rule and base fixed when it was opened."""
+    """A motion put to the vote; its text hash, majority and voters are fixed at the opening."""
 
     installation: str
     session: str
@@ -315,9 +315,9 @@ def _wrong_place(ballot: Ballot, ledger: Ledger) -> Refusal | None:
 
 @dataclass(frozen=True, slots=True)
 class MemoryLedger:
-    """A ledger in memory, never changed in place; each change copies its maps.
+    """An immutable in-memory index of accepted ballots and log hashes.
 
-    A fold over a long log had better answer `head_hash` from the state it already has.
+    Each change copies its maps, so a replay of a long log should supply its own `head_hash`.
     """
 
     ballots: Mapping[str, Ballot] = field(default_factory=dict)  # by hash, in order of acceptance

@@ -11,5 +11,5 @@ def fewest_ballots(needed: int, rules: RuleSet) -> int:
 
 
 def most_voters(slip: Slip, rules: RuleSet) -> int:
-    """Returns the most voters whose ballots on this slip can be checked during a session."""
+    """Returns the voter limit at which encrypted ballots can still be checked in a session."""
     return rules.number("box.most_marks") // belenios.cells(slip)

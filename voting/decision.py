@@ -85,7 +85,7 @@ class DecisionRule:
 
 
 def decision_rule(kind: DecisionKind, rules: RuleSet) -> DecisionRule:
-    """Returns the majority, base and ballot form for a kind of decision. Raises RuleMissing."""
+    """Returns a decision type's majority, electorate and ballot form. Raises RuleMissing."""
     prefix = f"decision.{kind.value}"
     return DecisionRule(
         kind=kind,

@@ -1,4 +1,7 @@
-"""The voting base and the quorum (208-QĐ/TW, whose wording we know from 24-QĐ/TW §9.3.2)."""
+"""Computes who counts towards a majority, and the quorum.
+
+The source is 208-QĐ/TW, whose wording we know from 24-QĐ/TW §9.3.2.
+"""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -34,7 +37,7 @@ class MemberStanding:
 
 
 class Exclusion(StrEnum):
-    """A reason why a member is not in the voting base."""
+    """A reason why a member is not counted among the eligible voters."""
 
     PROBATIONARY = "probationary"
     TEMPORARY_HERE = "temporary_here"
@@ -257,7 +260,7 @@ class Quorum:
 
 
 def quorum(base: Base, present: Iterable[str], rules: RuleSet) -> Quorum:
-    """Computes the quorum from the present members of the base, ignoring others and repeats."""
+    """Computes whether enough eligible voters are present, ignoring others and duplicates."""
     here = len(frozenset(present) & frozenset(base.members))
     half = Threshold.MORE_THAN_HALF.compare(here, base.size)
     two_thirds = Threshold.AT_LEAST_TWO_THIRDS.compare(here, base.size)

@@ -95,7 +95,7 @@ class Eligibility:
 def eligibility(
     members: Iterable[MemberCircumstance], rules: RuleSet, day: date | None = None
 ) -> Eligibility:
-    """Tests whether enough members cannot meet in one place to meet online; half is too few.
+    """Checks whether a cell may meet online: over half its members must be unable to gather.
 
     Without `day`, a student's summer break counts in any month, as in release 0.1.0.
     Raises ValueError when a member is named twice.

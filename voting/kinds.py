@@ -55,7 +55,7 @@ def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
 
 
 def may_decide(kind: str, decision: str, rules: RuleSet) -> bool:
-    """Returns whether this kind of session may take a decision; parts of a cell are limited."""
+    """Whether this kind of session may take a decision; a cell's subgroups may take only some."""
     return kind not in PARTIAL or decision in rules.names("kind.part_decisions")
 
 

@@ -32,10 +32,10 @@ class Outcome(Protocol):
 
 class Method(Protocol[Evidence_contra]):
     def voters(self, base: Base, present: Collection[str], in_room: Collection[str]) -> list[str]:
-        """Returns who can vote by this method now. The others remain in the voting base."""
+        """Returns who can vote by this method now; the rest still count towards the majority."""
 
     def count(self, base: Base, threshold: Threshold, evidence: Evidence_contra) -> Outcome:
-        """Counts the evidence. Raises a VotingError if it is impossible."""
+        """Computes the result from votes or a tally sheet. Raises VotingError if inconsistent."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -76,7 +76,7 @@ class Sheet:
 
 @dataclass(frozen=True, slots=True)
 class Mismatch:
-    """An impossible total: the value `found` and its `limit`; `row` counts from 0."""
+    """An inconsistent figure on a vote tally sheet, with its `limit`; `row` counts from 0."""
 
     code: str
     found: int = 0
@@ -110,7 +110,7 @@ def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
 
 @dataclass(frozen=True, slots=True)
 class PaperResult:
-    """The result of a secret ballot: a verdict for each row of the slip."""
+    """The result of a secret ballot: an outcome for its question or for each candidate."""
 
     slip: Slip
     sheet: Sheet
@@ -124,7 +124,7 @@ class PaperResult:
 
     @property
     def passed(self) -> bool:
-        """Whether anything was decided: the question, a class, a seat."""
+        """Whether the vote passed its question, or elected or graded at least one person."""
         return not _DECIDING.isdisjoint(self.verdicts)
 
     @property
@@ -145,7 +145,7 @@ class PaperResult:
 
     @property
     def next_round(self) -> Slip | None:
-        """The slip for another round on unfilled seats or unclassified members, if any."""
+        """The ballot paper for another round on unfilled seats or ungraded members, if any."""
         if left := self.those(Verdict.UNCLASSED):
             return Slip("classes", left)
         seats = self.slip.seats - len(self.those(Verdict.ELECTED))
@@ -156,14 +156,14 @@ class PaperResult:
 
 
 def needed_on(slip: Slip, base: int, threshold: Threshold, rules: RuleSet) -> int:
-    """Returns the votes that a row needs, counted over the whole base, not the valid papers."""
+    """Returns the votes needed to win, out of all eligible voters, not of valid ballots."""
     if slip.runoff and not rules.flag("election.runoff_needs_majority"):
         return 1
     return threshold.needed(base)
 
 
 def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: RuleSet) -> PaperResult:
-    """Decides each row of a slip from the sheet. Raises SheetImpossible if totals conflict."""
+    """Computes a secret vote's result from its totals. Raises SheetImpossible if they conflict."""
     if wrong := next(mismatches(slip, sheet, base), None):
         raise SheetImpossible(wrong.code)
     needed = needed_on(slip, base, threshold, rules)

@@ -26,7 +26,7 @@ def scale(written: str) -> tuple[tuple[int, int], ...]:
 
 
 def worth_the_same(old: str, new: str) -> bool:
-    """Returns whether two point lists or scales give the same maximum, as rulings must."""
+    """Whether two scoring schemes have the same maximum, which a local override must keep."""
     if steps := scale(old):
         return [points for _, points in scale(new)[:1]] == [steps[0][1]]
     before, after = (sum(points for _, points in entries(text)) for text in (old, new))

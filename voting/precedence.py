@@ -1,4 +1,4 @@
-"""Decides which rulings hold for a body that has other bodies above it."""
+"""Resolves conflicts between the rule overrides of a Party body and the bodies above it."""
 
 from bisect import bisect_right
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,7 @@ _EDITIONS = sorted(
 
 @dataclass(frozen=True, slots=True)
 class Placed:
-    """A ruling with its body's position in the chain; 0 is the highest body."""
+    """A rule override with the rank of the Party body that issued it; 0 is the highest."""
 
     level: int
     ruling: Ruling
@@ -66,7 +66,7 @@ def resolve(day: date, levels: Sequence[Sequence[Ruling]]) -> Resolution:
 
 
 def _current(rulings: Sequence[Ruling], day: date, rules: Mapping[str, Rule]) -> list[Ruling]:
-    """Returns a body's latest ruling on each rule, if the current rule still accepts it."""
+    """Returns a Party body's latest override of each rule, if it is still valid on that day."""
     began = sorted((r for r in rulings if r.effective_from <= day), key=lambda r: r.effective_from)
     return [
         ruling

@@ -1,4 +1,4 @@
-"""The rules of paper ballots, classification and elections, and of what comes before a vote.
+"""Dated rules on paper ballots, members' grading, elections and the steps before a vote.
 
 Append only, as rules_data.
 """

@@ -1,4 +1,4 @@
-"""Kinds of session, the score and the cell's calendar, as dated entries. Append only.
+"""Dated rules on kinds of session, session scoring and the cell's calendar. Append only.
 
 No session depended on these rules before they were added, so older logs need no other values.
 """

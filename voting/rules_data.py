@@ -42,7 +42,7 @@ def _decision(
     contents: tuple[str, ...],
     note_vi: str,
 ) -> tuple[Rule, ...]:
-    """Builds the threshold, base, ballot and contents rules of one kind of decision.
+    """Builds a decision type's rules: majority, electorate, ballot form and subject matter.
 
     The last item of `threshold` is the day from which they apply.
     """

@@ -1,4 +1,4 @@
-"""Probation and days off, as dated entries. Append only.
+"""Dated rules on new members' probation and on non-working days. Append only.
 
 These rules do not govern sessions, so a log may lack them.
 """

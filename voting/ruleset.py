@@ -53,7 +53,7 @@ class Rule:
 
     @property
     def to_be_confirmed(self) -> bool:
-        """Whether screens must say that a Party organisation officer has to confirm it."""
+        """Whether the rule has no documented source, so that a Party officer must confirm it."""
         return self.confidence in (Confidence.MEMORY, Confidence.INFERENCE, Confidence.DEFAULT)
 
     def accepts(self, value: RuleValue) -> bool:

@@ -1,4 +1,4 @@
-"""A session's score out of 100: the frame of 42-HD/BTCTW, filled with a body's own criteria."""
+"""Scores a session's quality out of 100, by guideline 42-HD/BTCTW and local criteria."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -53,7 +53,7 @@ class ScoreLine:
 def score_lines(
     rules: RuleSet, measures: Mapping[str, Measure], claimed: Mapping[str, int]
 ) -> Iterator[ScoreLine]:
-    """Yields the score sheet's lines: measured ones by their scale, others as claimed or 0."""
+    """Yields a session's points for each quality criterion, measured or else self-assessed."""
     for group, name in FRAME.items():
         if name:
             yield _measured(rules, group, name, measures[name], claimed.get(name, 0))

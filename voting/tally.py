@@ -50,9 +50,9 @@ class MemberVote:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """An open vote's result: four counts that add up to the base, and whether it passed.
+    """An open vote's result: four counts that cover all eligible voters, and whether it passed.
 
-    `outside_base` names those whose votes were not counted because they are not in the base.
+    `outside_base` names those whose votes were not counted because they were not eligible.
     """
 
     approve: int
@@ -83,7 +83,7 @@ class Tally:
 
 
 def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:
-    """Counts the votes of one motion over the base it was opened with.
+    """Counts a motion's votes among the members who were eligible at its opening (`base`).
 
     A member's own signed ballot outranks a hand entered for them; then the highest order counts.
     Abstaining and not voting stay in the base, but for those who are in it only if they vote.

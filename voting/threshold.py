@@ -5,13 +5,13 @@ from enum import StrEnum
 
 
 class Threshold(StrEnum):
-    """How many of a base must agree (Điều lệ art. 4, 5, 9.5)."""
+    """The majority of eligible voters that a decision needs (Điều lệ art. 4, 5, 9.5)."""
 
     MORE_THAN_HALF = "more_than_half"
     AT_LEAST_TWO_THIRDS = "at_least_two_thirds"
 
     def needed(self, base: int) -> int:
-        """Returns the votes needed to pass in a base of that size; at least 1, so 0 of 0 fails."""
+        """Returns the votes needed among `base` eligible voters; at least 1, so 0 of 0 fails."""
         if base < 0:
             raise ValueError("a base cannot be negative")
         match self:
@@ -30,7 +30,7 @@ class Threshold(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """A count out of a base, with the number needed and whether the threshold is met."""
+    """A count out of a total, with the number needed for a majority and whether it is met."""
 
     threshold: Threshold
     count: int

@@ -173,7 +173,7 @@ class Mux:
         return now - self._emptied if self._full else 0.0
 
     def _read(self, sock: socket.socket) -> int:
-        """Reads some batches and sends what results. Returns the size of the last one."""
+        """Reads and forwards batches of UDP datagrams; returns the size of the last batch."""
         if self._native is None:
             return self._drain(sock, self._clock())
         with self._native.media:

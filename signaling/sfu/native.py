@@ -24,7 +24,7 @@ Plain = Callable[[bytes, float], None]
 
 
 class KnownStream(NamedTuple):
-    """An incoming stream and its NativeFanout; for RED also the fanout of the RED form."""
+    """An incoming RTP stream with its C forwarder; redundant audio (RED) has a second one."""
 
     ssrc: int
     payload_type: int
@@ -71,7 +71,7 @@ class NativeMedia:
             self.flush()
 
     def flush(self) -> None:
-        """Sends the queued packets; those without a UDP route go to their transport's `hand`."""
+        """Sends the queued packets; those without a UDP route go to a Python callback."""
         while self.lib.media_flush(self.handle):
             pending = list(self._handed())
             self.lib.media_handed_clear(self.handle)
@@ -92,7 +92,7 @@ class NativeMedia:
     def forward(
         self, fanout: NativeFanout, outlet: Any, packet: Packet, seq: int, now: float
     ) -> None:
-        """Forwards a packet that Python intercepted, to one outlet or (NULL) to all."""
+        """Has the C code forward a packet from Python to one subscriber, or to all if NULL."""
         extensions = b"".join(
             bytes((number, len(value))) + value
             for number, value in packet.extensions.items()
@@ -181,7 +181,7 @@ class NativeTransport:
         self.state.open = 0
 
     def route(self, fd: int, address: bytes) -> None:
-        """Sends datagrams to `address` from socket `fd`; an empty address means by `hand`."""
+        """Sets the UDP socket and destination; with an empty address, Python does the sending."""
         self.media.ffi.memmove(self.state.address, address, len(address))
         self.state.socket, self.state.address_size = fd, len(address)
 
@@ -206,7 +206,10 @@ class NativeTransport:
         self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
 
     def take_run(self, first: int) -> tuple[int, bytes] | None:
-        """Takes the C code's arrivals as (reference time, deltas), if gapless from `first`."""
+        """Takes the packet arrival times noted in C, as (reference time, deltas).
+
+        Returns None unless their sequence numbers are consecutive from `first`.
+        """
         deltas, count = self.media.deltas, self.state.arrival_count
         reference = self.media.lib.arrivals_run(self.state, first & 0xFFFF, deltas)
         return None if reference < 0 else (reference, self.media.ffi.buffer(deltas, count)[:])

@@ -105,7 +105,7 @@ class Peer:
     ) -> None:
         """Begins DTLS as soon as ICE knows an address; `client` says that we send first.
 
-        `channels` are data channels to open from our side, as the server does in dual mode.
+        `channels` are data channels that we open, on a client's separate receiving connection.
         """
         if self._task is None:
             self._wanted_channels = channels
@@ -125,7 +125,7 @@ class Peer:
             self._data_task = spawn(self._start_data())
 
     def begin(self, srtp: Srtp) -> None:
-        """Starts media with these keys. After a False Start it is called twice."""
+        """Starts media with these SRTP keys. A second call, after DTLS False Start, is ignored."""
         if self.connected or self.closed:
             return
         self._srtp = srtp

@@ -33,8 +33,10 @@ class PollScheduler:
         self._slowest, self._at = 2 * MAX_LATENCY, now
 
     def set_lag(self, behind: float, many_rooms: bool = False) -> None:
-        """Lengthens the shortest interval when the process lags by `behind` seconds anyway, or
-        has so many rooms that their state leaves the CPU cache between two polls."""
+        """Lengthens the minimum socket polling interval under lag or with many rooms.
+
+        A lagging process is late anyway, and many rooms leave the CPU cache between two polls.
+        """
         lagging = min(LONGEST, max(SHORTEST, 3 * (behind - NORMAL_LAG)))
         self._least = LONGEST if many_rooms else lagging
 

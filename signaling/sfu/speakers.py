@@ -30,7 +30,7 @@ class _Meter:
 
 
 class Speakers:
-    """Collects levels per participant; `changes` tells what to announce."""
+    """Detects active speakers from each participant's audio levels."""
 
     def __init__(self) -> None:
         self._meters: dict[str, _Meter] = {}

@@ -45,7 +45,7 @@ class Sink(Protocol):
 
 
 class Tap(Protocol):
-    """Reads a layer in Python: each packet that subscribers get, and the sender's reports."""
+    """An observer that gets an incoming stream's RTP packets and sender reports in Python."""
 
     def receive(self, packet: Packet, now: float) -> None: ...
     def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None: ...
@@ -129,7 +129,7 @@ class Layer:
         self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
 
     def reroute(self, sink: Sink) -> None:
-        """Routes a subscriber through the fanout or, while it is paced, through its pacer."""
+        """Switches a subscriber between direct forwarding and its rate-limiting pacer."""
         if sink in self._sinks:
             self.fanout.remove(sink.outlet)
             if sink.pacer is None:

@@ -1,4 +1,4 @@
-"""Overload tracking: when a process last recorded smaller video for more than a moment. Pure.
+"""Tracks when sustained overload last forced video to be recorded at a lower quality. Pure.
 
 The engine and the recorder each track their own and report it to the application, which raises the
 alert.

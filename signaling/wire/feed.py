@@ -41,7 +41,7 @@ def sent_ns(message: bytes) -> int:
 
 
 def parse(message: bytes, offset_ns: int) -> Batch:
-    """Parses a batch, adding `offset_ns` to the packets' times. Raises struct.error."""
+    """Parses a batch of RTP packets, adding `offset_ns` to their times. Raises struct.error."""
     at = HEAD.size + HEAD.unpack_from(message)[1]
     rtcp, streams = message[HEAD.size : at], defaultdict[int, list[TimedPacket]](list)
     unpack, head, end = _RECORD_AND_SSRC.unpack_from, RECORD.size, len(message)

@@ -196,7 +196,7 @@ class WorkerSlot:
 
     @property
     def backoff(self) -> float:
-        """Seconds until the next start."""
+        """The seconds to wait before restarting this worker, doubling with repeated crashes."""
         if self.failures <= 1:
             return 0.0
         return float(min(MAX_BACKOFF, FIRST_BACKOFF * 2 ** (self.failures - 2)))

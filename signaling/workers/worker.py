@@ -82,7 +82,7 @@ class WorkerServer(Server):
                     raise AssertionError(f"unknown message {kind!r}")
 
     async def _adopt(self, connection: socket.socket, first: bytes) -> None:
-        """Serves a connection of which control has read the first bytes."""
+        """Serves a connection handed over by the control process, replaying bytes it has read."""
         connection.setblocking(False)
         make = cast(Callable[..., asyncio.Protocol], self.config.http_protocol_class)
         protocol = make(

@@ -60,7 +60,10 @@ def make_credential(random: Random) -> str:
 
 
 def make_ballot(box: Box, marks: Marks, credential: str, random: Random) -> str:
-    """Encrypts, proves and signs a voter's marks. On a surplus list, 0 keeps and None strikes."""
+    """Builds a signed, encrypted ballot with validity proofs from a voter's marks.
+
+    With more candidates than seats, the mark 0 keeps a name and None strikes it out.
+    """
     secret = secret_scalar(credential)
     public = power(G, secret)
     answers = [

@@ -1,4 +1,4 @@
-"""The board's part of the key: Pedersen's key generation in three rounds.
+"""Pedersen's three-round generation of the counting board's part of a vote's key.
 
 Each member publishes a cert, then a polynomial, then a verification key. The `make_` functions
 are a member's side and the `check_` functions anybody's. `index` counts from 0 here, and from 1 in
@@ -45,12 +45,12 @@ _VERIFICATION_KEY = {**KEY, "signature": PROOF}
 
 
 def threshold(size: int) -> int:
-    """Returns how many board members are needed to decrypt: a majority, and at least two."""
+    """Returns how many vote counters must join to decrypt: a majority, and at least two."""
     return max(2, size // 2 + 1)
 
 
 def make_seed(random: Random) -> str:
-    """Generates the secret seed from which a board member's key generation keys are derived."""
+    """Generates the secret seed of a vote counter's signing and decryption keys."""
     number = int.from_bytes(random(32))
     return "".join(BASE58[number // 58**place % 58] for place in range(22))
 
@@ -60,7 +60,7 @@ def make_cert(seed: str, index: int, size: int, random: Random) -> str:
 
 
 def check_cert(cert: str, index: int, size: int) -> dict[str, Any]:
-    """Verifies a board member's certificate; returns its verification and encryption keys."""
+    """Verifies a vote counter's certificate; returns its verification and encryption keys."""
     outer = read(cert, SIGNED)
     keys: dict[str, Any] = read(
         outer["message"], {"context": None, "verification": point, "encryption": point}
@@ -102,7 +102,7 @@ def check_polynomial(polynomial: str, index: int, certs: Sequence[str]) -> list[
 def make_verification_key(
     seed: str, certs: Sequence[str], polynomials: Sequence[str], random: Random
 ) -> tuple[str, str]:
-    """Combines a member's received secrets; returns its decryption key and public message."""
+    """Combines the key shares sent to a vote counter; returns their secret and public key."""
     members = _members(certs)
     index, secret = _own_index(seed, members), 0
     committed = _all_exponentials(certs, polynomials)
@@ -127,7 +127,7 @@ def check_verification_key(
 def parameters(
     certs: Sequence[str], polynomials: Sequence[str], verification_keys: Sequence[str]
 ) -> dict[str, object]:
-    """Assembles the board's public Pedersen parameters from the three key generation rounds."""
+    """Assembles the vote counters' public parameters from the three key generation rounds."""
     values = [_read_polynomial(polynomial, len(certs)) for polynomial in polynomials]
     return {
         "threshold": threshold(len(certs)),
@@ -139,7 +139,7 @@ def parameters(
 
 
 def check_parameters(value: Any) -> tuple[str, list[str]]:
-    """Verifies the board's parameters; returns its joint public key and each member's key."""
+    """Verifies the vote counters' key generation; returns their joint and own public keys."""
     require(isinstance(value, dict) and isinstance(value.get("certs"), list), "malformed")
     size = len(value["certs"])
     shape = {
@@ -202,7 +202,7 @@ def _signer(index: int, certs: Sequence[str]) -> str:
 
 
 def _view_of_certs(certs: Sequence[str], exponentials: Sequence[str]) -> str:
-    """Returns the text that members sign so that the server cannot show them different boards."""
+    """Returns the text that vote counters sign to prove that all saw the same certificates."""
     return "certs_sig|" + write({"certs": [read(cert) for cert in certs], "coefexps": exponentials})
 
 

@@ -1,4 +1,4 @@
-"""Signed and encrypted messages between the members of the board, which the server passes on."""
+"""Signed, encrypted messages between a vote's counters, relayed by the server."""
 
 from typing import Any
 

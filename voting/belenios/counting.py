@@ -1,4 +1,4 @@
-"""From ballots to a sheet: the encrypted sum, the trustees' shares, and the decrypted sums."""
+"""Counts encrypted ballots: sums them, and decrypts the sum with the key holders' shares."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import accumulate
@@ -55,12 +55,12 @@ def check_share(box: Box, tally: str, owner: int, share: str) -> None:
 
 
 def partial_decryption(share: str) -> str:
-    """Converts a checked share to Belenios's own format by dropping our extra bound proofs."""
+    """Converts a checked decryption share to Belenios's format by dropping our extra proofs."""
     return write({name: rows for name, rows in read(share).items() if name != BOUND})
 
 
 def result(box: Box, tally: str, shares: Mapping[int, str], ballots: int) -> str:
-    """Checks the shares, by trustee's number, and decrypts the tally of that many ballots."""
+    """Verifies the key holders' decryption shares and decrypts the tally of `ballots` ballots."""
     return decrypt(box, tally, shares, ballots, bound=True)
 
 
@@ -87,7 +87,7 @@ def decrypt(box: Box, tally: str, shares: Mapping[int, str], ballots: int, *, bo
 
 
 def sheet(slip: Slip, result: str, issued: int, returned: int) -> Sheet:
-    """Converts a decrypted result to a tally sheet. A slip with every name struck is invalid."""
+    """Converts a decrypted result to a tally sheet; ballots that strike all names are invalid."""
     rows = read(result, {"result": [[natural] * q.width for q in questions(slip)]})["result"]
     if has_surplus(slip):
         invalid, *kept = rows[0]
@@ -132,6 +132,6 @@ def _factors(
 
 
 def _lagrange(owner: int, board: Sequence[int]) -> int:
-    """Returns a board member's Lagrange coefficient; positions on the board count from 1."""
+    """Returns a vote counter's Lagrange coefficient for decryption; positions count from 1."""
     others = (other for other in board if other != owner)
     return prod((other - COMMITTEE) * pow(other - owner, -1, Q) for other in others) % Q

@@ -1,4 +1,4 @@
-"""A ballot box: the Belenios election for a slip, under the key of cell, committee and board."""
+"""One encrypted vote as a Belenios election, keyed by cell, committee and vote counters."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -110,7 +110,7 @@ def read_box(box_id: str, description: str, slip: Slip, election: str, trustees:
 
 
 def check_owner(box: Box, owner: int, key: str) -> None:
-    """Checks that a server's published key is the part of this trustee."""
+    """Raises BoxInvalid unless the election lists this key for the given server trustee."""
     require(owner in (CELL, COMMITTEE) and box.keys[owner - 1] == check_key(key), "key")
 
 

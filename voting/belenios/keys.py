@@ -1,4 +1,4 @@
-"""A trustee's key with its proof of knowledge, and the signed messages of the board."""
+"""Election trustees' keys with proofs of knowledge, and signatures on their messages."""
 
 from typing import Any
 
