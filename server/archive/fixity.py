@@ -95,7 +95,7 @@ class SessionFixityCheck:
             self._tally(digest == sha256, name)
 
     async def _chain(self) -> None:
-        """Checks the hash chain of a cell's session log. A committee has the log in the report."""
+        """Checks the session log's hash chain; skipped for a report received from a cell."""
         if self._received:
             return
         head = await self.read(events.head, self.session)
@@ -141,7 +141,7 @@ class SessionFixityCheck:
         self._tally(record.intact, say("archive.part.access_line"))
 
     async def shown_values(self) -> None:
-        """Checks and repairs the stored review, figures and search passages of a report."""
+        """Checks and repairs a received report's stored review, statistics and search index."""
         if self._received and not await check_own_records(self.services, self._received):
             self._tally(False, say("archive.part.signed_decision"))
 

@@ -83,7 +83,11 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
 
 
 def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
-    """Returns the recheck cutoff if the daily or a requested store check is due, else None."""
+    """If an integrity check of the file store is due, returns a cutoff: files last checked before
+    it must be checked again.
+
+    Otherwise returns None.
+    """
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), queries.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]

@@ -71,7 +71,7 @@ def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
 
 
 async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
-    """Carries out the approved disposals. Returns when to retry those that have to wait."""
+    """Destroys the documents approved for disposal. Returns when to retry any blocked ones."""
     database, retry_at = services.database, None
     for row in await database.read(disposals.pending):
         if not row.approved:
@@ -94,7 +94,9 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
 async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
 ) -> None:
-    """Raises Conflict if the committee has a hold on the session, or PeerUnavailable."""
+    """Raises Conflict if the committee has barred destroying the session's records, or
+    PeerUnavailable if it cannot be asked.
+    """
     today = services.clock().astimezone(VIETNAM).date()
     committee = await services.database.read(routing.committee_of_session, session_id, today)
     if committee is None or not is_cell(services):
@@ -114,7 +116,7 @@ async def require_no_committee_hold(
 def _mark_destroyed(
     conn: Connection, session_id: str, kind: DisposalKind, at: datetime
 ) -> dict[str, Any]:
-    """Rechecks the rules and approvals, then records the destruction. Raises Conflict."""
+    """Rechecks retention and approvals, then marks the documents destroyed. Raises Conflict."""
     retention.lock_row(conn, session_id)
     today = at.astimezone(VIETNAM).date()
     state, row = load_disposal_state(conn, session_id, kind, today)
@@ -133,7 +135,10 @@ def _mark_destroyed(
 def mark_disposed(
     conn: Connection, sender: str, session_id: str, kind: DisposalKind, decision: dict[str, Any]
 ) -> dict[str, Any]:
-    """Deletes the rows, and returns the decision with the files that the job must delete."""
+    """Deletes the database rows of a session's disposed attachments or documents.
+
+    Returns the disposal decision, extended with the files still to delete.
+    """
     drop = _drop_attachments if kind == "papers" else _drop_documents
     done = decision | drop(conn, sender, session_id)
     disposals.change(conn, session_id, kind, {"destroyed": done, "waits": ""})

@@ -58,7 +58,11 @@ def session_times(metadata: Mapping[str, Any]) -> tuple[datetime, datetime]:
 def metadata_of(
     log: Sequence[VerifiedEntry], keeper: str, then: RuleSet, now: RuleSet
 ) -> dict[str, Any]:
-    """Builds archival metadata: the Party term by the rules `then`, retention by those `now`."""
+    """Builds a session's archival metadata.
+
+    The Party's term of office follows the rules at the time (`then`), the retention periods today's
+    (`now`).
+    """
     from_log = metadata_from_log(log)
     ended = session_times(from_log)[1]
     return {

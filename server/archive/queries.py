@@ -33,7 +33,10 @@ _ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
 
 @dataclass(frozen=True, slots=True)
 class ArchivedSession:
-    """An ended session, held here (`peer_id` is empty) or reported to us, with its last check."""
+    """An ended session with its last integrity check.
+
+    `peer_id` is the installation that reported it, or empty for a local session.
+    """
 
     session_id: str
     peer_id: str
@@ -68,7 +71,10 @@ def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
 def due_for_fixity_check(
     conn: Connection, new: datetime, intact: datetime, bad: datetime
 ) -> list[str]:
-    """Returns a few sessions due for a check, by cutoffs for new, intact and damaged ones."""
+    """Returns up to five sessions due for an integrity check.
+
+    The arguments are the cutoff times for unchecked, intact and damaged sessions.
+    """
     never = _c.checked_at.is_(None) & (_archived.c.since < new)
     due = never | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
     return list(conn.execute(_ALL.where(due).limit(5)).scalars())

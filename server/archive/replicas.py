@@ -54,7 +54,11 @@ def _held(conn: Connection, scope: Scope) -> Held:
 
 
 def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) -> Any:
-    """Returns the data needed to repeat our own destruction, or None if there was none."""
+    """Returns this installation's record of destroying a session's recording or documents, with
+    which that can be repeated after a restore.
+
+    None if nothing was destroyed.
+    """
     if kind is None:
         recording = retention.get_row(conn, session_id)
         return json.loads(recording.certificate) if recording and recording.certificate else None
@@ -65,7 +69,11 @@ def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) 
 def _load(
     conn: Connection, services: CoreServices, session_id: str, item: str
 ) -> DestructionRecord:
-    """Returns the encrypted record of a destruction by either side. Raises NotFound."""
+    """Returns the encrypted record that this or the paired installation destroyed a session's
+    recording or documents.
+
+    Raises NotFound.
+    """
     if sealed := disposals.peers_record(conn, session_id, item):
         return DestructionRecord(sealed=sealed)
     side, kind = ITEMS.get(item, ("", None))
@@ -85,7 +93,11 @@ def _store(
     item: str,
     record: DestructionRecord,
 ) -> None:
-    """Keeps the other side's record, or repeats our own destruction. Raises BadInput."""
+    """Stores a paired installation's record of destroyed session data.
+
+    If the record is our own, returned after a backup restore, destroys the data again. Raises
+    BadInput.
+    """
     if item not in ITEMS:
         raise BadInput("not_our_words")
     side, kind = ITEMS[item]
@@ -107,7 +119,9 @@ def _store(
 def _restore_consent(
     conn: Connection, services: CoreServices, session_id: str, certificate: Any
 ) -> None:
-    """Restores a destruction certificate we countersigned, so its files do not count as lost."""
+    """Restores a cell's certificate of a recording's destruction, if this committee countersigned
+    it, so that the recording's files do not count as lost.
+    """
     if retention.lock_row(conn, session_id).cells_certificate or certificate_fault(certificate):
         return
     subject = certificate["statement"]["session"], certificate["statement"]["side"]

@@ -1,4 +1,4 @@
-"""Builds the ZIP file for manual filing in the Party's other systems.
+"""Builds a ZIP of a session's documents for manual filing in the Party's other systems.
 
 Those systems have no public interface.
 """

@@ -1,8 +1,8 @@
 """Access scope: the cells and sessions that an officer may see (need to know). Pure.
 
-There are three degrees. An officer *knows* the cells of their own bodies and of all below them,
-*sees the figures* of those below, and reads (*covers*) those of their own bodies, as far as
-assignments allow. A body keeps these rights to a cell that has left for the sessions of its time.
+There are three degrees. An officer *knows* the cells of their Party bodies and all below, *sees the
+figures* of those below, and reads (*covers*) those of their own bodies, as far as assignments
+allow. If a cell moves away, these rights remain for its earlier sessions.
 """
 
 from collections.abc import Mapping, Sequence
@@ -30,7 +30,7 @@ class Stay:
 
 @dataclass(frozen=True, slots=True)
 class AccessScope:
-    """One officer's access scope on one day.
+    """The cells and sessions that one committee officer may see on one day.
 
     `assigned` holds the officers of each cell that has any in its present body. `cells` and
     `sessions` are temporary grants. `own` and `below` include the bodies that were merged into
@@ -61,7 +61,9 @@ class AccessScope:
         return self.placements.body_of(cell) in self.below
 
     def body_at(self, cell: Cell, at: datetime) -> str:
-        """Returns the cell's body at `at` if the officer oversees it, else its current body."""
+        """Returns the Party body that the cell belonged to at time `at`, if the officer oversees
+        that body; otherwise the cell's current body.
+        """
         stay = self._stay(cell, at)
         return stay.body_id if stay else self.placements.body_of(cell)
 
@@ -102,7 +104,10 @@ class AccessScope:
     def covers_session(
         self, cell: Cell, session_id: str, starts_at: datetime | None = None
     ) -> bool:
-        """Returns whether the officer may read a session. Former cells need `starts_at`."""
+        """Returns whether the officer may read a session.
+
+        Pass `starts_at` to include sessions held before the cell moved to another Party body.
+        """
         stay = self._stay(cell, starts_at) if starts_at else None
         whole = self.covers_cell(cell) or session_id in self.sessions
         return whole or (stay is not None and stay.readable)

@@ -1,7 +1,7 @@
-"""The rule for who controls an account. Pure.
+"""Decides who may issue or reset an account's credentials. Pure.
 
-One roster entry manages an account. Only that cell's leaders, and the administrators above it, give
-access to the account. What they give opens no other cell until that cell has agreed.
+One cell manages each account. Only its leaders, and the administrators above it, issue the
+credentials, which give access to another cell only once that cell has agreed.
 """
 
 from dataclasses import dataclass
@@ -41,7 +41,10 @@ class Account:
 
     @property
     def home(self) -> Entry | None:
-        """The roster entry that manages the account, even after leaving, until another does."""
+        """The account's roster entry in the cell that manages its credentials.
+
+        It remains so after the member leaves, until another cell takes over.
+        """
         managing = [entry for entry in self.entries if entry.control == "manages"]
         return managing[0] if len(managing) == 1 else None
 
@@ -58,7 +61,9 @@ class Account:
 
     @property
     def is_released(self) -> bool:
-        """Whether the next cell needs no consent, because the last one recorded a transfer."""
+        """Whether a new cell may take over the account without consent: it holds no roles, and its
+        member was transferred out or belongs to no cell.
+        """
         free = self.home.left == "transferred" if self.home else not self.cells
         return free and not self.staff_roles and not self.offices
 
@@ -76,7 +81,7 @@ class Giver:
 
 
 def may(giver: Giver, power: Power, account: Account) -> bool:
-    """Returns whether the acting person (`giver`) has this power over the account."""
+    """Returns whether the actor (`giver`) has the permission `power` over the account."""
     own, administers = giver.id == account.id, _administers(giver, account)
     home, stays = account.home.cell_id if account.home else "", bool(account.managing_cell)
     secretary, deputy = ("secretary", home), ("deputy", home)

@@ -1,4 +1,4 @@
-"""Canonical JSON Lines, the export format of session logs and recorder statements."""
+"""Canonical JSON Lines, the export format of session logs and signed recorder checkpoints."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

@@ -20,11 +20,11 @@ FIELDS = ("installation", "former", "spki", "time", "by")
 
 @dataclass(frozen=True, slots=True)
 class KeyChain:
-    """The chain of keys around a pinned key, the newest last in `signed` and `accepted`.
+    """The committee's signing keys before and after the one that a device trusts.
 
-    `before` are its predecessors and `signed` its successors by signed rotation. `accepted`
-    continue from there and need confirmation; `word` is the installation's last acceptance
-    among them.
+    `before` are its predecessors and `signed` its successors by signed rotation, newest last.
+    `accepted` follow an unsigned change that an administrator accepted, so the user must confirm
+    them; `word` is the last such acceptance.
     """
 
     before: tuple[PublicKey, ...]
@@ -36,7 +36,10 @@ class KeyChain:
 def follow_key_changes(
     key: PublicKey, announced: KeyDescription, seals: Sequence[PublicKey]
 ) -> KeyChain:
-    """Follows validly signed key changes from `key`. `seals` are our installation's keys."""
+    """Traces the committee's key changes from the trusted `key` to the announced one.
+
+    `seals` are our installation's keys, which sign manually accepted changes.
+    """
     changes = [Rotation(**fields) for fields in announced["rotations"]]
     before, signed = _predecessors(key, changes), _successors(key, changes)
     accepted, acceptance, current = list[PublicKey](), None, (key, *signed)[-1]
@@ -90,7 +93,9 @@ def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
 def _find_acceptance(
     key: PublicKey, acceptances: Sequence[KeyDescription], seals: Sequence[PublicKey]
 ) -> KeyDescription | None:
-    """Returns the acceptance of `key`'s replacement that one of `seals` has signed, if any."""
+    """Returns the record that an administrator accepted the replacement of the committee's `key`,
+    if one of our installation's keys (`seals`) signed it.
+    """
     for acceptance in acceptances:
         statement = {"purpose": "key-acceptance"} | {name: acceptance[name] for name in FIELDS}
         signers = [public_key for public_key in seals if public_key.key_id == acceptance["key_id"]]

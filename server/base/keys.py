@@ -28,7 +28,7 @@ MASTER = 32  # bytes, AES-256
 
 
 class KeysUnusable(Exception):
-    """A key file is missing, damaged, or does not open what it should."""
+    """A key file is missing, damaged, or cannot decrypt the stored data."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,7 +92,7 @@ class Keyring:
 
     @property
     def worker_token(self) -> str:
-        """The bearer key of worker and recogniser, which share the installation's key files."""
+        """The bearer token of the background worker and the speech recogniser."""
         return self.mac("service", b"worker")
 
     def token(self) -> str:

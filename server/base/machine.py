@@ -18,7 +18,9 @@ UNSYNCHRONISED = 5  # TIME_ERROR of adjtimex(2)
 
 
 def service_user(data: Path) -> str:
-    """Returns the server's user: the current one or, for root, the service's or data's owner."""
+    """Returns the OS user that runs the server: the current user or, when called as root, the
+    systemd service's user or the data folder's owner.
+    """
     me = pwd.getpwuid(os.geteuid()).pw_name
     if os.geteuid() != 0:
         return me

@@ -35,7 +35,7 @@ class ProbeState:
         self.disks_refuse = {name: last for name, last in recent.items() if last[1]}
 
     def record_overload(self, ago: str, now: datetime) -> None:
-        """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
+        """Records that the media engine or recorder was overloaded `ago` seconds ago, if given."""
         if ago.isascii() and ago.isdigit() and len(ago) < 9:
             at = now - timedelta(seconds=int(ago))
             self.overloaded_at = max(at, self.overloaded_at or at)

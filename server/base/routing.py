@@ -15,10 +15,11 @@ class Routing:
     committees: Sequence[str]
 
     def committee_of(self, body_id: str) -> str | None:
-        """Returns the committee chosen for this body or its nearest ancestor, or else None.
+        """Returns the paired committee that a Party body's cells report to, or None.
 
-        Without a choice, the installation's own commune reports to the first committee. Any other
-        commune waits, because a roster that went to the wrong committee cannot be taken back.
+        It is the one set for the body or its nearest ancestor. If none is set, the installation's
+        own commune uses the first paired committee. Other communes get None, because a roster sent
+        to the wrong committee cannot be taken back.
         """
         tree = self.tree
         chain = [tree.bodies[id_] for id_ in tree.chain(tree.heir(body_id)) if id_ in tree.bodies]
@@ -30,7 +31,7 @@ class Routing:
 
     @cached_property
     def _default(self) -> str | None:
-        """The first paired committee, unless a particular body has chosen it."""
+        """The committee reported to by default: the first paired, unless assigned to one body."""
         first = next(iter(self.committees), None)
         taken = any(self.tree.bodies[body_id].peer_id == first for body_id in self.tree.parents)
         return None if taken else first

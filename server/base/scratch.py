@@ -49,7 +49,7 @@ def scratch_folder(data_dir: Path) -> Iterator[Path]:
 
 @contextmanager
 def redirect_temporary_files(data_dir: Path) -> Iterator[None]:
-    """Points the process's `tempfile`, and so libraries like the upload parser, at scratch.
+    """Redirects `tempfile`, and so the libraries that use it, into the data folder.
 
     A full disk does not keep the process from starting.
     """

@@ -49,10 +49,10 @@ def has_stop(words: str) -> bool:
 
 @contextmanager
 def in_wording(version: int) -> Iterator[None]:
-    """Makes `say` use that version of the documents' wording within the block.
+    """Selects the version of the documents' text templates that `say` uses within the block.
 
-    An enclosing choice stays in force. So code that writes a document chooses its session's
-    version, and a check can still make it write another.
+    If blocks are nested, the outermost wins, so that a verifier can override the version that the
+    document's writer selects.
     """
     enclosing = _wording.get()
     token = _wording.set(version if enclosing is None else enclosing)
@@ -63,7 +63,7 @@ def in_wording(version: int) -> Iterator[None]:
 
 
 def wording_before(version: int) -> bool:
-    """Returns whether documents are being written in a wording older than `version`."""
+    """Returns whether the active version of the documents' texts is older than `version`."""
     chosen = _wording.get()
     return chosen is not None and chosen < version
 

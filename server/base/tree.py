@@ -84,7 +84,7 @@ class Tree:
 
 @dataclass(frozen=True, slots=True)
 class Placements:
-    """The body of each cell on one day.
+    """Maps each cell to its parent Party body on one day.
 
     A cell that nobody placed is in the body that its installation was paired for, or in the root.
     """

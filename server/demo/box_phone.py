@@ -1,4 +1,4 @@
-"""A headless member's part in a secret vote: the board's key rounds and share, and a ballot."""
+"""A simulated phone in a secret ballot: generates key shares, votes and helps decrypt."""
 
 import asyncio
 import json
@@ -19,7 +19,7 @@ Motion = dict[str, Any]  # as the view has it
 
 
 class BoxPhone:
-    """A simulated phone in a secret ballot. Methods default to the view's current motion."""
+    """A simulated phone in a secret ballot. Methods default to the session's current motion."""
 
     def __init__(self, member: HeadlessMember, random: belenios.Random = os.urandom) -> None:
         self.member, self.random = member, random
@@ -28,7 +28,7 @@ class BoxPhone:
         self.credentials: dict[str, str] = {}
 
     async def serve(self, opens: bool = True) -> None:
-        """Does a counting board member's pending work: key rounds and, if `opens`, decryption."""
+        """Does a vote counter's pending work: key generation and, if `opens`, decryption."""
         view = self.member.view
         for motion in view["motions"]:
             box = motion.get("box")
@@ -45,7 +45,10 @@ class BoxPhone:
         return status
 
     async def make_key(self, motion: Motion | None = None) -> None:
-        """Runs key generation until the key is logged. The whole board must do so concurrently."""
+        """Takes part in generating the ballot encryption key until it is logged.
+
+        All vote counters must run this concurrently.
+        """
         motion = motion or self.member.view["motion"]
         while await self.key_round(motion) != "done":  # noqa: ASYNC110
             await asyncio.sleep(POLL_SECONDS)
@@ -81,7 +84,7 @@ class BoxPhone:
         return {"round": status["round"], "payload": payload, "device": key.key_id}
 
     def read(self, motion: Motion, status: dict[str, Any]) -> belenios.Box:
-        """Parses the election's parameters and checks them against the requested slip."""
+        """Parses the election's parameters and checks them against the logged ballot paper."""
         address = self._address(motion)
         slip = _event(status["entries"], events.BoxRequested, address.box).slip
         about = belenios.description(
@@ -159,7 +162,7 @@ def box_motion(view: dict[str, Any], stage: str) -> Motion | None:
 
 
 def agreed_marks(slip: Slip) -> list[int | None]:
-    """Returns marks for the first names or the first column, so that one round decides."""
+    """Returns ballot marks for the first candidates or option, so that one round decides."""
     chosen = slip.seats if slip.columns == ("votes",) else slip.rows
     return [0 if row < chosen else None for row in range(slip.rows)]
 

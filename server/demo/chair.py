@@ -28,7 +28,7 @@ HAND_SECONDS = 60  # how long a discussion waits for the visitor to ask for the 
 
 
 class SimulatedChair(SimulatedMember):
-    """Leads the short session. `report` gets a line for each milestone."""
+    """A simulated chair who leads the demo session. `report` gets a line for each milestone."""
 
     def __init__(
         self,

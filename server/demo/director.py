@@ -102,7 +102,7 @@ class Director:
         await _cancel(list(self._tasks))
 
     async def recover(self) -> None:
-        """Ends a short session that the demo's last run left open."""
+        """Ends a guided tour's session that the demo's last run left open."""
         if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
             async with self._one_short_session:
                 await self._end_unfinished()
@@ -159,7 +159,7 @@ class Director:
     async def _short_session(
         self, cast: Sequence[FictionalPerson], chair: SimulatedChair
     ) -> AsyncIterator[SessionWatch]:
-        """Convenes a session that the cast attends, and ends it after the block if unfinished."""
+        """Convenes a demo session with simulated members; ends it after the block if needed."""
         config = self.cell.config
         members = [
             chair
@@ -196,7 +196,7 @@ class Director:
         return await asyncio.shield(self._sample)
 
     async def _complete_sample(self) -> SessionWatch:
-        """Takes the sample session through to its verdict, skipping steps already done."""
+        """Runs the demo's sample session up to the committee's verdict, skipping done steps."""
         session = await self._closed_sample() or await self._hold_sample()
         async with acting_as(self.committee.config, OFFICER) as officer:
             dossier = await follow_up.wait_for_dossier(officer, session.id)
@@ -229,7 +229,7 @@ class Director:
         return session
 
     async def fill_other_sessions(self, count: int, *, always: bool) -> None:
-        """Sends `count` members into each session outside the tours while a visitor is in it."""
+        """Adds `count` simulated members to each non-tour session while a visitor is in it."""
         known: set[str] = set()
         while True:
             for session_id, title in (await self.cell.database.read(_open_sessions)).items():

@@ -70,7 +70,10 @@ async def confirm(committee: Config, session_id: str, cast: Collection[Fictional
 
 
 class WitnessDevice:
-    """A member's phone at the committee. Its key is kept, so that it is enrolled only once."""
+    """A simulated phone with which a member confirms sessions to the committee.
+
+    Its key is saved, so that it is enrolled only once.
+    """
 
     def __init__(self, committee: Config, officer: Account, member_id: str) -> None:
         self.api, self.member_id = officer, member_id
@@ -115,7 +118,9 @@ async def fetch_recording(officer: Account, session_id: str) -> int:
 
 
 async def final_verdict(officer: Account, session_id: str) -> Any:
-    """Returns the verdict once the signed documents have arrived and sampling is done."""
+    """Returns the committee's automatic verdict on a session, once the signed documents have
+    arrived and its spot check of the recording is done.
+    """
     path = f"/api/officer/sessions/{session_id}"
 
     def all_arrived(issued: Any) -> bool:

@@ -84,7 +84,7 @@ def _json_or_raise(answer: httpx.Response) -> Any:
 
 
 class HeadlessMember:
-    """One device of one account in one session: device key, live view, signed acts."""
+    """A browserless client for one member in a session: follows it live and sends commands."""
 
     def __init__(self, account: Account, session_id: str) -> None:
         self.account, self.session_id = account, session_id
@@ -124,7 +124,7 @@ class HeadlessMember:
             self._task = None
 
     async def until(self, holds: Callable[[dict[str, Any]], bool], seconds: float) -> None:
-        """Waits until the view satisfies `holds`.
+        """Waits until the session's live state satisfies the predicate `holds`.
 
         Raises TimeoutError with the stage seen; HistoryChanged if the log fails verification.
         """

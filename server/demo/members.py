@@ -28,7 +28,7 @@ log = structlog.get_logger()
 
 
 class SimulatedMember:
-    """One person in one session. Uses only the API that the pages use."""
+    """A simulated person who attends a demo session through the same API as the web pages."""
 
     def __init__(self, config: Config, person: FictionalPerson, choice: str = "approve") -> None:
         self.config, self.person, self.choice = config, person, choice

@@ -40,7 +40,10 @@ async def download(committee: Config, session_id: str, folder: Path) -> Results:
 
 
 async def verify(results: Results) -> bool:
-    """Runs `chibo verify`, with the servers stopped. True if it and the verdict both pass."""
+    """Runs `chibo verify` on the demo's dossier, with the servers stopped.
+
+    Returns True if it passes and the committee found the session lawful and its records intact.
+    """
     terminal.say(f"\nReport:    {results.report}")
     terminal.say(f"Recording: {results.recording}")
     terminal.say(f"Dossier:   {results.dossier}")
@@ -63,7 +66,7 @@ async def _download(officer: Account, path: str, file: Path) -> None:
 
 
 async def _download_film(officer: Account, path: str, file: Path) -> bool:
-    """Has the committee join the recording into one film. False if it could not."""
+    """Has the recording exported as one MP4 and downloads it. False if the export fails."""
 
     async def state() -> str:
         films = (await officer.get(f"{path}/films"))["films"]
@@ -77,7 +80,7 @@ async def _download_film(officer: Account, path: str, file: Path) -> bool:
 
 
 def _extract_recording(dossier: Path, folder: Path) -> Path:
-    """Extracts the WebM segments from a dossier, for when no film can be made."""
+    """Extracts the recording's WebM segments from a dossier, for when no MP4 can be made."""
     folder.mkdir()
     with zipfile.ZipFile(dossier) as archive:
         for name in archive.namelist():

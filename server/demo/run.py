@@ -148,7 +148,10 @@ def _start_background_work(director: Director, options: Options) -> None:
 
 
 async def _complete_year(director: Director, with_sample: bool) -> None:
-    """Accepts and signs the demo's past sessions. Signing is slow, so the sample goes first."""
+    """Accepts and signs the documents of the demo's past sessions.
+
+    Signing is slow, so the live sample session runs first.
+    """
     past = await director.cell.database.read(past_sessions)
     director.start(accept_dossiers(director.committee.config, past))
     if with_sample:

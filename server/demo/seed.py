@@ -217,9 +217,9 @@ async def authorise(secretary: Account, cell_id: str) -> None:
 async def session_of_today(
     secretary: Account, cell_id: str, *, election: bool = False
 ) -> str | None:
-    """Convenes a session for a few minutes from now and returns its path.
+    """Convenes a demo session to start in a few minutes and returns its API path.
 
-    None if one is still to be held.
+    Returns None if a recent or upcoming session has not ended yet.
     """
     listed = (await secretary.get("/api/sessions"))["sessions"]
     now = datetime.now(UTC)

@@ -65,7 +65,7 @@ async def open_for_visitor(config: Config, session_id: str) -> None:
 
 
 async def end_unfinished(config: Config) -> AsyncIterator[str]:
-    """Breaks off each short session that was left unfinished, which stops its recording.
+    """Abandons each unfinished session of a guided tour, which stops its recording.
 
     Yields the ids of those that had been opened, because they get a report.
     """

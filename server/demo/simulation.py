@@ -1,4 +1,4 @@
-"""The demo's past sessions, simulated through the session law with the clock set back.
+"""The demo's past sessions, simulated by the session state machine with the clock set back.
 
 They are held in one room, and so have no recording. The worker seals and reports them like any
 other, and the committee's verdict states truthfully that it did not countersign them.
@@ -40,7 +40,7 @@ async def opened(config: Config) -> AsyncIterator[CoreServices]:
 
 
 class SimulatedSession:
-    """Builds a session's log in memory by running commands through the session law."""
+    """Builds a session's log in memory by running commands through its state machine."""
 
     def __init__(
         self, first: log_events.Convened, starts_at: datetime, session_id: str = ""

@@ -1,4 +1,4 @@
-"""Stores the requested tour. The application writes the request, and the director its result."""
+"""Stores a visitor's request for a guided demo tour, and the state of its preparation."""
 
 from datetime import UTC, datetime
 

@@ -1,1 +1,1 @@
-"""The settings of single areas; `server.config` reads and combines them."""
+"""Settings grouped by feature; `server.config` reads and combines them."""
