@@ -1,4 +1,4 @@
-"""Every kind of message to peers, in lanes.
+"""Lists all kinds of outgoing messages to other installations, grouped into lanes.
 
 Each lane is one background job, so that a long upload delays no report. A lane serves each of
 several peers in a task of its own. Within a lane the order matters: a poll comes before the kinds

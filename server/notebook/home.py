@@ -1,4 +1,4 @@
-"""HTTP handler for a member's home page: tasks, signatures, confirmations and resolutions."""
+"""HTTP handler for a member's home page: tasks, resolutions, and what to sign or confirm."""
 
 from datetime import datetime
 

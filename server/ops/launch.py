@@ -375,7 +375,7 @@ def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
 
 
 async def announce(env: Mapping[str, str], link: str | None) -> None:
-    """Prints the echo test's output until it succeeds, and the one-time link once.
+    """Runs the start-up connection test and prints its output and the set-up link, if any.
 
     The test runs in a child process, so that its memory is freed afterwards.
     """

@@ -75,7 +75,10 @@ def override_warnings(file: Path, env: Mapping[str, str]) -> list[str]:
 
 
 def _should_read(file: Path, env: Mapping[str, str]) -> bool:
-    """Checks if the file is to be read: not if missing, or unreadable and passed in by systemd."""
+    """Returns whether the default settings file should be read.
+
+    It is skipped if missing, or if it is unreadable and systemd has already passed its values.
+    """
     if not os.path.exists(file):
         return False
     return os.access(file, os.R_OK) or not env.get("CHIBO_DATA")

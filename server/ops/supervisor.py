@@ -186,7 +186,10 @@ class Supervisor:
         return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": cache_dir}
 
     def slot_id(self, program: Program) -> str:
-        """Returns an id that a child keeps across restarts; its earlier holders are dead."""
+        """Returns an id for a supervised program that stays the same across its restarts.
+
+        A process with this id can assume that earlier processes with it are dead.
+        """
         return f"{self._name}.{program.name.replace(' ', '-')}"
 
     async def _spawn(self, program: Program, fds: list[int]) -> asyncio.subprocess.Process:

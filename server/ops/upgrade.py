@@ -51,7 +51,10 @@ def upgrade_database(config: Config, database: Database, *, at_once: bool = Fals
 
 
 def _require(database: Database, version: str, session: str) -> None:
-    """Refuses a newer schema, and a running session if `session` gives a message code for it."""
+    """Raises UpgradeRefused if the schema is newer than this release, or a session is running.
+
+    `session` is the message code for the latter; an empty one skips that check.
+    """
     if version > head():
         raise UpgradeRefused(say("upgrade.newer", found=version, ours=head()))
     if session and (titles := database.write_blocking(sessions.titles, sessions.GOING_ON)):

@@ -117,7 +117,7 @@ class SessionHub:
         return not self._active.is_set()
 
     def wake(self) -> None:
-        """Ends the idle state, and with it every `wait_while_idle`."""
+        """Marks the session hub as active, which resumes all tasks in `wait_while_idle`."""
         self._woken = True
         self._active.set()
 
@@ -160,21 +160,24 @@ class SessionHub:
             self.notify_subscribers(watched)
 
     async def view_context(self, session_id: str) -> ViewContext:
-        """The cached view context; loaded now if the session has no subscribers."""
+        """Returns the session data that its log does not hold, such as who is connected.
+
+        It is cached while the session has subscribers, and otherwise loaded now.
+        """
         seen = self._seen.get(session_id)
         if seen is None or session_id not in self._watches:
             seen = await self._gather(session_id)
         return seen.context
 
     async def gather_now(self, session_id: str) -> None:
-        """Reloads the view context now, without waiting for the next tick."""
+        """Reloads a session's connection and recorder status now, and notifies its subscribers."""
         await self._gather(session_id)
         self.notify_subscribers(session_id)
 
     async def record_heartbeat(
         self, session_id: str, person: str, device: str, heard: DeviceHeartbeat, renew: bool = False
     ) -> None:
-        """Records a heartbeat. The first creates the lease and may log a join."""
+        """Records a device's heartbeat. The first one marks it as present and may log a join."""
         key = (session_id, person, device)
         known = key in self._devices
         self._devices[key] = heard
@@ -188,12 +191,15 @@ class SessionHub:
     def forget_device(
         self, session_id: str, person: str, device: str, heard: DeviceHeartbeat
     ) -> None:
-        """Stops renewing a closed socket's lease, which expires unless the device reconnects."""
+        """Stops renewing a disconnected device's presence, which expires unless it reconnects."""
         if self._devices.get((session_id, person, device)) is heard:
             del self._devices[session_id, person, device]
 
     async def reconcile_presence(self, session_id: str) -> None:
-        """Logs joins, drops and a recorder timeout; ends a session leaderless for too long."""
+        """Logs who has joined or dropped out of a session, and whether its recorder timed out.
+
+        It also ends a session that has been without a leader for too long.
+        """
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
@@ -240,9 +246,9 @@ class SessionHub:
         return notified and not (self._woken or self._watches or self._devices)
 
     async def _listen(self) -> None:
-        """Catches up as soon as the database notifies of another instance's append.
+        """Listens for other servers' appends to session logs, and refreshes the cached logs.
 
-        Without notifications every tick polls; with them an occasional tick still does.
+        Without database notifications every tick polls; with them an occasional tick still does.
         """
         while True:
             try:
@@ -265,7 +271,10 @@ class SessionHub:
             await self.log.refresh_stale(list(self._watches))
 
     async def _turn(self, turn: int) -> bool:
-        """Polls and renews leases once. Returns True if it found no active session."""
+        """Runs one tick: polls logs and renews device presence.
+
+        True if it found no active session.
+        """
         watched = list(self._watches)
         if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
             await self.log.refresh_stale(watched)
@@ -288,7 +297,7 @@ class SessionHub:
                 await self.reconcile_presence(state.session)
 
     async def _keep_leases(self) -> None:
-        """Renews overdue leases independently of the ticks.
+        """Renews connected devices' presence leases whenever the polling loop is late to do so.
 
         Under load a tick can outlast a lease, and connected members would be logged as gone.
         """
@@ -327,7 +336,10 @@ class SessionHub:
             await self._database.write_batched(presence.renew, self._instance, leases)
 
     async def _gather_all(self, session_ids: list[str]) -> None:
-        """Loads all contexts in one read; separate reads would each queue behind ballots."""
+        """Reloads these sessions' connection and recorder status, notifying subscribers of changes.
+
+        It uses one database read, because separate reads would each queue behind ballots.
+        """
         states = [self.log.cached(key) or await self.log.state(key) for key in session_ids]
         known = dict(self._seen)
         contexts = await self._database.read(load_view_contexts, states)
@@ -364,7 +376,11 @@ class SessionHub:
         return seen
 
     async def _opening_obstacles(self, state: State) -> tuple[tuple[tuple[str, ...], bool], float]:
-        """Returns the cached roster and authorisation changes, and when they were checked."""
+        """Returns what blocks a session's opening (roster changes, a revoked permit to meet
+        online).
+
+        The result is cached, and is returned with the time at which it was checked.
+        """
         if state.stage not in GATHERING:
             return ((), False), 0.0
         last, now = self._seen.get(state.session), time.monotonic()
@@ -382,7 +398,7 @@ class SessionHub:
 
 
 def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
-    """The part of the context that views show: no checkpoint time, no disk space."""
+    """Returns the part of a session's status that users see, to detect when to update screens."""
     recorder_status = seen.context.recorder
     drawn = (recorder_status.state, len(recorder_status.tracks)) if recorder_status else None
     return (replace(seen.context, recorder=None), drawn, seen.clock)
@@ -416,7 +432,7 @@ def _roster_changes(conn: Connection, states: list[State]) -> list[tuple[tuple[s
 def _event_deciders(
     conn: Connection, session_ids: list[str]
 ) -> list[Callable[[State, datetime], list[system.Event]]]:
-    """For each session, a function that derives log events from its leases and last checkpoint."""
+    """Returns for each session a function that computes its join, drop and timeout events."""
     people, polling = connected_people(conn, session_ids), waiting_guests.polling(conn)
 
     def decide(checkpoint_at: datetime | None, state: State, now: datetime) -> list[system.Event]:
@@ -431,7 +447,7 @@ def _event_deciders(
 
 
 def _active_sessions(conn: Connection) -> set[str]:
-    """The sessions whose presence must be reconciled. Also deletes expired leases."""
+    """Returns the ids of sessions that run or have devices connected; deletes expired presence."""
     with_leases = presence.sessions_with_leases(conn)
     presence.reap(conn)
     return with_leases | set(store.running(conn))

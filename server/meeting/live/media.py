@@ -98,7 +98,7 @@ def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedel
 
 @dataclass(frozen=True, slots=True)
 class AuthorisedDevices:
-    """The devices that may be in the media room, if the log admits their owner."""
+    """The signed-in and paired devices that may join a session's call if their owner takes part."""
 
     members: frozenset[str]  # identities `<person>.<device>` of active sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
@@ -137,7 +137,7 @@ def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -
 
 
 def is_pairing_valid(state: State, by: str | None) -> bool:
-    """Whether the member who paired a hall device still takes part.
+    """Returns whether the member who paired the meeting room's device is still in the session.
 
     Otherwise a removed member could keep watching through that device.
     """
@@ -212,13 +212,13 @@ class MediaReconciler:
             self._http = self._api = None
 
     def unmuted_sources(self, session_id: str) -> frozenset[tuple[str, str]]:
-        """The unmuted (person, camera or microphone) pairs, if the last listing is fresh."""
+        """Returns (person, source) for each camera or microphone that is on; empty if stale."""
         at, sources = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
         fresh = at is not None and self._clock() - at <= LISTING_TTL
         return sources if fresh else frozenset()
 
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
-        """Triggers a reconciliation at once if these log entries affect the media room."""
+        """Updates the media room at once if these log entries, such as a mute, affect it."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, events.Muted | events.AllMuted):
                 self._orders.append((session_id, event))
@@ -361,7 +361,7 @@ async def _timeout_middleware(
 
 @contextlib.contextmanager
 def _ignore_departed_participant() -> Iterator[None]:
-    """Ignores the error for a participant who left after the listing."""
+    """Suppresses the media engine's "not found" error for a participant who has just left."""
     try:
         yield
     except api.ServerError as error:

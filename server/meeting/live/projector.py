@@ -1,4 +1,4 @@
-"""Routes of the projector view, for a participant's second screen and for the hall device."""
+"""HTTP handlers of the projector view, on a second screen or the meeting room's device."""
 
 import base64
 

@@ -11,7 +11,7 @@ from server.session.law.commands import LAWS
 
 
 def command_route(name: str, law: Law) -> Route:
-    """Returns the route of a session command. The law checks the caller's role in the session."""
+    """Builds the POST route of a session command; the command itself checks the caller's role."""
     return Route(
         "POST",
         f"/api/sessions/{{session_id}}/commands/{name}",

@@ -24,7 +24,7 @@ class _CachedView:
 
 
 class ViewThrottle:
-    """Limits the rate at which new view versions are built.
+    """Caches the state shown on a session's screens, and limits how often it is rebuilt.
 
     `version` returns a session's change counter, `make` builds a `ViewVersion`, and
     `crowded` reports whether users' requests are queueing.
@@ -42,7 +42,7 @@ class ViewThrottle:
         self._shown: dict[str, _CachedView] = {}
 
     async def newest(self, session_id: str) -> ViewVersion:
-        """The view version with all changes so far.
+        """Returns the up-to-date view of a session, rebuilding it if the session has changed.
 
         It waits if the last one is too recent, so that building and sending views leaves most
         of the process's time to commands.
@@ -72,5 +72,5 @@ class ViewThrottle:
         return min(MAX_PAUSE, max(MIN_PAUSE, PAUSE_PER_COST * sum(recent)))
 
     def forget(self, session_id: str) -> None:
-        """Drops the cached version of a session that has no subscribers left."""
+        """Drops the cached view of a session that has no subscribers left."""
         self._shown.pop(session_id, None)

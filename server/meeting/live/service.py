@@ -60,7 +60,10 @@ CROWD = 16  # number of pending requests at which view updates are delayed
 
 
 class SessionService:
-    """Start and stop it with the application; another process may use it without starting it."""
+    """Runs live sessions: executes commands, appends to their logs and serves their views.
+
+    It starts and stops with the application; another process may use it without starting it.
+    """
 
     def __init__(
         self,
@@ -191,7 +194,10 @@ class SessionService:
         return self._ack(session_id, seq, body)
 
     async def person(self, session_id: str, caller: Principal) -> str:
-        """The caller's pseudonym. Raises NotFound off the roster, Forbidden once removed."""
+        """Returns the caller's pseudonym in a session.
+
+        Raises NotFound if the caller is not on its roster, Forbidden if they were removed.
+        """
         return self._person_in(await self.log.state(session_id), caller)
 
     @staticmethod
@@ -244,7 +250,10 @@ class SessionService:
     async def certify_device_key(
         self, session_id: str, body: models.DeviceKeyBody, caller: Principal, now: datetime
     ) -> models.DeviceCertificate:
-        """Certifies a device key for this session, on a fresh second factor or vouching."""
+        """Certifies the public key with which the caller's device signs in this session.
+
+        The caller needs a recent second-factor check, or two members who vouch for their identity.
+        """
         person = await self.person(session_id, caller)
         try:
             key = PublicKey.from_text(body.spki)
@@ -333,9 +342,10 @@ class SessionService:
         beside: Callable[[Connection, State], None] | None = None,
         then: Callable[[State], Events] = lambda _: [],
     ) -> State:
-        """Starts the session's log, in one transaction with `then`'s events and `beside`'s writes.
+        """Creates a session's log with the Convened event, and returns the session's state.
 
-        Raises Conflict if the log exists, Unlawful if the session may not be convened.
+        The same transaction holds the events that `then` returns and the writes of `beside`. Raises
+        Conflict if the log exists, Unlawful if the session may not be convened.
         """
         require_convenable(convened, now)
         return (await self.log.begin(session_id, convened, actor, now, beside, then)).state
@@ -349,10 +359,10 @@ class SessionService:
         beside: Callable[[Connection, State], None],
         joins_as: str | None = None,
     ) -> State:
-        """Logs a leader's change before the opening, in one transaction with `beside`'s writes.
+        """Logs a leader's change to a convened session that has not opened yet.
 
-        `joins_as` is the pseudonym of a leader whom this act itself puts on the roster.
-        Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
+        `beside` writes in the same transaction. `joins_as` is the pseudonym of a leader whom this
+        change adds to the roster. Raises NotFound for others off the roster, Unlawful if forbidden.
         """
         before = await self.log.state(session_id)
         outside = events.CONVENER if before.convened.kind == "group" else None
@@ -375,7 +385,7 @@ class SessionService:
         body: bytes = b"",
         signature: str = "",
     ) -> None:
-        """Stores a recorder checkpoint (`body`: its signed bytes) and logs what it changes."""
+        """Stores the recorder's status report (`body`: its signed bytes) and logs any changes."""
         posted = body or checkpoint.model_dump_json().encode()
         values = {
             "session_id": session_id,
@@ -420,7 +430,7 @@ class SessionService:
 
 
 def session_service(services: Services) -> SessionService:
-    """The application's session service, with more than the `Sessions` protocol offers."""
+    """Returns `services.session` typed as the full SessionService, not the `Sessions` protocol."""
     assert isinstance(services.session, SessionService)
     return services.session
 
@@ -449,7 +459,10 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
 
 
 def _standing_seq(state: State, actor: str, body: Any) -> int:
-    """The seq of the entry that already holds the command's effect, or else the head."""
+    """Returns the log position to acknowledge for a command that added no entry.
+
+    For a repeated ballot it is that of the original ballot; otherwise that of the last entry.
+    """
     if isinstance(body, requests.CastBallot):
         motion = state.motions[body.ballot.motion]
         return motion.ballots[actor].seq

@@ -125,7 +125,7 @@ class LiveConnection:
         self.viewer = replace(self.viewer, factor_at=principal.factor_at)
 
     async def _removal(self) -> int:
-        """Returns once the log removes the member, however slow the connection is.
+        """Waits until the member is removed from the session, and returns the socket's close code.
 
         It has its own subscription, because `_send` is blocked while a connection is slow.
         `_send` checks too, because a view version from after the removal may be ready before

@@ -1,4 +1,4 @@
-"""The session log's writer: a cached fold per session, and appends under its lock.
+"""Appends to session logs under a lock, and caches each session's state.
 
 The head in the database decides who may append (optimistic concurrency), so any number
 of processes can write at once. Commands that arrive during a write are batched (group
@@ -184,9 +184,9 @@ class SessionLog:
         beside: TransactionHook | None = None,
         then: Callable[[State], Events] = lambda _: [],
     ) -> AppendResult:
-        """Writes the log's first event and the follow-up events of `then` in one transaction.
+        """Starts a session's log with its first event and those from `then`, in one transaction.
 
-        Raises Conflict when the log has begun, NotFound for no draft.
+        Raises Conflict if the log already exists, NotFound if the session does not.
         """
         hot = self._find(session_id)
         async with hot.lock:
@@ -292,7 +292,7 @@ def _append(
 
 
 def _next_batch(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
-    """The next batch. A command with a transaction hook goes alone: the hook may fail."""
+    """Dequeues the commands for one transaction. One with a hook, which may fail, runs alone."""
     batch = [waiting.popleft()]
     while waiting and len(batch) < MAX_BATCH and not (batch[0].beside or waiting[0].beside):
         batch.append(waiting.popleft())
@@ -300,7 +300,7 @@ def _next_batch(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
 
 
 def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception:
-    """The result of the command on this state, provided that the write succeeds."""
+    """Computes a command's log entries and new state without writing them, or returns its error."""
     # Clocks of several instances differ; the log's time never goes back.
     time = max(to_millisecond(pending.now), state.time)
     try:

@@ -123,7 +123,7 @@ def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Att
 
 
 def other_session(progress: Progress, now: datetime) -> Attention:
-    """Returns the alert for an unopened session other than the one on the checklist."""
+    """Returns an alert about an unopened session that the secretary's checklist does not show."""
     session = progress.session
     page = f"/phien/{session.id}"
     words: dict[str, Any] = {"session": session.title, "when": hour_vi(session.starts_at)}
@@ -163,7 +163,10 @@ def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> 
 
 
 def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    """Returns alerts for the committee's open findings and its recent conclusions and answers."""
+    """Returns a cell's alerts about messages from its upper committee.
+
+    They cover unanswered findings, recent conclusions and recent answers to petitions.
+    """
     alerts: list[Attention] = []
     link = "/thong-bao/cap-tren"
     for thread in build_threads(dispatches.find(conn, cell_id=cell_id)):

@@ -89,7 +89,10 @@ async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]
 
 
 def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaItemRow]:
-    """Returns the agenda items that recur: no one-off motions, people, secrets or theme."""
+    """Returns the agenda items to copy into next month's session.
+
+    It omits one-off motions, items about people or secrets, and the month's special theme.
+    """
     theme = say("month.theme") if kind == "monthly_thematic" else None
     return [
         item

@@ -34,7 +34,10 @@ from server.store.tables.meeting import SessionRow
 
 
 async def load_progress(call: Call, session: SessionRow, previous: SessionRow | None) -> Progress:
-    """Loads a session's progress, except signatures. `previous` is the last closed regular one."""
+    """Loads how far a session has got, except its signatures, for the secretary's checklist.
+
+    `previous` is the last closed regular session, to detect a resolution copied from it unchanged.
+    """
     read = call.services.database.read
     if session.stage == "draft":
         progress, texts = await read(_of_draft, call, session), await read(drafts.texts, session.id)
@@ -84,7 +87,7 @@ def _of_convened(conn: Connection, session: SessionRow, state: State) -> Progres
 
 
 def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]:
-    """Returns the committee's note on each returned, uncorrected report, by session id."""
+    """Maps session ids to the committee's note on reports sent back and not yet corrected."""
     answers = ((id_, answer) for id_, (_, answer) in store.receipts(conn, session_ids).items())
     reviews = {session_id: json.loads(answer) for session_id, answer in answers if answer}
     corrected = set(reports.unreported(conn)) if reviews else set()
@@ -96,7 +99,10 @@ def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]
 
 
 def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
-    """Checks if all of a session's documents are signed. False too if only its log can tell."""
+    """Returns whether the stored documents show that a session's signing is complete.
+
+    Returns False if the session has corrections, because only its log could then tell.
+    """
     rows = issuing.versions(conn, issuing.OURS, session.id)
     newest = {row.name: Record.from_signed_json(row.sealed) for row in rows}
     complete = newest.keys() >= set(REQUIRED_DOCUMENTS) - {"addendum"} and not session.corrections

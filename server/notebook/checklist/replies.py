@@ -23,7 +23,10 @@ def stays_away(summons: SummonsRow) -> bool:
 
 
 def to_remind(summonses: Sequence[SummonsRow], reader: str | None, now: datetime) -> list[str]:
-    """Returns the ids of members, except the reader, who have not replied or read a change."""
+    """Returns the ids of members to remind of a summons that is unanswered or unread.
+
+    It omits the `reader`, and those who were reminded recently.
+    """
     return [
         summons.member_id
         for summons in summonses
@@ -45,7 +48,10 @@ def reply_counts(summonses: Sequence[SummonsRow], reader: str | None, now: datet
 
 
 def _expected(state: State, summonses: Sequence[SummonsRow]) -> tuple[list[str], Base]:
-    """Returns expected attendees and the voting base. Exempt members count only if they accept."""
+    """Returns who is expected at a session and who counts towards its quorum, from the replies.
+
+    Members exempt from attending count only if they have said that they will come.
+    """
     known = [summons for summons in summonses if summons.person in state.members]
     away = [summons.person for summons in known if stays_away(summons)]
     here = [

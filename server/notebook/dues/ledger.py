@@ -51,7 +51,10 @@ def owing_members(members: Sequence[MemberRow], month: str) -> set[str]:
 
 
 def count(members: Sequence[MemberRow], marks: Iterable[DuesMarkRow], month: str) -> DuesCount:
-    """Counts a month's paid, exempt and unpaid members. A mark counts even if nothing was owed."""
+    """Counts the members whose dues for a month are paid, exempt and unpaid.
+
+    A recorded payment or exemption counts even if the member owed nothing.
+    """
     marked = {row.member_id: row.mark for row in marks if row.month == month}
     paid = list(marked.values()).count("paid")
     return DuesCount(paid, len(marked) - paid, len(owing_members(members, month) - marked.keys()))

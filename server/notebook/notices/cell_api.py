@@ -28,7 +28,7 @@ async def list_sent(call: Call) -> models.SentNotices:
 
 
 def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
-    """Lists a cell's notices with read receipts, and the committee's, for leaders to pass on."""
+    """Lists the notices that a cell's leaders or its upper committee sent, with read receipts."""
     rows = [
         row
         for row in queries.of_cell(conn, cell_id, MAX_LISTED)

@@ -160,7 +160,7 @@ async def withdraw(call: Call) -> models.CommitteeNotices:
 def _follow_up(
     conn: Connection, sender: Sender, copies: list[queries.NoticeDispatch], kind: str
 ) -> int:
-    """Sends a reminder or withdrawal to cells where the notice is active; counts new messages."""
+    """Sends a notice's reminder or withdrawal to its cells; returns the number of new messages."""
     active = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
     to = {cell: sender.body_for(cell) for cell in active}
     about = {cell: {"about": copy.id} for cell, copy in active.items()}

@@ -115,7 +115,10 @@ class NoticeReport(Model):
 def keep_readings(
     before: Sequence[NoticeReader], now: Sequence[NoticeReader]
 ) -> list[NoticeReader]:
-    """Returns `now` with the read times that a restored cell has lost. Names may repeat."""
+    """Merges a cell's new list of a notice's readers with the list that it reported before.
+
+    This keeps read times that the cell lost by restoring a backup. Names may repeat.
+    """
     forgotten = Counter(reader.name for reader in before if reader.read_at)
     forgotten.subtract(reader.name for reader in now if reader.read_at)
     earlier = {reader.name: reader for reader in before if reader.read_at}

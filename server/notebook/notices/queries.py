@@ -29,7 +29,7 @@ class ReceivedNotice:
 
 @dataclass(frozen=True, slots=True)
 class NoticeDispatch:
-    """One cell's copy of a notice of the committee, whose id is `about`."""
+    """One cell's copy of a notice from the upper committee. `about` is the id shared by all."""
 
     id: str
     about: str
@@ -93,7 +93,10 @@ def dispatched(
 
 
 def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[NoticeDispatch]:
-    """Returns one copy of each recent notice, newest first, preferring an unwithdrawn copy."""
+    """Returns the committee's recent notices, newest first, each as one cell's copy.
+
+    A copy that has not been withdrawn is preferred.
+    """
     seen = _copies(scope)
     groups = select(dispatch.c.about, func.min(dispatch.c.id)).where(seen)
     newest = groups.group_by(dispatch.c.about).order_by(func.max(dispatch.c.kept_at).desc())
@@ -105,7 +108,7 @@ def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[N
 
 
 def _copies(scope: AccessScope | None) -> ColumnElement[bool]:
-    """Returns an SQL condition for notices to the officer's cells or sent by their bodies."""
+    """Returns an SQL filter for notices sent to an officer's cells or by their Party bodies."""
     notices = (dispatch.c.kind == "notice") & (dispatch.c.about != "")
     if scope is None:
         return notices
@@ -130,7 +133,7 @@ def reports_on(conn: Connection, dispatch_ids: Collection[str]) -> list[NoticeRe
 
 
 def reports(conn: Connection, notice_id: str) -> dict[str, NoticeReportRow]:
-    """Returns the cells' reports of who has read a notice, by each cell's dispatch id."""
+    """Returns the cells' reports of who has read a notice, by the id of each cell's copy."""
     copies = select(dispatch.c.id).where(dispatch.c.about == notice_id)
     query = select(notice_report).where(notice_report.c.dispatch_id.in_(copies))
     return {row.dispatch_id: row for row in fetch_all(conn, NoticeReportRow, query)}

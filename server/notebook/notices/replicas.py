@@ -17,7 +17,7 @@ PATH = "/api/peer/notice-readers"
 
 
 def _version(times: Iterable[datetime | None]) -> str:
-    """Returns a sortable version string from the latest read time and the reader count."""
+    """Returns a sortable version of a notice's read receipts: last read time and reader count."""
     read = [to_text(time) for time in times if time]
     return f"{max(read, default='0')}/{len(read):05}"
 

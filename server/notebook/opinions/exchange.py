@@ -78,7 +78,10 @@ def send_link(
 
 
 def linked_member(conn: Connection, token: str, now: datetime) -> str:
-    """Returns the member id of a link token, which is void once the member's contact changes."""
+    """Returns the id of the member who was sent this link for writing to the upper committee.
+
+    Raises NotFound if the link has expired or the member's verified contact has changed since.
+    """
     link = queries.link_by_token(conn, token_hash(token))
     contact = verified_contact(conn, link.member_id) if link else None
     if not (link and contact and contact.verified_at <= link.sent_at > now - LINK_LIFETIME):

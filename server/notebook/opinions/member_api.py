@@ -1,6 +1,6 @@
-"""HTTP handlers of the committee's page on which a member writes. Nobody is signed in.
+"""HTTP handlers with which a member, without signing in, writes to the upper committee.
 
-Nothing here reaches the cell: no dispatch, no verdict, and no message to a contact that it gave.
+The member's cell is told nothing, and no message goes to a contact that the cell supplied.
 """
 
 from dataclasses import dataclass
@@ -44,10 +44,10 @@ async def _writer(call: Call[models.OpinionCaller], purpose: str, **signed: str)
 
 
 def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
-    """Returns the opinions that this writer may read.
+    """Returns the member's opinions sent to the committee that this device or link may read.
 
-    A device reads those that it sent. A trusted writer also reads all sent since the member id was
-    given to its current holder, so a cell cannot read older ones by reassigning the id.
+    A device reads those that it sent. A link or trusted device also reads all sent since the member
+    id got its current holder, so a cell cannot read older ones by reassigning the id.
     """
     member, device_id = writer.member, writer.device_id
     trusted = not device_id or device_id in independent_devices(
@@ -91,7 +91,10 @@ async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpini
 
 
 async def ask_for_link(call: Call[models.OpinionLinkBody]) -> Done:
-    """Sends an access link to a verified contact. The response never reveals whether it did."""
+    """Sends a member a link for writing to the committee, if their e-mail or phone is verified.
+
+    The response never reveals whether a link was sent.
+    """
     typed = call.body.contact.strip()
     email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
     if not email and not phone:

@@ -12,7 +12,10 @@ from server.store.database import Connection
 
 
 async def list_tasks(call: Call) -> models.OpinionTasks:
-    """Lists opinions from the officer's assigned cells. Access grants do not cover opinions."""
+    """Lists the opinions that members of the officer's assigned cells sent to the committee.
+
+    A mere grant of read access to a cell does not cover its opinions.
+    """
 
     def read(conn: Connection) -> models.OpinionTasks:
         scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)

@@ -100,7 +100,10 @@ def links_since(conn: Connection, member_id: str, since: datetime) -> int:
 
 
 def erase(conn: Connection, answered_before: datetime, linked_before: datetime) -> None:
-    """Deletes old answered opinions, and old links with their messages, which reveal authors."""
+    """Deletes old answered opinions and expired access links.
+
+    The messages that carried the links are deleted too, because they reveal who wrote.
+    """
     for table in (cell_opinion, committee_opinion):
         conn.execute(delete(table).where(table.c.answered_at < answered_before))
     expired = opinion_link.c.sent_at < linked_before

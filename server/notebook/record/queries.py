@@ -1,4 +1,4 @@
-"""Queries for a member's record: its entries, correction requests and readings."""
+"""Queries for a member's record: its entries, correction requests and access log."""
 
 import datetime as dt
 from dataclasses import dataclass

@@ -61,7 +61,10 @@ def require_member(conn: Connection, member_id: str) -> MemberRow:
 
 
 def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> bool:
-    """Checks if an account may edit the record. Leaders may, but only a sole leader their own."""
+    """Returns whether the account may edit a member's record, as a leader of their cell.
+
+    Leaders may edit their own record only if the cell has no other leader.
+    """
     leaders = {
         holder.id
         for office in permissions.LEADERS
@@ -72,7 +75,10 @@ def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> b
 
 
 def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Attention]:
-    """Returns alerts for pending correction requests, without the text, whose reads are logged."""
+    """Returns an alert for each member whose request to correct their record is unanswered.
+
+    The alert omits the request's text, because every read of that must be logged.
+    """
     waiting = queries.waiting_members(conn, cell_id)
     return [
         Attention(say("record.asks", name=name), say("record.asks_detail"), f"/dang-vien/{member}")

@@ -74,7 +74,7 @@ def _review(conn: Connection, call: Call) -> models.YearReview:
 
 
 async def set_deadline(call: Call[models.ReviewDeadlineBody]) -> models.YearReview:
-    """Opens the review, or moves its deadline."""
+    """Opens the cell's yearly review with a deadline for self-assessments, or moves that date."""
     (cell_id, year), today = _cell_and_year(call), call.actor.today
     if not today <= call.body.due_on <= today + LATEST_DEADLINE:
         raise BadInput("review_deadline")
@@ -170,7 +170,10 @@ async def save_summary(call: Call[models.YearSummaryBody]) -> models.YearSummary
 
 
 async def download_summary(call: Call) -> Response:
-    """Returns the yearly summary as DOCX or PDF, dated by day so duplicate files hash alike."""
+    """Returns the cell's yearly summary as a DOCX or PDF download.
+
+    The file carries no time of day, so that repeated downloads have the same hash.
+    """
     form, today = call.path["form"], datetime.combine(call.actor.today, time(), VIETNAM)
     if form not in _RENDERERS:
         raise NotFound

@@ -35,7 +35,10 @@ def put_review(conn: Connection, row: YearlyReviewRow) -> None:
 
 
 def review_session(conn: Connection, cell_id: str, year: int) -> SessionRow | None:
-    """Returns the cell's first review session from July of `year` to June, unless broken off."""
+    """Returns the cell's yearly review session between July of `year` and the next June.
+
+    It ignores adjourned and abandoned sessions, and prefers the earliest convened one.
+    """
     first, last = (dt.datetime(when, 7, 1, tzinfo=VIETNAM) for when in (year, year + 1))
     query = (
         select(session)

@@ -195,7 +195,10 @@ async def show_handover(call: Call) -> models.SecretaryHandover:
 
 
 async def hand_over(call: Call[models.SuccessorBody]) -> Done:
-    """Requests a change of secretary, linked to any open proposal from that member's election."""
+    """Requests that a member become the cell's secretary, subject to a second person's approval.
+
+    If a session has elected that member, the request refers to that vote.
+    """
     actor, cell_id, member_id = call.actor, call.path["cell_id"], call.body.member_id
     document = validate_document(call.body, actor.today)
 

@@ -17,7 +17,7 @@ async def list_groups(call: Call) -> PartyGroups:
 
 
 async def save_group(call: Call[PartyGroupBody]) -> PartyGroups:
-    """Creates a group, or overwrites the one that the path names."""
+    """Creates a party group (a subdivision of a cell), or overwrites the one in the URL."""
     body, cell_id, group_id = call.body, call.path["cell_id"], call.path.get("group_id")
 
     def write(conn: Connection) -> PartyGroups:

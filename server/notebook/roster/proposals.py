@@ -39,7 +39,7 @@ _BY_PURPOSE: dict[Purpose, ChangeKind] = {
 
 
 def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
-    """Lists unanswered roster proposals, oldest first, except those the roster already shows."""
+    """Lists roster changes voted in sessions but not yet applied or dismissed, oldest first."""
     answered = roster_queries.changes(conn, cell_id)
     votes = [
         vote

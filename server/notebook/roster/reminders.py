@@ -1,4 +1,4 @@
-"""Tells a cell's leaders of ends of probation, anniversaries and proposed changes."""
+"""Alerts a cell's leaders to ending probations, anniversaries and pending roster changes."""
 
 from datetime import date, datetime, timedelta
 

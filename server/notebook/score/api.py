@@ -103,7 +103,7 @@ def _lines(conn: Connection, session: CellSession, points: Mapping[str, int]) ->
 
 
 def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
-    """Returns the manually judged points of the last score agreed in a regular session."""
+    """Returns the manually given points of the cell's last agreed score for a regular session."""
     claimed: dict[str, int] = {}
     agreed: dict[str, int] = {}
     for row in followup_queries.log_entries(

@@ -1,4 +1,4 @@
-"""A cell's tasks, each with its member's latest report."""
+"""Lists a cell's tasks, each with its assignee's latest progress report."""
 
 from datetime import date, datetime
 

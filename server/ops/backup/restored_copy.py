@@ -38,7 +38,10 @@ def mark_copy(conn: Connection, made_at: datetime) -> None:
 
 
 def require_original(conn: Connection, config: Config) -> None:
-    """Raises StillACopy for a restored copy that has not taken over, except in a demo."""
+    """Raises StillACopy if the database is a restored backup not yet declared the live one.
+
+    Demo installations are exempt.
+    """
     marker = None if config.demo else key_values.get(conn, "copy")
     if marker:
         raise StillACopy(say("copy.asks", made=hour_vi(marker[1])))
@@ -70,7 +73,10 @@ def _allow_sign_in(conn: Connection, now: datetime) -> str:
 
 
 def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
-    """Skips document numbers possibly used since the backup, instead of asking the committee."""
+    """Skips `count` document numbers after a restore, as they may have been used already.
+
+    This replaces waiting for the upper committee to say which were used.
+    """
     if not restores.numbers_wait(conn):
         return say("recovery.not_waiting")
     waiting = [cell for cell in register.cell_ids(conn) if restores.numbers_wait(conn, cell)]

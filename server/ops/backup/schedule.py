@@ -122,7 +122,11 @@ def _last_attempts(conn: Connection) -> list[datetime]:
 
 
 def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled", "interim", ""]:
-    """Returns which backup is due, if any. While a session runs, closing another triggers none."""
+    """Returns which backup is due: "scheduled" (nightly), "interim" or "".
+
+    While a session runs, the nightly one waits until it is overdue, and the closing of another
+    session triggers no interim one.
+    """
     status, running = backup_status(conn), sessions.running(conn)
     waited = now - BACKUP_TIMEOUT
     # `due` would mistake an attempt after `waited` for a sign that the clock was ahead.

@@ -32,7 +32,10 @@ SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
 def back_up(config: Config, now: datetime, interim: bool = False) -> str:
-    """Makes a scheduled backup and returns a summary. BackupFailed also raises an alarm."""
+    """Makes a nightly or interim backup and returns a summary.
+
+    On failure it records the reason, which triggers an alarm, and raises BackupFailed.
+    """
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
     with closing(Database(config.database_url)) as database, _backup_lock(config):
@@ -97,7 +100,10 @@ class _Series:
         return f"{message} {say('backup.checked', left=self._prune(pool, now))}"
 
     def add_interim(self, now: datetime) -> str:
-        """Makes an interim backup and deletes old ones. Only the nightly run prunes the pool."""
+        """Makes a backup between the nightly ones, and deletes old backups of that kind.
+
+        Only the nightly run prunes the files that the backups share.
+        """
         earlier, known = self.made(self.interim_name), self._newest_listing()
         target, message = self._write(self.interim_name, now, self._pool(known), known)
         last_night = sorted(self.made().values())[-1:]
@@ -141,7 +147,7 @@ class _Series:
         return target, message
 
     def made(self, name: str = "") -> dict[datetime, Path]:
-        """Returns this series' archives by time, nightly ones by default. Ignores other names."""
+        """Returns this installation's backup archives by time; the nightly ones by default."""
         archives, name = {}, name or self.name
         for path in self.folder.glob(f"{name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{name}-")
@@ -168,9 +174,10 @@ class _Series:
         return intact, unreadable
 
     def _lost_folders(self, new: Path, earlier: list[Path]) -> dict[Path, Path]:
-        """Maps each earlier backup to a folder that has since lost all its permanent files.
+        """Finds data folders whose files are in an earlier backup but all missing from `new`.
 
-        Its disk is lost or not mounted, so the backup may hold the only copies.
+        Returns {backup: folder}. The folder's disk is lost or not mounted, so that backup may hold
+        the only copies.
         """
         stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
         there, lost = read_listing(new), {}

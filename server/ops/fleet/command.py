@@ -78,7 +78,7 @@ async def run_action(services: CoreServices, options: Namespace) -> int:
 
 
 def _print(rows: Sequence[Row], as_json: bool) -> None:
-    """Prints rows as JSON or tab-separated lines, sanitised because peers name themselves."""
+    """Prints rows as JSON or tab-separated lines, sanitising names from other installations."""
     if as_json:
         print(json.dumps(rows, ensure_ascii=False, indent=1))
         return
@@ -149,9 +149,9 @@ def _confirm(
     options: Namespace,
     among: str = "",
 ) -> list[str]:
-    """Confirms the peers with these fingerprints, and returns their ids.
+    """Confirms the pairing of installations by their key fingerprints; returns their ids.
 
-    A removed peer is admitted again only on the page, so that an old list cannot bring it back.
+    A removed one can be readmitted only on the web page, so an old list cannot bring it back.
     """
     if not fingerprints:
         raise BadInput("pair_no_fingerprint")
@@ -177,7 +177,11 @@ def _confirm(
 
 
 def _require_body(conn: Connection, actor: Actor, peer_id: str, body_id: str, root: str) -> None:
-    """Routes the Party body's cells to a countersigning peer, or checks the peer's pairing."""
+    """Ties a paired installation to the Party body named in the command, or raises BadInput.
+
+    A committee that countersigns logs becomes the one to which that body's cells report. A lower
+    installation must already be paired under that body.
+    """
     row = peers.peer_by_id(conn, peer_id)
     assert row is not None
     if row.kind == "committee" and row.witness:

@@ -45,7 +45,10 @@ class FleetHealth(Model):
 
 
 def fleet_health(conn: Connection, now: datetime, unsaved: Mapping[str, datetime]) -> FleetHealth:
-    """Lists the health of reporting peers, worst first. `unsaved` has unstored contact times."""
+    """Lists the health of the installations that report to this one, worst first.
+
+    `unsaved` holds last-contact times that are not yet in the database.
+    """
     fleet = []
     for row in health.contacts(conn):
         seen_at = max(filter(None, (row.seen_at, unsaved.get(row.id))), default=None)
@@ -58,7 +61,10 @@ def fleet_health(conn: Connection, now: datetime, unsaved: Mapping[str, datetime
 def peer_health(
     row: PeerContact, seen_at: datetime | None, release: str, now: datetime
 ) -> PeerHealth:
-    """Derives a peer's health from its last report and contact. `release` is a fallback."""
+    """Derives another installation's health from its last report and last contact.
+
+    `release` is the version to show if it has sent no report.
+    """
     report = HealthReport.model_validate(row.report) if row.report else None
     facts = report.model_dump(exclude={"urgent", "warnings"}) if report else {"release": release}
     codes = [*report.urgent, *report.warnings] if report else []

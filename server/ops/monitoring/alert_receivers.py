@@ -24,7 +24,7 @@ TIMEOUT = 10.0  # seconds
 
 
 class AlertReceiver(Protocol):
-    """A destination for alerts.
+    """A destination for operational alerts, such as a webhook or an e-mail address.
 
     `name` is the key of its stored alert state. `kind` is safe to log.
     """

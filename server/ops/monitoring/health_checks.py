@@ -173,7 +173,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
 
 
 def _worker(conn: Connection, now: datetime) -> str:
-    """Returns the worker's status: `idle` if a worker is alive but none holds the lease."""
+    """Returns the worker's status: `ok`, `away`, or `idle` if alive but none is the leader."""
     if leases.is_held(conn, "worker"):
         return "ok"
     return "idle" if heartbeats.any_alive(conn, "worker", now) else "away"
@@ -273,7 +273,7 @@ async def _certificates(
 
 
 async def _bad_trust_files(folder: Path, probes: ProbeState) -> tuple[str, ...]:
-    """Returns the unusable files in the trust folder. Cached until a file or its mode changes."""
+    """Returns the unusable files in the folder of trusted certificates; cached until changed."""
     times = await asyncio.to_thread(_change_times, folder)
     if times != probes.trust_files[0]:
         # Imported late: most installations have no trust folder.

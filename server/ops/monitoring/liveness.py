@@ -18,7 +18,7 @@ log = structlog.get_logger()
 
 @contextmanager
 def sending_heartbeats(config: Config, role: str) -> Iterator[None]:
-    """Renews this process's lease from a thread of its own until the block ends."""
+    """Writes this process's heartbeat to the database from a thread, until the block ends."""
     ended = threading.Event()
     thread = threading.Thread(target=_send_heartbeats, args=(config, role, ended), daemon=True)
     thread.start()

@@ -101,7 +101,10 @@ class Monitor:
         await self.send_alerts(evaluate_alarms(seen, now), now)
 
     async def _acquire_lease(self, now: datetime) -> None:
-        """Tries to take the alerting lease. This write also tests the database for `/readyz`."""
+        """Tries to take the lease that makes this monitor the one that sends alerts.
+
+        The write also tests the database for `/readyz`.
+        """
         try:
             has_lease = await self.services.database.write(self._beat, now)
         except Unavailable:

@@ -24,7 +24,10 @@ MAX_ALIKE = 10  # notes about names that differ only in diacritics
 
 
 class BodyImport:
-    """Imports a list's Party bodies and officers. `ids` maps accepted places to their ids."""
+    """Imports the Party bodies and officers named in an uploaded member list.
+
+    `ids` maps each accepted body of the list to its database id.
+    """
 
     def __init__(self, conn: Connection, actor: Actor, listed: Organisation, outcome: Outcome):
         self._conn, self._actor, self._listed, self._outcome = conn, actor, listed, outcome
@@ -122,7 +125,10 @@ class BodyImport:
         return next((body for body in candidates if body.level == level), None)
 
     def _is_root(self, unit: Unit) -> bool:
-        """Checks if this commune is the root Party body: its name matches, or none conflicts."""
+        """Returns whether an imported commune is this installation's top Party body.
+
+        It is if the names match, or if the top body names no area and has nothing else below it.
+        """
         tree = self.managed.tree
         name = fold_for_matching(tree.bodies[tree.root].name)
         committees = {body_key(title) for title in rosters.committees_of_cells(self._conn)}
@@ -132,9 +138,10 @@ class BodyImport:
         return not names_area and committees <= {unit.key} and not tree.children(tree.root)
 
     def _compare(self, known: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
-        """Fills in a known Party body's code or the root's name, and reports other differences.
+        """Compares an existing Party body with its imported entry, and reports differences.
 
-        Renaming or moving a Party body needs a dated decision, which a list does not have.
+        It only fills in a missing code or the top body's name. Renaming or moving a body needs a
+        dated decision, which a list does not have.
         """
         tree = self.managed.tree
         moved = known.id not in (parent, tree.root) and tree.parents[known.id] != parent

@@ -118,7 +118,7 @@ def _recognise(
         return [cell for cell in namesakes(place) if bodies.of_cell(cell.id) == body_id]
 
     def in_root(place: Place) -> list[CellRow]:
-        """Returns same-named cells at the root whose older, free-text committee name matches."""
+        """Finds cells directly under the top Party body, by name and their committee's name."""
         above, root = place.base or place.commune, bodies.placements.root
         at_root = (cell for cell in namesakes(place) if bodies.of_cell(cell.id) == root)
         return [cell for cell in at_root if above and body_key(cell.committee) == above.key]
@@ -133,7 +133,7 @@ def _recognise(
         return [cell for cell in in_body(place) if cell in same_members]
 
     def renamed(place: Place) -> list[CellRow]:
-        """Finds a renamed cell by its members, who would otherwise lose their sessions."""
+        """Finds a renamed cell by its members' phones, so that they keep their sessions."""
         return [
             by_id[cell_id]
             for cell_id, n in Counter(filter(None, homes[place])).items()

@@ -160,7 +160,10 @@ def _body_named(managed: Managed, name: str | None) -> str:
 
 @contextmanager
 def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreServices, Actor]]:
-    """Yields the services and an administrator. Access to the keys counts as a second factor."""
+    """Yields the services and the administrator on whose behalf a CLI command runs.
+
+    Access to the installation's key files counts as the second factor.
+    """
     with closing(Database(config.database_url)) as database:
         database.write_blocking(require_current)
         database.write_blocking(require_keys, config)
@@ -173,7 +176,10 @@ def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreS
 
 
 def _administrator(conn: Connection, nobody: Actor, phone: str | None) -> str:
-    """Returns the administrator whom a command acts as, so it is attributed and limited."""
+    """Returns the id of the administrator with this phone number, or of the only one.
+
+    A CLI command runs under that account, for its permissions and the audit log.
+    """
     if phone is None:
         ids = accounts.administrator_ids(conn)
         if len(ids) != 1:

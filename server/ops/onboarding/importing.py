@@ -102,7 +102,7 @@ class _Import:
         raise _RollBack
 
     def write_bodies(self, conn: Connection) -> None:
-        """Writes the list's few Party bodies and officers, with the checks of a manual entry."""
+        """Stores an imported list's Party bodies and officers, validated as if typed by hand."""
         lock_tree(conn)
         bodies, today = BodyImport(conn, self._actor, self._listed, self.outcome), self._actor.today
         if not bodies.managed.bodies:

@@ -40,7 +40,10 @@ def invite(
     body_id: str,
     request: models.InvitationsBody,
 ) -> models.InvitationsMade:
-    """Invites a batch of people under the rules for a single invitation. Raises Refused."""
+    """Invites a batch of a Party body's people to set up their accounts.
+
+    The same permission checks apply as for a single invitation. Raises Refused.
+    """
     if request.way not in usable_ways(config):
         raise Conflict(f"invitations_no_{request.way}")
     access_grants.require_recent_factor(conn, actor)
@@ -120,7 +123,10 @@ def _write_links(
 def _involve_second_persons(
     conn: Connection, actor: Actor, invited: dict[str, Invitee], cells: dict[str, set[str]]
 ) -> None:
-    """Requests approval, or notifies leaders, for invitations to staff or cells with content."""
+    """Requests a second person's approval of sensitive invitations, or else notifies leaders.
+
+    An invitation is sensitive if it is for staff, or for a cell that has session content.
+    """
     with_content, staff = approvals.cells_with_content(conn), invitations.staff_among(conn, cells)
     names_by_cell = defaultdict[str, list[str]](list)
     for link_id, invitee in invited.items():

@@ -211,7 +211,10 @@ class MemberPlan:
                 self._plan_leave(line.person.source, other, "transferred", "leave_for", line)
 
     def _left_the_party(self, account_id: str, listed: MemberRow | None) -> MemberRow | None:
-        """Finds a death or expulsion in the listed cell, or in any if the person has no cell."""
+        """Returns the account's membership that ended by death or expulsion, if any.
+
+        It checks the membership `listed`, and all others only if the person now has no cell.
+        """
         others = [] if self._current(account_id) else self._directory.memberships(account_id)
         entries = filter(None, (listed, *others))
         return next((row for row in entries if row.left_reason in ("died", "expelled")), None)
@@ -259,9 +262,10 @@ class MemberPlan:
     def _compare_guarded(
         self, line: Line, account: KnownAccount, member: MemberRow, *, manages: bool
     ) -> None:
-        """Proposes contact changes for a protected account, and reports other differences.
+        """Compares an imported row with an account that the import may not change directly.
 
-        Dates are not compared, because an administrator may not learn them.
+        It proposes contact changes to the cell and reports other differences. Dates are not
+        compared, because an administrator may not learn them.
         """
         person = line.person
         phone = self._reserve_number(line) if manages and self._changes_number(line) else ""
@@ -328,7 +332,10 @@ class MemberPlan:
         self._proposals.propose(line.person.source, line.cell, account_id, change, code, **words)
 
     def _propose_move(self, line: Line, account: KnownAccount, member: MemberRow) -> None:
-        """Proposes a transfer. The old cell decides alone, as the new one has no content."""
+        """Proposes transferring a member to the cell that the imported list names.
+
+        The old cell decides alone, because the new one has no session content to protect.
+        """
         person, source = self._body(line, account.name, account.phone), line.person.source
         person = person.model_copy(update={"email": member.email})
         change = ListedChange(what="move", member_id=member.id, cell_id=line.cell.id, person=person)

@@ -17,7 +17,7 @@ from server.store.tables.people import CellRow
 
 @dataclass(frozen=True, slots=True)
 class EarlierProposals:
-    """Proposals from earlier imports, and a lookup of approvers by cell and account."""
+    """Roster changes that earlier imports proposed, and a lookup of who may approve one."""
 
     waiting: list[ApprovalRow]
     lapsed: list[ApprovalRow]

@@ -28,7 +28,10 @@ log = structlog.get_logger()
 
 
 def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) -> None:
-    """Checks or imports a stored list, blocking. The second factor was given at confirmation."""
+    """Checks or imports an uploaded member list and stores the outcome. Blocks.
+
+    It needs no second factor, because the administrator gave one when confirming the import.
+    """
     due = database.write_blocking(list_imports.find, id=list_id)
     sealed = database.write_blocking(list_imports.content, list_id, "file")
     if due is None or sealed is None or due.state not in list_imports.BUSY:

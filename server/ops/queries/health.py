@@ -44,7 +44,7 @@ def contacts(conn: Connection) -> Sequence[PeerContact]:
 
 
 def silent_since(conn: Connection, since: datetime) -> tuple[str, ...]:
-    """Returns the names of the peers that poll, and have not done so since then.
+    """Names the lower installations that should poll this one but have not since `since`.
 
     Release 0.1.0 calls only around a session, so its silence means nothing.
     """

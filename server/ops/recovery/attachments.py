@@ -22,7 +22,10 @@ from server.store.tables.meeting import DocumentRow
 
 
 async def _fetch(link: Link, session_id: str, sha256: str) -> None:
-    """Fetches a lost attachment, if our log has its hash. Two agenda items may share it."""
+    """Downloads a lost attachment from the committee, if the session's log has its hash.
+
+    Two agenda items may share the file.
+    """
     services = link.services
     entries = await services.database.read(events.entries_after, session_id, 0)
     logged = (await in_thread_pool(fold_history, entries)).state.documents

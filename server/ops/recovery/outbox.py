@@ -1,6 +1,6 @@
-"""The outbox kind with which a restored cell declares its restore and fetches back its sessions.
+"""Tells the upper committee that this cell was restored, and fetches back lost sessions.
 
-Until its committee has answered, a cell takes no document number.
+Until the committee has answered, the cell numbers no documents.
 """
 
 from collections.abc import Sequence
@@ -95,7 +95,7 @@ class Recovery:
         return True
 
     async def _compare_with_older(self, to: Peer) -> None:
-        """Checks if data was lost, with a committee whose release cannot send anything back."""
+        """Checks if a restore lost data, when the committee's release is too old to return it."""
         database, now = self.services.database, self.services.clock()
         if to.id in self._told_older or not await database.read(store.numbers_wait):
             return
@@ -137,7 +137,7 @@ def _explain(error: PeerError) -> str:
 
 
 def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[str, Any]) -> None:
-    """Marks a recording as destroyed if that happened after the backup, so it is deleted."""
+    """Reapplies a recording's destruction that a restore undid, given our signed certificate."""
     if certificate_fault(certificate) or certificate["seal"]["spki"] not in services.keys.spkis:
         return
     if not retention.destroyed(conn, certificate["statement"]["session"]):
@@ -174,7 +174,10 @@ def _declared_restores(conn: Connection, scope: Scope) -> Held:
 
 
 async def _declare_again(link: Link, _subject: str, restored_at: str) -> None:
-    """Resends our restore statement to a restored committee, so our data loss stays explained."""
+    """Tells the committee again of our restore from backup, after its own restore lost that.
+
+    The statement explains why some of our data is missing.
+    """
     for restore in await link.services.database.read(store.own):
         if to_text(restore.restored_at) == restored_at:
             body = Restores(restores=[_sign(link.services.keys, restore)])

@@ -104,13 +104,13 @@ def _outside_identity(conn: Connection, lost: RevocationRow, now: datetime) -> N
 
 
 def _was_reset_since(conn: Connection, account_id: str, since: datetime) -> bool:
-    """Returns whether two people have reset the account since, voiding all older credentials."""
+    """Returns whether an approved reset has voided the account's credentials after `since`."""
     approved = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
     return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*approved)))
 
 
 def _end_additions(conn: Connection, account_id: str, since: datetime, now: datetime) -> None:
-    """Ends the account's sign-ins, and the factors and identity that it has gained since."""
+    """Revokes an account's sign-ins, and second factors or SSO links added after `since`."""
     sign_ins.revoke_all(conn, account_id, now)
     usable = update(factor).filter_by(account_id=account_id, revoked_at=None)
     conn.execute(usable.where(factor.c.created_at > since).values(revoked_at=now))
@@ -119,7 +119,10 @@ def _end_additions(conn: Connection, account_id: str, since: datetime, now: date
 
 
 def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome | None:
-    """Clears the password and records a reset, so that one leader alone cannot reinvite."""
+    """Locks an account by clearing its password and recording a credential reset.
+
+    The record prevents one leader alone from inviting its owner again.
+    """
     owner = accounts.by_id(conn, account_id)
     if owner is None or owner.password_hash is None:
         return None

@@ -50,7 +50,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class _Verified:
-    """The verified statements of our recorder about a manifest that the committee sent back."""
+    """Our recorder's signed checkpoints and end statement for a recovered recording."""
 
     checkpoints: list[RecorderStatement]
     end: RecorderStatement
@@ -100,7 +100,10 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
 
 
 def _verify(held: HeldRecording, session_id: str, recorder: PublicKey | None) -> _Verified:
-    """Raises RetryLater unless our recorder signed this manifest as that session's."""
+    """Verifies a recording that the committee sent back; returns its signed statements.
+
+    Raises RetryLater unless our recorder signed its manifest for this session.
+    """
     manifest = read_manifest(lines_of(held.manifest.encode()))
     heads = [] if isinstance(manifest, int) else list(manifest.heads)
     checkpoints, end = [], None

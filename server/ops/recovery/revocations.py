@@ -50,7 +50,10 @@ def _encrypt(keys: Keyring, row: RevocationRow) -> str:
 
 
 def _decrypt(keys: Keyring, month: str, record_id: str, encrypted: str) -> RevocationRow | None:
-    """Decrypts our own revocation. Returns None for a peer's, or a kind from a later release."""
+    """Decrypts a record of revoked access that this installation wrote.
+
+    Returns None if another installation wrote it, or if only a later release knows its kind.
+    """
     try:
         plain = keys.decrypt(bytes.fromhex(encrypted), f"revocation/{month}/{record_id}")
         return _JSON.validate_json(plain)
@@ -98,7 +101,10 @@ async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocatio
 
 
 async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigests:
-    """Returns our monthly revocation digests. A match ends a restore's wait for this peer."""
+    """Returns monthly hashes of our access revocations, for another installation to compare.
+
+    If they match the caller's, a restored installation stops waiting for the caller's records.
+    """
     database, peer_id = call.services.database, call.principal.peer_id or ""
     digests = await database.read(store.all_digests, peer_id)
     if digests == call.body.months:
@@ -139,7 +145,7 @@ REVOCATIONS = Replica(
 
 
 def access_check_kind(link_to: Callable[[Peer], Link]) -> Kind[str]:
-    """Returns the outbox kind that re-synchronises revocations after either side is restored."""
+    """Defines the outgoing message that resyncs access revocations after a restore."""
     return Kind(
         "access_check",
         _pending,
@@ -174,7 +180,10 @@ async def _check(link: Link, restart: str) -> None:
 
 
 async def _follow_register(link: Link, *, lists_departures: bool) -> None:
-    """Reapplies departures from the committee's register that an older release did not record."""
+    """After a restore, removes members who have left according to the committee's roster.
+
+    Older releases recorded no revocation when a member left.
+    """
     database, now = link.services.database, link.services.clock()
     registered = await link.get(ROSTERS_PATH, RostersHeld)
     for cell_id in await database.read(routing.cells_of_committee, link.peer.id, vietnam_day(now)):
@@ -197,7 +206,10 @@ def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
 
 
 def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
-    """Searches for the members whose removal gives this roster digest; 0.3.0 reveals no more."""
+    """Finds who has left a cell, by omitting members until the roster's hash equals `digest`.
+
+    A committee on release 0.3.0 reveals only that hash.
+    """
     roster, ids = build_roster(conn, cell_id), _members_in_backup(conn, cell_id)
     guesses = (left for count in range(len(ids)) for left in combinations(sorted(ids), count))
     for left in islice(guesses, MAX_GUESSES):

@@ -210,7 +210,10 @@ def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf
 def _is_wanted(
     conn: Connection, services: CoreServices, course: SessionHistory, record: Record
 ) -> bool:
-    """Checks if a document needs recovering: not if fully signed here, destroyed or expired."""
+    """Returns whether a signed document that the committee sent back should be restored.
+
+    It should not if it is already fully signed here, was destroyed or has expired.
+    """
     for row in issuing.versions(conn, issuing.OURS, record.session):
         if (row.name, row.version) == (record.name, record.version):
             return Record.from_signed_json(row.sealed).next_signer is not None

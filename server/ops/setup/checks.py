@@ -161,7 +161,7 @@ def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
 
 
 def _lasts(free: int) -> str:
-    """Formats how much recording time the free bytes allow, at the rate that the screens use."""
+    """Formats how many minutes or hours of recording fit into `free` bytes."""
     minutes = (free - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
     unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
     return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
@@ -303,7 +303,10 @@ def check_papers() -> Iterator[CheckResult]:
 
 
 def check_signing(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
-    """Checks the trust folder, time stamps and token access, each only if it is configured."""
+    """Checks the document signing set-up: trusted roots, time stamp service and USB tokens.
+
+    Each is checked only if it is configured.
+    """
     if any(settings.trust_dir.glob("[!.]*")):
         yield from _check_trust_folder(settings, now)
     if settings.stamp_url:

@@ -36,14 +36,14 @@ AUDIBLE = 30  # -dBov: an engine may not forward silence
 
 @dataclass(frozen=True, slots=True)
 class EchoTestResult:
-    """A successful echo test: the `url` used and, in `instead_of`, why the public one was not."""
+    """A successful connection test: the `url` used, and why the public URL failed, if it did."""
 
     url: str = ""
     instead_of: str = ""
 
 
 async def retry_until_success(config: Config) -> None:
-    """Retries the test until it succeeds. Prints each new failure, then the success."""
+    """Repeats the start-up test of pages and audio until it passes, printing new results."""
     last_reason = ""
     while True:
         try:
@@ -74,7 +74,7 @@ def describe_test(config: Config, heard: EchoTestResult) -> str:
 
 
 async def probe_installation(config: Config) -> EchoTestResult:
-    """Opens the pages and a room as a browser would. Raises Unreachable with the cause.
+    """Tests that the web pages load and a media room carries audio. Raises Unreachable.
 
     From behind a router a machine often cannot reach its own public address. Then the inner one is
     tried, and `instead_of` says so.

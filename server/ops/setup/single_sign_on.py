@@ -34,7 +34,10 @@ def check_single_sign_on(config: Config) -> Iterator[CheckResult]:
 
 
 async def _try_provider(settings: SingleSignOnSettings, redirect_uri: str) -> None:
-    """Tests our OpenID credentials: a made-up code must fail as a bad code (RFC 6749, 5.2)."""
+    """Tests our OpenID client credentials by redeeming a made-up authorisation code.
+
+    The provider must reject the code, not the client (RFC 6749, 5.2).
+    """
     from server.base.oidc.provider import Provider  # slow to import
 
     provider = Provider(settings)

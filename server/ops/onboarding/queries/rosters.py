@@ -89,7 +89,10 @@ def read_rosters(conn: Connection) -> Rosters:
 
 
 def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None:
-    """Writes an import. Raises Conflict if an account was activated or a number taken since."""
+    """Writes an import's planned changes to cells, accounts and members.
+
+    Raises Conflict if an account was activated or a phone number taken since the planning.
+    """
     for ids in chunks(sorted(writes.unenrolled)):
         query = select(account.c.password_hash).where(account.c.id.in_(ids)).with_for_update()
         if any(conn.scalars(query).all()):
