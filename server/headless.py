@@ -1,4 +1,4 @@
-"""The headless member under its first public name; `server.demo.headless` defines it."""
+"""Re-exports the scripted member client of `server.demo.headless` at its old import path."""
 
 from server.demo.headless import Account, HeadlessMember, ServerRefused
 

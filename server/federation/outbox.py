@@ -46,7 +46,7 @@ PeerError = PeerUnavailable | PeerRefused
 
 
 class RetryLater(Exception):
-    """Raised by `Kind.send`: the message waits, and people are shown `reason`.
+    """Raised while sending an outbox message to postpone it; users are shown `reason`.
 
     `delay` replaces the exponential backoff. It must not exceed the kind's `longest_delay`.
     """
@@ -76,10 +76,10 @@ def explain_error(error: PeerError) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Kind(Generic[T]):
-    """One kind of message. People read its name as the text `outbox.kind.<name>`.
+    """A type of outbox message: how to list the pending ones and how to send one.
 
-    Peers are served concurrently, and none may learn of another's cells. So `pending` selects by
-    its peer, and a kind that remembers something remembers it for each peer.
+    Its display name is the text `outbox.kind.<name>`. Peers are served concurrently, and none may
+    learn of another's cells, so `pending` and any cached state must be per peer.
     """
 
     name: str
@@ -118,7 +118,7 @@ def backoff_delay(attempts: int, random: float) -> float:
 
 
 def row_id(peer: Peer, kind: str, key: str) -> str:
-    """Returns the id of a message's row. The key of a queued message is its row's id already."""
+    """Returns a message's outbox row id: its key if stored in advance, else a derived hash."""
     if kind in store.QUEUED_KINDS:
         return key
     return hashlib.sha256(f"{peer.id}/{kind}/{key}".encode()).hexdigest()[:40]
@@ -150,7 +150,7 @@ def _is_in_force(retry_at: datetime, now: datetime, longest: float = LONGEST_DEL
 
 
 class Outbox:
-    """Sends the due messages of some kinds, one after another and in the order of the kinds.
+    """Sends pending messages to other installations, in the order of `kinds`, with retries.
 
     `random` returns numbers from 0 to 1.
     """

@@ -1,4 +1,4 @@
-"""The contract of every kind of durable data that two installations both hold.
+"""Defines how each kind of record is kept in sync between an installation and its committee.
 
 A `Replica` declares what the installation below and the committee above each hold, and how one
 missing item is copied. It keeps no record of what it has sent, so it stays right after a restore.
@@ -39,7 +39,7 @@ Inventory = Mapping[str, Collection[str]]  # the items that one side holds, by s
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """The subjects to list. All of them are shared with this peer."""
+    """A peer, and the ids (usually of sessions) shared with it whose records are to be listed."""
 
     services: CoreServices
     peer_id: str
@@ -73,7 +73,7 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One item that one side lacks."""
+    """A record that we or the committee lack, and whether to send or fetch it."""
 
     direction: Literal["send", "fetch"]
     subject: str
@@ -86,7 +86,7 @@ Copy = Callable[[Link, str, str], Awaitable[object]]  # takes subject and item; 
 
 @dataclass(frozen=True, slots=True)
 class OlderPeers:
-    """How to learn what a committee of release 0.3.0 or earlier holds, which cannot compare.
+    """Fallbacks that list a committee's records if its release (up to 0.3.0) cannot compare.
 
     Only the subjects that are keys of the returned inventory are compared.
     """
@@ -106,10 +106,11 @@ SENT_AFTER_EACH_CHANGE = OlderPeers(after_change=_assume_missing)  # they cannot
 
 @dataclass(frozen=True, slots=True)
 class Replica:
-    """One kind of durable data. A subject, such as a session, has any number of items.
+    """Declares a kind of record synced with the committee: how to list it and how to copy it.
 
-    An item is a short text without content, such as a hash. A side that wants nothing of a
-    subject, for example after destroying it, lists `EVERYTHING`.
+    A subject, such as a session, has any number of items. An item is a short identifier, such as a
+    hash. A side that wants nothing of a subject, for example after destroying it, lists
+    `EVERYTHING`.
     """
 
     name: str  # of its kind in the outbox
@@ -144,19 +145,22 @@ class Replica:
         return [item for item in missing if item > latest] if self.versioned else missing
 
     def message(self, difference: Difference) -> Message[Difference]:
-        """Wraps a difference as an outbox message, keyed by its item if screens look it up."""
+        """Builds the outbox message that copies one missing record.
+
+        Its key is a hash, or the record's own identifier if the UI looks the message up by that.
+        """
         digest = hashlib.sha256(repr(difference).encode()).hexdigest()
         session_id = difference.subject if self.subjects.are_sessions else None
         return Message(difference.item if self.without_receipt else digest, difference, session_id)
 
 
 def query(select: Callable[[Connection, str, Collection[str]], Held]) -> Holding:
-    """Makes a `Holding` of a store function that takes the peer's id and the subjects."""
+    """Adapts a query taking (conn, peer id, ids) to a callback taking (conn, scope)."""
     return lambda conn, scope: select(conn, scope.peer_id, scope.subjects)
 
 
 def inventory(held: Held, of_subjects: Iterable[str] = ()) -> dict[str, list[str]]:
-    """Groups items by subject. `of_subjects` are keys even if they have no items."""
+    """Groups (subject id, item) pairs into a dict; ids in `of_subjects` appear even if empty."""
     grouped: dict[str, list[str]] = {subject: [] for subject in of_subjects}
     for subject, item in held:
         grouped.setdefault(subject, []).append(item)
@@ -170,7 +174,7 @@ def queue(
     compared: Collection[str],
     differences: Sequence[Difference],
 ) -> None:
-    """Replaces the queued differences of the compared subjects with those found now."""
+    """Queues outbox messages to copy missing records, replacing those for the `compared` ids."""
     messages = [replica.message(difference) for difference in differences]
     rows = [
         {
@@ -188,7 +192,7 @@ def queue(
 
 
 def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Difference]:
-    """Returns the kind of message that copies the queued differences of a replica."""
+    """Returns the outbox task that sends or fetches the missing records of one synced kind."""
 
     def pending(conn: Connection, peer: Peer) -> Sequence[Message[Difference]]:
         rows = outbox.waiting(conn, peer.id, replica.name)
@@ -198,7 +202,7 @@ def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Diffe
         return [replica.message(difference) for difference in dict.fromkeys(queued)]
 
     def still_differs(conn: Connection, link: Link, difference: Difference) -> bool:
-        """Rechecks a difference, since our item may have been destroyed or withheld meanwhile."""
+        """Whether a queued record still needs copying; ours may since be destroyed or withheld."""
         subject, item = difference.subject, difference.item
         local = [i for _, i in replica.below(conn, Scope(link.services, link.peer.id, [subject]))]
         remote = [item] if difference.direction == "fetch" else []

@@ -75,7 +75,7 @@ async def read_issued(call: Call) -> Response:
 
 
 async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
-    """Signs a document with the caller's key on the server, or a token plugged in there."""
+    """Signs a document with the caller's server-held key or a USB token on the server."""
     folder, version, signer = await _require_signing_turn(call)
     if call.body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")

@@ -25,7 +25,7 @@ def _revision(folder: SessionDocuments, name: str) -> int:
 def signable_draft(
     folder: SessionDocuments, name: str, person: str, now: datetime
 ) -> tuple[Signer, str] | None:
-    """Returns the signer and a hash of the draft's page if `person` would sign it first.
+    """Returns the signer and a hash of the draft's HTML if `person` signs first, else None.
 
     Only for a required document that has no version yet. The revision is hashed too, so a draft
     that was changed and changed back counts as changed.
@@ -43,7 +43,7 @@ def signable_draft(
 def require_as_shown(
     folder: SessionDocuments, shown: ShownDocument, person: str, now: datetime
 ) -> Signer:
-    """Raises Refused unless the document is unchanged and that person signs it next."""
+    """Returns the signer. Raises Refused if the document changed or `person` is not next."""
     if draft := signable_draft(folder, shown.name, person, now):
         if draft[1] == shown.sha256:
             return draft[0]

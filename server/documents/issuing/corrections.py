@@ -1,4 +1,7 @@
-"""Diffs spelling corrections to decided text, and refuses larger changes. Pure.
+"""Compares a spelling correction with the text that a session voted on or concluded, and refuses
+larger changes.
+
+Pure.
 
 No program can tell spelling from meaning. So every correction is shown with its difference, and
 only what is surely more than form is refused. The committee applies the same rules to documents
@@ -34,7 +37,7 @@ class Correction:
 
     @property
     def weighty(self) -> bool:
-        """Whether it changes a letter (mương, đường) or respells a negation or a numeral."""
+        """Whether the correction may alter meaning: it changes a letter, negation or numeral."""
         return any(
             not _same_letters(old, new) or _among(f"{old} {new}".lower(), _NEGATIONS | _NUMERALS)
             for old, new in self.changes
@@ -65,7 +68,7 @@ def corrections_of(passages: Iterable[Passage], texts: Mapping[str, str]) -> Ite
 
 
 def _changes(old: str, new: str) -> Iterator[tuple[str, str]]:
-    """Returns (removed, inserted) words. Signed documents print this diff, not the screens'."""
+    """Yields each change as (removed, inserted) words, for printing in signed documents."""
     before, after = old.split(), new.split()
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(
         None, before, after

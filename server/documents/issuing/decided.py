@@ -1,4 +1,4 @@
-"""The passages of a document that the session decided, and how they are printed. Pure."""
+"""Extracts a session's passed motions and conclusions as passages for documents. Pure."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -30,7 +30,7 @@ KEY_PREFIX = "decided."  # of a passage's correction among the texts of a versio
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """A piece of decided text from the log. A later version may correct its spelling."""
+    """A piece of text that a session decided; a document may correct only its spelling."""
 
     id: str
     name: str  # the passage's display name: điểm 2 phần II
@@ -92,7 +92,7 @@ def passed_motions(course: SessionHistory, *kinds: str) -> Iterator[Block | Deci
 
 
 def adopted_resolutions(course: SessionHistory) -> Iterator[Block | Decided]:
-    """Yields each adopted draft in full, and any resolution passed without a draft."""
+    """Yields the text of each resolution passed: its full draft, or else the motion."""
     texts = {adopted.motion: adopted for adopted in adopted_texts(course.state)}
     resolving = (vote for vote in passed_votes(course) if vote.decision == DecisionKind.RESOLUTION)
     votes = [vote for vote in resolving if vote.matter is None]
@@ -111,7 +111,10 @@ def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Dec
 
 
 def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> Iterator[Decided]:
-    """Yields an adopted draft's passages. If it is `alone`, its title becomes the subject."""
+    """Yields an adopted resolution's title, paragraphs and task table.
+
+    If it is the session's only resolution (`alone`), its title is the document's subject line.
+    """
 
     def passage(own_id: str, name: str, words: str, form: Form, label: str = "") -> Passage:
         name = name if alone else text("name.in_item", name=name, item=adopted.item_number)
@@ -136,7 +139,7 @@ def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> 
 
 
 def _after_kind(title: str) -> str:
-    """Strips a leading NGHỊ QUYẾT from the title, as the heading already prints it."""
+    """Strips a leading "NGHỊ QUYẾT" (resolution) from the title; the heading prints it."""
     return re.sub(rf"^{re.escape(title_of('resolution'))}(?:\s+|$)", "", title, flags=re.I)
 
 

@@ -202,7 +202,7 @@ def document_of(record: Record, course: SessionHistory) -> Document:
 
 
 def source_log_head(course: SessionHistory) -> tuple[int, str]:
-    """Returns seq and hash of the log entry to draft from: the session's end, or the latest."""
+    """Returns (seq, hash) of the last log entry that a document covers: the end, or the latest."""
     facts, state = course.facts, course.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 
@@ -258,7 +258,10 @@ def _replacing(issue: VersionInput) -> list[Paragraph]:
 
 
 def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
-    """Lays out the decided text, then later additions in a frame; grounds get their own frame."""
+    """Lays out a document with the text added after the session boxed below the decided text.
+
+    Added legal grounds ("pursuant to ...") get a box of their own.
+    """
     later = later_texts(course, issue.name, issue.texts)
     grounds = later_text.frame(later_text.written("grounds", later.pop("grounds", "")))
 
@@ -293,7 +296,10 @@ def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 
 def _adopted(course: SessionHistory) -> Iterator[Part]:
-    """Yields a resolution that had a draft; reviews, other tasks and score stay in the minutes."""
+    """Yields the content of the resolution document for a session that adopted a written draft.
+
+    Reviews, other tasks and the session's score appear only in the minutes.
+    """
     yield from decided.adopted_resolutions(course)
     yield from _introduction(course.ended)
     yield EditableText("more")

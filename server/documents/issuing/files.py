@@ -1,4 +1,4 @@
-"""Reads the files of issued documents: one for download, or all for a dossier."""
+"""Reads issued documents' files: one for download, or all for a session's archive."""
 
 from contextlib import suppress
 
@@ -49,7 +49,10 @@ async def read_version_file(
 
 
 def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> bytes:
-    """Renders a sealed document as DOCX, in the wording version of its sealed HTML."""
+    """Renders the minutes, report or addendum as DOCX, with the same text as the HTML `page`.
+
+    Raises Conflict if no accepted version of the text templates reproduces that HTML.
+    """
     from server.documents.render.docx import render_docx
 
     corrections = correction_facts(course.state)[: record.version - 1]

@@ -49,7 +49,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class SessionHistory:
-    """A session's folded log; `facts` is set once the session was held and has ended."""
+    """A session's state, rebuilt from its log; `facts` is set once it was held and has ended."""
 
     state: State
     facts: SessionFacts | None = None
@@ -66,7 +66,7 @@ class SessionHistory:
 def in_session_wording(
     function: Callable[Concatenate[SessionHistory, P], T],
 ) -> Callable[Concatenate[SessionHistory, P], T]:
-    """Makes a function that writes part of a document use the wording of its session."""
+    """Decorates a function to use the version of the text templates that its session recorded."""
 
     @wraps(function)
     def worded(course: SessionHistory, /, *args: P.args, **kwargs: P.kwargs) -> T:
@@ -99,7 +99,7 @@ def decisions(course: SessionHistory) -> dict[str, VoteFacts]:
 
 
 def passed_votes(course: SessionHistory) -> Iterator[VoteFacts]:
-    """Yields the votes that passed, except those on a draft's single point or amendment."""
+    """Yields the passed votes, except those on one point or amendment of a draft resolution."""
     for vote in course.facts.votes if course.facts else ():
         question = course.state.motions[vote.motion].draft
         if vote.passed and (question is None or question.whole):
@@ -126,7 +126,7 @@ def issuable_names(course: SessionHistory) -> list[str]:
 
 
 def needs_cell_leader(course: SessionHistory, name: str) -> bool:
-    """Whether the secretary or deputy must sign. In a congress or group the chair does."""
+    """Whether the cell's secretary or deputy must sign this document, instead of the chair."""
     own_chair = course.state.convened.kind in ("congress", "group")
     return name not in (*IN_SEALED_REPORT, *ANNEXES) and not own_chair
 
@@ -165,5 +165,5 @@ def title_of(name: str) -> str:
 
 @in_session_wording
 def recorded_title(_course: SessionHistory, name: str) -> str:
-    """The title that a signed record states, which the committee checks."""
+    """Returns the title for a document's signed metadata, which the committee checks."""
     return title_of(name)

@@ -1,4 +1,4 @@
-"""The frame in which a document prints all that was written after the session. Pure.
+"""Prints text that was added to a document after the session in a labelled box. Pure.
 
 Typed words stand only inside it, in italics, so they cannot pass for a heading or a result.
 """

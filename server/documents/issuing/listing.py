@@ -77,7 +77,7 @@ def _version(
 
 
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
-    """Converts a stored finding for the API, inferring its kind, which old rows lack."""
+    """Converts a stored verification result for the API, inferring if it is about a certificate."""
     level, words = stored["level"], stored["sentence"]
     begins, _, rest = template("signatures.valid").partition("{name}")
     valid = level in ("ok", "note") and words.startswith(begins) and rest.split("{")[0] in words
@@ -105,7 +105,7 @@ def _correction(correction: Correction) -> IssuedCorrection:
 def session_listing(
     course: SessionHistory, documents: list[IssuedDocument], now: datetime
 ) -> IssuedDocuments:
-    """The listing of all documents, with the deadline while a required one is unsigned."""
+    """Builds a session's document list, with the deadline if a required one is unsigned."""
     owed = [
         document
         for document in documents

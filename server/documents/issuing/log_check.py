@@ -67,9 +67,9 @@ def convened_of(log: bytes) -> Convened:
 def verify_dossier_document(
     sealed: bytes, file: bytes, log: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
-    """Verifies a document's signatures and, unless `log` is empty (destroyed), its text.
+    """Verifies an archived document's signatures, and its text unless the log was destroyed.
 
-    The caller must check that minutes, report and addendum are the sealed ones.
+    The caller must check that minutes, report and addendum are those in the signed report package.
     """
     findings = offline_check.verify_signed_document(sealed, file, now, trust_dir)
     if not log or any(finding.level == "broken" for finding in findings):
@@ -119,7 +119,10 @@ def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
 
 
 def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
-    """Whether signatures were validly reassigned: the writer's waived, or to an official member."""
+    """Whether every change of a document's signers was allowed.
+
+    The minute-taker's signature may only be waived; the other may only pass to a full member.
+    """
     sides = {passed.signer.left for passed in record.passed}
     expected = [signer for signer in record.printed_signers if signer.left not in sides]
     if False in sides:
@@ -220,7 +223,7 @@ def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
 
 
 def declared_changes(record: Record, course: SessionHistory) -> Finding:
-    """Returns a finding that lists the corrections and additions of a matching document."""
+    """Returns a valid document's verification result, listing its corrections and additions."""
     corrections, added = declared_corrections(record, course), _added(record, course)
     if not corrections:
         return Finding("ok", " ".join((_say(_agreement(record, course)), *added)))
@@ -290,7 +293,10 @@ def _described(correction: Correction) -> dict[str, str]:
 
 
 def _added(record: Record, course: SessionHistory) -> list[str]:
-    """Quotes each text that the secretary added; recipients in full, as they are not framed."""
+    """Returns a sentence quoting each field that the secretary changed from its default.
+
+    The recipients are quoted at greater length, as the page does not mark them as added.
+    """
     written = (
         (field.key, " ".join(record.texts[field.key].split()))
         for field in editable_texts(course, record.name)

@@ -1,4 +1,4 @@
-"""Verifies a signed document against its record, without installation or network."""
+"""Verifies a signed PDF against its metadata record, without a server or network."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -70,7 +70,7 @@ def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding
 def verify_signed_document(
     sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
-    """Verifies a PDF's signatures against its record. The caller verifies the record's own."""
+    """Verifies a PDF's signatures against its metadata, whose signature the caller must check."""
     try:
         record = Record.from_signed_json(sealed)
         findings = verify_signatures(record, pdf, now, trust_dir)

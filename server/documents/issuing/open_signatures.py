@@ -12,7 +12,10 @@ from server.store.database import Connection
 async def open_signatures(
     services: CoreServices, member_id: str, *, signable: bool = False
 ) -> list[OpenSignatures]:
-    """Lists documents awaiting the member, newest first; with `signable`, only those allowed."""
+    """Lists the documents that await a member's signature, by session, newest first.
+
+    With `signable`, lists only those that the member is still allowed to sign.
+    """
     pending = []
     for session_id, person in await services.database.read(_candidates, member_id):
         folder = await load_session_documents(services, session_id)

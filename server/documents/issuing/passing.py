@@ -31,7 +31,10 @@ async def pass_signature(
     version: DocumentVersion,
     person: str,
 ) -> None:
-    """Reassigns or waives the person's signature. Raises Conflict unless they are impeded."""
+    """Reassigns or waives the signature of a person who has left or may no longer sign.
+
+    Raises Conflict for any other person, or if the version is not the newest.
+    """
     record, course = version.record, folder.course
     signer, reason = folder.impeded_signer(record) or (None, None)
     newest = version is folder.versions[record.name][-1]
@@ -87,14 +90,14 @@ def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | 
 
 
 def can_be_reissued(folder: SessionDocuments, name: str) -> bool:
-    """Whether a new version would bear the name of a leader who may sign it."""
+    """Whether the document can be issued again with an available cell leader as its signer."""
     if not (needs_cell_leader(folder.course, name) and folder.may_be_written(name)):
         return False
     return bool(signers_of(folder.course, name, folder.able_leaders))
 
 
 def substitute(folder: SessionDocuments) -> str | None:
-    """Returns the replacement signer: the secretary, else a deputy, else a newer leader."""
+    """Returns the replacement signer: the secretary, else a deputy, else another leader."""
     members = folder.course.state.members
     ranks = {title: rank for rank, title in enumerate(OFFICES)}
     leaders = (person for person in members if person in folder.able_leaders)
@@ -104,7 +107,7 @@ def substitute(folder: SessionDocuments) -> str | None:
 
 
 def _passed(folder: SessionDocuments, record: Record, passed: PassedSignature) -> Record:
-    """Returns the record with the signer replaced; the writer's signature is only dropped."""
+    """Returns a document's metadata with a signer replaced, or dropped if the minute-taker."""
     gone = passed.signer
     signers: list[Signer] = [signer for signer in record.signers if signer != gone]
     if not gone.left:

@@ -84,7 +84,7 @@ class Record(Model):
 
     @property
     def corrects(self) -> bool:
-        """Whether it declares a correction of words that the session decided."""
+        """Whether this document version corrects the spelling of text that the session decided."""
         return any(key.startswith(KEY_PREFIX) for key in self.texts)
 
     def file_name(self, form: str) -> str:
@@ -118,7 +118,7 @@ class Record(Model):
         )
 
     def name_findings(self) -> list[Finding]:
-        """Reports each corrected signer name; a change beyond diacritics is left unchecked."""
+        """Reports each corrected signer name, as "unchecked" if more than diacritics changed."""
         findings = []
         for signer in self.signers:
             corrected = self.corrected_names.get(signer.person)
@@ -159,7 +159,7 @@ def sha256_of(data: bytes) -> str:
 
 
 def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
-    """The fields of a record that describe a file which nobody has signed yet."""
+    """Returns the size and hash fields for the metadata record of a still unsigned PDF."""
     digest = sha256_of(pdf)
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
 
@@ -186,10 +186,11 @@ def passing_findings(record: Record) -> list[Finding]:
 def signature_findings(
     signatures: Iterable[ValidSignature], server_key: bool = True, *, by_body: bool = False
 ) -> list[Finding]:
-    """A finding for each signature; only a note if it relies on the signer's server or on SHA-1.
+    """Describes each valid signature as a verification result.
 
-    If the rules allow no `server_key`, a signature made with one does not prove who signed.
-    That server is a cell's, or with `by_body` a committee's.
+    The level is "note", not "ok", if it relies on SHA-1 or on the signer's own server (a cell's, or
+    with `by_body` a committee's). Unless the rules allow a `server_key`, a signature made with a
+    server-held key does not prove who signed.
     """
     findings, own = [], "body_" if by_body else "own_"
     for valid in signatures:

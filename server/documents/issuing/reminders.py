@@ -42,7 +42,7 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
 
 
 async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
-    """Replaces each person's reminder, and removes it if they have nothing left to do."""
+    """Replaces each person's in-app reminder to write or sign, or removes it if they are done."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
     ids = {
         person: sha256_of(f"sign/{state.session}/{person}".encode())[:40]

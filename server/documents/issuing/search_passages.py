@@ -1,4 +1,4 @@
-"""Indexes a session's documents as their pages show them."""
+"""Adds the printed text of a session's issued documents to the full-text search index."""
 
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
@@ -30,7 +30,7 @@ def index_issued(
     course: SessionHistory | None,
     changed: str | None = None,
 ) -> None:
-    """Indexes all documents again, or only those of the same kind as the `changed` one.
+    """Re-indexes a session's documents for search: all, or those of the `changed` one's kind.
 
     It takes the newest version of each and the newest signed one, which members may read.
     """

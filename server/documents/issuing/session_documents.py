@@ -162,7 +162,10 @@ def _impediment(signer: RosterSigner) -> Impediment | None:
 
 
 def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
-    """Returns the unsigned version in the sealed report, or None until it is rendered."""
+    """Returns the unsigned minutes, report or addendum from the session's report package.
+
+    Returns None until the package is rendered and sealed.
+    """
     state = course.state
     pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
     if pdf is None or page is None or not (state.report_sealed or state.corrections):

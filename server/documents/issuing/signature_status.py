@@ -1,4 +1,4 @@
-"""A reported session's missing, overdue or faulty signed documents, for the officer."""
+"""Finds a session's missing, overdue or faulty signed documents for the committee."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -31,7 +31,10 @@ class RequiredDocuments:
 
 
 def required_documents(course: SessionHistory) -> RequiredDocuments | None:
-    """The documents that must be signed; none if the session's release could not sign."""
+    """Returns the documents that a session must sign and their deadline, or None without one.
+
+    A session convened under a release without digital signatures requires none.
+    """
     due, state = due_at(course), course.state
     if due is None:
         return None
@@ -57,7 +60,7 @@ def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) 
 
 
 def document_faults(rows: Rows) -> Iterator[Finding]:
-    """The faults of each document's newest version, which supersedes the earlier ones."""
+    """Yields the failed or inconclusive checks of each document's newest version."""
     for name, row in {row.name: row for row in rows}.items():
         for stored in row.findings:
             if stored["level"] in ("broken", "unchecked"):
@@ -68,7 +71,7 @@ def document_faults(rows: Rows) -> Iterator[Finding]:
 
 
 def correction_notes(rows: Rows) -> Iterator[Finding]:
-    """The declared corrections of each document's newest version, with their differences."""
+    """Yields a note on the spelling corrections in each document's newest version."""
     for name, row in {row.name: row for row in rows}.items():
         if Record.from_signed_json(row.sealed).corrects:
             for stored in row.findings:
@@ -88,7 +91,10 @@ def passed_signatures(rows: Rows) -> Iterator[Finding]:
 
 
 def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:
-    """Stores a one-word status for the board, which is read too often to compute it."""
+    """Caches whether a session's signed documents are broken, unchecked or missing.
+
+    The committee's dashboard is read too often to compute this each time.
+    """
     verdicts.mark_stale(conn, peer_id, session_id)
     if stored := issuing.owed(conn, session_id):
         rows = issuing.versions(conn, peer_id, session_id)

@@ -72,7 +72,7 @@ async def sign_version(
     version: DocumentVersion,
     by: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
-    """Signs with a key, or accepts a file that was signed elsewhere. Raises Refused."""
+    """Signs a document version with a key, or accepts a PDF signed elsewhere. Raises Refused."""
     record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
@@ -97,7 +97,7 @@ async def sign_version(
 async def store_sealed_forms(
     services: CoreServices, course: SessionHistory, version: DocumentVersion
 ) -> None:
-    """Copies a sealed document's HTML and DOCX to the blob names that its record gives."""
+    """Stores the HTML and DOCX of minutes, report or addendum under this version's blob names."""
     for form in ("html", "docx"):
         with suppress(Conflict):  # sealed in a wording that can no longer be rendered
             data = await read_version_file(services, course, version, form)
@@ -111,7 +111,7 @@ async def _sign_under_any_name(
     by: SoftwareKey | Pkcs11Token | bytes,
     now: datetime,
 ) -> tuple[Record, ValidatedPdf]:
-    """Signs using the first record whose signer name matches the certificate."""
+    """Signs the PDF, trying each variant of the signer's name until one fits the certificate."""
     for record in records[:-1]:
         try:
             return await _add_signature(services, record, pdf, by, now)
@@ -144,8 +144,9 @@ async def _add_signature(
 def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record) -> list[Record]:
     """Returns a copy of the record for each other name that the signer's certificate may bear.
 
-    These are the current roster name, and either name without a namesake's letter. Empty before law
-    2, when the committee may not support corrected names.
+    These are the current roster name, and either name without the letter that tells namesakes
+    apart. Empty for sessions under procedure version (`law`) 1, whose committee may not support
+    corrected names.
     """
     state, signer = folder.course.state, record.next_signer
     if signer is None or signer.person not in state.members or not state.convened.under_law(2):
@@ -194,7 +195,7 @@ def _prepare_signature(
 async def _store_signed_file(
     services: CoreServices, record: Record, done: ValidatedPdf, now: datetime
 ) -> dict[str, Any]:
-    """Stores the file; returns the columns that describe it."""
+    """Stores a signed PDF and returns the column values for its database row."""
     record = record.model_copy(
         update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
     )

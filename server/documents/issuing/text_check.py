@@ -63,7 +63,7 @@ class Page:
 
 
 def first_difference(document: Document, printed: VisibleText) -> str | None:
-    """The first passage that is not printed as and where it must be; None if there is none."""
+    """Returns the document's first passage that the PDF omits, alters or misplaces, or None."""
     bodies = _bodies(document, printed)
     if not bodies:
         return document.footer
@@ -88,7 +88,7 @@ def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
 
 
 def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
-    """How many letters and digits the pages lack, and how many they have too many.
+    """Counts the (missing, extra) letters and digits in a PDF compared with the document.
 
     Both are 0 for the document's own text, however it is set or ordered, and for pages that are
     not recognised as the document's.
@@ -130,7 +130,7 @@ def _follows(cell: Sequence[TextSpan], span: TextSpan) -> bool:
 
 
 def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
-    """The pages without their numbers and footers; none if a footer is not the document's."""
+    """Returns each PDF page's text without page number and footer; [] if a footer is wrong."""
     footers = {_letters(document.footer + more) for more in ("", say("reports.unprintable"))}
     bodies = []
     for number, page in enumerate(printed, 1):

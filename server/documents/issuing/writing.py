@@ -59,7 +59,7 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
 
 
 def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPlace]:
-    """Lists the decided passages open to spelling correction; none before version 1 exists."""
+    """Lists the voted or concluded passages whose spelling may be corrected after version 1."""
     texts = folder.drafts[name].texts if name in folder.drafts else {}
     return [
         WritingPlace(
@@ -184,7 +184,7 @@ async def freeze_version(
 def _numbered(
     conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
 ) -> VersionInput:
-    """Allocates the document's number and stores it with the draft, so a failure skips none."""
+    """Allocates the document's number and saves it with the draft, so a retry reuses it."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
     draft = issuing.drafts(conn, session_id).get(issue.name)
     require_revision(read, draft.revision if draft else 0, "issue_changed")

@@ -47,7 +47,7 @@ class Styles:
 
 
 class Numbering:
-    """Counts the numbered paragraphs as Word does, when it is given them in order."""
+    """Computes Word's automatic list numbers for paragraphs, which must be given in order."""
 
     def __init__(self, root: Element, styles: Styles) -> None:
         self._abstract = {node.get("abstractNumId"): node for node in root.findall("abstractNum")}

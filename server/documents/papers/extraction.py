@@ -1,4 +1,4 @@
-"""Reads the text or draws one page of an untrusted file, in the confined runner.
+"""Extracts the text or renders one page of an untrusted file, in a sandbox.
 
 Each function raises Unavailable when the machine is too busy.
 """

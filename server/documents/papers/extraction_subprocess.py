@@ -1,4 +1,4 @@
-"""The subprocess behind `extraction`. Its input is a request in JSON, a PDF and a DOCX, packed."""
+"""The sandboxed subprocess that extracts text from a PDF or DOCX, or renders a page."""
 
 import json
 import math

@@ -1,4 +1,4 @@
-"""Formatting that changes what a text says, written as plain text. Pure.
+"""Represents strikethrough, superscript and subscript in plain text. Pure.
 
 Without it, a sum that was struck through would read as valid, and 10³ as 103.
 """

@@ -1,4 +1,4 @@
-"""Worker job that gives every attachment its text, and reads scanned pages by OCR."""
+"""Background job that extracts attachments' text, using OCR for scanned pages."""
 
 from datetime import datetime
 

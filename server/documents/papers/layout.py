@@ -1,4 +1,4 @@
-"""Joins the lines of pages to headings, paragraphs, items and tables. Pure."""
+"""Groups the text lines of PDF pages into headings, paragraphs, lists and tables. Pure."""
 
 import re
 from collections import Counter

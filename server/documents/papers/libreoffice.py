@@ -1,4 +1,4 @@
-"""Finds LibreOffice, and runs one conversion with it in the confined runner."""
+"""Finds LibreOffice and runs a file conversion with it in a sandbox."""
 
 import json
 import shutil

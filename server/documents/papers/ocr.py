@@ -1,4 +1,4 @@
-"""Character recognition of a scanned page: Tesseract with its Vietnamese data, confined."""
+"""Runs OCR on a scanned page with Tesseract's Vietnamese model, in a sandbox."""
 
 import shutil
 from pathlib import Path

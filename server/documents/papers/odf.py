@@ -54,7 +54,7 @@ def remove(element: Element) -> None:
 
 
 class Styles:
-    """The properties that styles give, with those that they inherit."""
+    """Looks up the properties of OpenDocument styles, including inherited ones."""
 
     def __init__(self, root: Element) -> None:
         self._styles = {
@@ -112,7 +112,7 @@ _SPACES = {name("text:s"): " ", name("text:tab"): " ", name("text:line-break"): 
 
 
 def is_inline(element: Element) -> bool:
-    """Whether its text belongs to the paragraph around it, unlike a frame's or a footnote's."""
+    """Whether an element's text is part of its paragraph, unlike a frame's or a footnote's."""
     tag: str = element.tag
     return tag.startswith(name("text:")) and tag != name("text:note")
 

@@ -57,7 +57,10 @@ _GRID = tuple(name(f"table:{tag}") for tag in ("table-column", "table-cell", "co
 
 
 def clean(root: Element) -> set[Omission]:
-    """Strips hidden content in place and returns its kinds. `odf_sheets` handles cells."""
+    """Removes comments and hidden content in place, and returns the kinds removed.
+
+    Hidden spreadsheet cells are left to `odf_sheets`.
+    """
     styles = Styles(root)
     matches = {omission: find(root, path) for omission, path in _REPORTED.items()}
     omitted = {omission for omission, elements in matches.items() if elements}

@@ -1,4 +1,4 @@
-"""The sheets of a flat OpenDocument file: their visible cells, and pages that are wide enough.
+"""Reads an OpenDocument spreadsheet's visible cells and fits its sheets to the page.
 
 Hidden sheets, rows and columns stay in the document, because charts may draw on them. LibreOffice
 does not print them, and they are not read here.
@@ -39,7 +39,7 @@ class Sheet:
 
 
 def style_cells(root: Element) -> None:
-    """Gives each cell the style that its column implies, and its value instead of its formula."""
+    """Gives unstyled spreadsheet cells their column's style, and replaces formulas by values."""
     for table in _tables(root):
         styles = [column.get(name("table:default-cell-style-name")) for column in _columns(table)]
         for row in table.iter(_ROW):
@@ -179,7 +179,7 @@ def _print_areas(table: Element) -> list[tuple[range, range]]:
 
 
 def _fit_page(root: Element, table: Element, styles: Styles, new: str, width: float) -> None:
-    """Gives the sheet a page style of its own, on which no row continues on another page."""
+    """Gives a sheet its own page style, so that all its columns fit across one page."""
     style = styles.style("table", table.get(_STYLE))
     masters = {node.get(name("style:name")): node for node in find(root, "*/style:master-page")}
     layouts = {node.get(name("style:name")): node for node in find(root, "*/style:page-layout")}

@@ -38,7 +38,7 @@ log = structlog.get_logger()
 
 
 class CannotConvert(Conflict):
-    """This server lacks LibreOffice, or cannot confine it."""
+    """Raised when LibreOffice is not installed or cannot be sandboxed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +59,7 @@ async def convert(data: bytes, data_dir: Path, pages: int) -> Converted:
 
 
 async def to_docx(data: bytes, data_dir: Path) -> bytes:
-    """A text document of any format as DOCX. Raises Refused with the reason.
+    """Converts a word-processor file to DOCX. Raises Refused with the reason.
 
     A DOCX is returned as it is: its reader leaves out what is hidden or deleted.
     """

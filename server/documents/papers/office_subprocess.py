@@ -1,4 +1,4 @@
-"""The steps of a conversion that parse the file in Python. They run in the confined runner.
+"""The sandboxed subprocess that detects an Office file's format or strips hidden content.
 
 `recognise FILE` and `clean FILE` write a `Findings` to `findings.json`.
 """

@@ -25,7 +25,7 @@ class Word:
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A horizontal or vertical line: at which y or x, and from where to where."""
+    """A horizontal or vertical line drawn on a page, such as a table border."""
 
     at: float
     start: float

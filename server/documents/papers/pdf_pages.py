@@ -1,4 +1,4 @@
-"""Reads the words, rules and tags of a PDF's pages with PDFium. For the subprocess only."""
+"""Reads a PDF's words, table borders and structure tags with PDFium. Sandbox only."""
 
 import ctypes
 import math

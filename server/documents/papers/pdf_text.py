@@ -1,4 +1,4 @@
-"""The text of a paper from its PDF, and from the Word file behind it. For the subprocess only."""
+"""Extracts an attachment's text from its PDF or its original Word file. Sandbox only."""
 
 from bisect import bisect
 from collections.abc import Mapping, Sequence

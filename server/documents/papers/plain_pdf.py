@@ -1,4 +1,4 @@
-"""Typesets a paper's text as a PDF, for a server that cannot convert the Word file itself."""
+"""Typesets an attachment's text as a PDF, for a server that cannot convert Word files."""
 
 import json
 import sys

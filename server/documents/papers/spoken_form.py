@@ -1,4 +1,4 @@
-"""Turns a paper's text into the passages that a voice reads.
+"""Prepares an attachment's text for text-to-speech, split into short passages.
 
 Speech synthesisers spell out or garble the abbreviations, Roman numerals and dates of Party
 documents, so these are written out first.

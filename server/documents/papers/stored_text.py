@@ -1,4 +1,4 @@
-"""The text of a session's attachment, kept beside its pages and destroyed with them.
+"""Stores and loads the extracted text of an attachment, which is deleted along with it.
 
 A text that still waits for character recognition is kept under a name of its own.
 """

@@ -1,4 +1,4 @@
-"""The text of a paper: blocks in reading order, which reflow on any screen."""
+"""Models of an attachment's extracted text: blocks in reading order, for any screen size."""
 
 from collections.abc import Iterable
 from typing import Literal
@@ -16,7 +16,7 @@ _ALL_SENT = ConfigDict(json_schema_serialization_defaults_required=True)
 
 
 class UnreadableText(Exception):
-    """The file is damaged, or would take too much memory."""
+    """Raised when a file is too damaged or too large to extract its text."""
 
 
 class TextRun(Model):

@@ -47,7 +47,7 @@ def font_file(face: str) -> Path:
 
 @cache
 def printable_characters() -> frozenset[str]:
-    """The characters that are printed as themselves. `is_mark` ones need a letter before them."""
+    """Returns the characters that the fonts can print; combining marks need a base letter."""
     return frozenset(
         char
         for char in _in_text_faces() | set(map(chr, _font(SYMBOL_FACE).getBestCmap()))
@@ -140,7 +140,7 @@ def _collide(before: str, mark: str) -> bool:
 
 
 def _text_before_wording_2(text: str) -> str:
-    """Makes text printable as wordings before 2 did: Tinos only, unknown marks dropped."""
+    """Replaces characters that the Tinos font lacks, as version 1 of the templates did."""
     known = _in_text_faces()
     if known.issuperset(text):
         return text

@@ -57,7 +57,7 @@ def typeset(source: bytes, data: object, at: datetime) -> bytes:
 
 
 def _fitting(words: str) -> dict[str, object] | None:
-    """Returns the diacritic offsets for fit.typ; None for old wordings, whose bytes are fixed."""
+    """Returns diacritic offsets for fit.typ; None for old templates, whose PDFs must not change."""
     if wording_before(2):
         return None
     return {

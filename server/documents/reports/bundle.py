@@ -77,7 +77,7 @@ class PackageUnusable(Exception):
 
 @dataclass(frozen=True, slots=True)
 class ReportPackage:
-    """A sealed report. `files` are those the manifest names, by name."""
+    """A session's signed report package: manifest, signature and files by name."""
 
     manifest: dict[str, Any]
     files: dict[str, bytes]

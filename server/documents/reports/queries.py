@@ -1,4 +1,4 @@
-"""Queries for the worker: sessions to report or have countersigned, and report files."""
+"""Queries for report files and for sessions whose report or log hash the committee awaits."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -24,7 +24,7 @@ def running(conn: Connection, committee_id: str | None = None) -> Sequence[str]:
 
 
 def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]:
-    """Returns the opened and ended sessions whose newest report is not acknowledged."""
+    """Returns the ids of held sessions whose newest report the committee has not acknowledged."""
     done = (
         select(func.count())
         .where(
@@ -47,9 +47,9 @@ def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]
 def recently_ended(
     conn: Connection, since: datetime, committee_id: str | None = None
 ) -> Sequence[str]:
-    """Returns the recently ended sessions, whose end may not be countersigned yet.
+    """Returns the ids of the sessions ended `since`, for the committee to countersign their end.
 
-    Also those called off before they were opened, so that nobody waits for them.
+    Includes sessions cancelled before opening, so that the committee does not wait for them.
     """
     query = select(session.c.id).where(session.c.stage.in_(_ENDED), session.c.closed_at >= since)
     return conn.execute(query.where(may_be_bound_to(committee_id))).scalars().all()

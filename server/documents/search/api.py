@@ -16,9 +16,9 @@ PAGE = 20
 
 
 async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized]]) -> SearchHits:
-    """Searches, and writes an audit entry for each session shown before it responds.
+    """Runs a full-text search, and writes an audit entry for each session in the results.
 
-    `repair` checks a session's passages, and returns what it had to change.
+    `repair` checks a session's index entries, and returns those it had to change.
     """
     body = call.body
     phrases = parse_query(body.text)

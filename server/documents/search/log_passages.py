@@ -16,7 +16,7 @@ DISTINCT = 12  # characters; a shorter text may occur in the minutes by chance
 
 
 def passages_of(state: State, log: Sequence[LoggedEvent]) -> list[Passage]:
-    """Returns a session's searchable passages, omitting minutes lines that repeat them."""
+    """Returns a session's passages for the search index, without duplicates from the minutes."""
     passages = [
         passage
         for passage in (*_minutes_passages(state), *_drafts(state), *_work(state, log))

@@ -79,7 +79,7 @@ def row_of(entry: Passage) -> dict[str, Any]:
 
 
 def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
-    """Maps the sessions that a current member was summoned to to their pseudonym in each."""
+    """Returns {session id: pseudonym} for the sessions that a current member was invited to."""
     query = (
         select(summons.c.session_id, summons.c.person)
         .join(member, member.c.id == summons.c.member_id)
@@ -107,7 +107,7 @@ def find(
     skip: int,
     limit: int,
 ) -> Sequence[FoundPassage]:
-    """Searches the scope for all phrases, newest first, even in sessions without a summary."""
+    """Returns the indexed passages within `scope` that contain all phrases, newest first."""
     if conn.dialect.name != "sqlite":
         conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
     source: Any = passage
@@ -153,7 +153,7 @@ def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
 
 
 def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], source: Any) -> Any:
-    """Returns an SQL condition that hides document passages quoting a matching log passage."""
+    """Returns an SQL condition that hides duplicate hits: documents quoting a hit in the log."""
     logged = passage.alias("logged")
     return (source.c.kind != "document") | ~exists().where(
         logged.c.session_id == source.c.session_id,

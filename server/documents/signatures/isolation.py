@@ -1,4 +1,4 @@
-"""Signs and verifies PDFs in the confined runner. Keys and the network stay with the `Broker`.
+"""Signs and verifies PDFs in a sandboxed process that has no keys or network access.
 
 All functions block and may raise SignatureFault: call them through `signing_queue`.
 

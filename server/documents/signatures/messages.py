@@ -69,7 +69,7 @@ class SoftwareKey:
 
 @dataclass(frozen=True, slots=True)
 class HeldKey:
-    """A placeholder for a key in the confined process, which asks the server to use the key."""
+    """Stands in for a private key inside the sandbox, which asks the server to sign with it."""
 
     certificate: bytes
 
@@ -110,7 +110,7 @@ class ValidatedPdf:
 
 
 class TextSpan(NamedTuple):
-    """Letters on one line, without their spaces; points from the lower left of the page."""
+    """A run of text on one PDF line, without spaces, positioned in points from the lower left."""
 
     text: str
     left: float

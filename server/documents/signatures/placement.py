@@ -23,7 +23,7 @@ _MARK = f"""
 
 
 def signature_box(unsigned: bytes, signer: Signer) -> Box:
-    """Returns the signature's box, under the lowest `signer.line` in the signer's column.
+    """Returns the rectangle for a visible signature, under the signer's title on the last page.
 
     Searching the page also works for minutes of earlier releases. Raises SignatureFault.
     """

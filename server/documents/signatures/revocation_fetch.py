@@ -77,7 +77,7 @@ class RevocationFetcher:
         chain: list[x509.Certificate],
         settles: Callable[[RevocationData], Awaitable[bool]],
     ) -> RevocationData:
-        """Returns the first revocation data that `settles` the last certificate's status.
+        """Fetches revocation data for the chain's last certificate until `settles` accepts some.
 
         It tries recent answers from the cache, then the network, then older cached answers.
         """
@@ -112,7 +112,7 @@ class RevocationFetcher:
 
 
 class _HeldStore:
-    """The confined process's revocation store, which calls the server's `RevocationProxy`."""
+    """Gets certificate revocation data inside the sandbox, by asking the server process."""
 
     def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
         (trusted,) = ask(b"chain", *(certificate.dump() for certificate in chain))
@@ -132,7 +132,7 @@ class _HeldStore:
 
 
 class RevocationProxy:
-    """Fetches revocation data for the confined process, only at trusted certificates' URLs."""
+    """Fetches revocation data for the sandboxed process, only from trusted certificates' URLs."""
 
     def __init__(self, cache: Path, now: datetime, trust_dir: Path | None) -> None:
         self._store = _Store(cache, now)

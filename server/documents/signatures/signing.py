@@ -42,7 +42,7 @@ STAMP_BYTES = 32 << 10
 
 
 class _Appearance(PdfContent):
-    """The page of a PDF in memory. pyHanko's own class needs a file."""
+    """Draws a visible signature from an in-memory PDF; pyHanko's own class needs a file."""
 
     def __init__(self, pdf: bytes) -> None:
         super().__init__()
@@ -112,7 +112,7 @@ async def add_archive_timestamp(
 async def _stamp_file(
     pdf: bytes, chains: list[Chain], trust: TrustStore, source: TimestampSource, now: datetime
 ) -> bytes:
-    """Embeds `chains` with their revocation data, and stamps the result.
+    """Embeds certificate chains and their revocation data in a PDF, and time-stamps it.
 
     The stamp covers the data about its own server, and one address may have several servers.
     So the file is stamped again until a trusted server answers whose data is embedded.

@@ -1,6 +1,7 @@
-"""The confined process that reads, validates and signs a PDF.
+"""Entry point of the sandboxed process that reads, validates and signs a PDF.
 
-It reads one task, may ask the `Broker` questions, and then writes JSON and the new file.
+It reads one task, may ask the server for signatures, time stamps or revocation data, and then
+writes JSON and the new file.
 """
 
 import asyncio

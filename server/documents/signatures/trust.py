@@ -71,7 +71,7 @@ class TrustStore:
             self._fetcher = RevocationFetcher(expected.revocation_cache, expected.now)
 
     def missing(self, code: str, **params: str) -> SignatureFault:
-        """Builds a fault that also names unreadable trust files, which may have caused it."""
+        """Builds a SignatureFault that names unreadable CA files as a possible cause."""
         return SignatureFault(code, bad_files=", ".join(self._folder.bad_files), **params)
 
     async def chain(
@@ -183,7 +183,7 @@ class TrustStore:
 
 
 class _Algorithms(DisallowWeakAlgorithmsPolicy):
-    """Permits SHA-1 only to the keys that signed the SHA-1 authorities of one path."""
+    """An algorithm policy that allows SHA-1 only from the issuers of a chain's SHA-1 CAs."""
 
     def __init__(self, path: ValidationPath) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
@@ -245,7 +245,7 @@ def name_of(name: x509.Name) -> str:
 
 
 def is_issued_to(certificate: x509.Certificate, person: str) -> bool:
-    """Matches a certificate's subject to a name, allowing capitals, ASCII and a final number."""
+    """Whether a certificate names this person, ignoring case, missing accents and an ID suffix."""
     subject = re.sub(r"[ -]+\d{6,}$", "", name_of(certificate.subject))
     normalise = fold_for_matching if subject.isascii() else canonical_spelling
     return normalise(subject) == normalise(person)

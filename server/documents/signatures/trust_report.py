@@ -1,4 +1,4 @@
-"""Reports what the trust folder holds and lacks, for the administrator."""
+"""Reports the trusted certificate authorities and their problems, for the administrator."""
 
 import secrets
 from dataclasses import dataclass

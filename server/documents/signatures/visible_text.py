@@ -137,7 +137,7 @@ def _with_marks_attached(runs: list[Run]) -> list[Run]:
 
 
 def _attach(run: Run, base: Run) -> bool:
-    """Attaches a diacritic to the last letter of `base` if it is exactly where we set it.
+    """Attaches a diacritic to the last letter of `base` if it is where our renderer puts it.
 
     Anywhere else, a mark could hide in a letter's ink.
     """

@@ -1,6 +1,6 @@
-"""Holds the signed head of the committee's access log of each reported session.
+"""Keeps at the cell the signed latest hash of the committee's log of who read each report.
 
-The cell presents a head that differs, so the committee notices if it has lost entries.
+The cell sends back a hash that differs, so the committee notices if it has lost entries.
 """
 
 from server.accounts.access import queries as access_log
@@ -40,7 +40,7 @@ async def _exchange_one(link: Link, session_id: str, _head: str) -> None:
 
 
 async def _exchange_all(link: Link) -> Inventory:
-    """Exchanges all access log heads with an older committee, which has no listing of them."""
+    """Exchanges every reported session's access log hash with a committee on an older release."""
     sessions = list(await link.services.database.read(subjects.reported_sessions, link.peer.id))
     for start in range(0, len(sessions), MAX_HEADS):
         await _exchange(link, sessions[start : start + MAX_HEADS])

@@ -1,7 +1,8 @@
-"""Compares every replica with each committee above, and queues the differences in the outbox.
+"""Finds the records that we or a committee above lack, and queues them to be copied.
 
-A comparison covers only the subjects that changed on either side and, as a safety net, one page
-of the archive at intervals. Everything is compared after a pairing, an upgrade or a restore.
+A round covers only the sessions and other subjects that changed on either side and, as a safety
+net, one page of the older ones at intervals. Everything is compared after a pairing, an upgrade or
+a restore.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -29,7 +30,10 @@ T = TypeVar("T")
 
 
 class Comparison:
-    """Compares replicas with the committees above. Prerequisites block replicas listed later."""
+    """Compares our records with each committee's, and queues the missing ones to be copied.
+
+    A kind of record marked `prerequisite` is copied before the kinds listed after it.
+    """
 
     def __init__(self, replicas: Sequence[Replica], link_to: Callable[[Peer], Link]) -> None:
         self.replicas, self.link_to = replicas, link_to
@@ -37,7 +41,7 @@ class Comparison:
         self._last_run: dict[tuple[str, str], datetime] = {}  # by peer and periodic step
 
     def kinds(self) -> list[Kind[Any]]:
-        """Returns two outbox kinds: a periodic comparison, and an immediate one after changes."""
+        """Returns two outbox tasks that compare records with committees: periodic and on change."""
         changes = Kind("changes", self._changes, self._compare, receivers=peers.committees_above)
         always = [Message("", None)]
         poll = replace(changes, name="comparison", pending=lambda *_: always, every=POLL_INTERVAL)
@@ -66,7 +70,10 @@ class Comparison:
         return store.restart(conn, link.peer.id, link.services.clock())
 
     async def _compare_page(self, link: Link, progress: Progress) -> bool:
-        """Compares changed subjects and any due archive page. False if a side was restored."""
+        """Compares a batch of changed records, and at intervals older ones, with the committee.
+
+        Returns False if either side was restored from a backup.
+        """
         database, peer_id = link.services.database, link.peer.id
         changed, page = await database.read(store.changed, peer_id, PAGE), list[str]()
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
@@ -99,7 +106,10 @@ class Comparison:
         return True
 
     async def _compare_with_older(self, link: Link) -> None:
-        """Compares with an older committee through its listings. Failures are raised last."""
+        """Compares records with a committee whose release lacks the comparison endpoint.
+
+        It lists each kind of record separately, and raises a refusal only after trying them all.
+        """
         database, peer_id = link.services.database, link.peer.id
         changed = await database.read(store.changed, peer_id, PAGE)
         remote: dict[str, Inventory] = {}
@@ -130,7 +140,7 @@ class Comparison:
     async def _queue(
         self, link: Link, remote: Mapping[str, Inventory], changed: Mapping[str, int]
     ) -> None:
-        """Queues the differences from the peer's inventories, and clears our change marks."""
+        """Queues a copy of each record that either side lacks, and clears our change flags."""
         peer_id = link.peer.id
 
         def write(conn: Connection) -> None:
@@ -170,7 +180,10 @@ class Comparison:
 
 
 def after_replicas(kind: Kind[T], names: Collection[str]) -> Kind[T]:
-    """Holds back a session's message until it is compared and those replicas have been tried."""
+    """Wraps an outbox message type so that a session's messages wait for its other records.
+
+    They wait until the kinds of record in `names` were compared and their copying was tried.
+    """
 
     def pending(conn: Connection, peer: Peer) -> Sequence[Message[T]]:
         # A peer that is down is compared with nothing, and the message should say why it waits.

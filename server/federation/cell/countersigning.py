@@ -1,4 +1,4 @@
-"""Sends a running session's log head to the upper committee for countersigning."""
+"""Sends a running session's latest log hash to the upper committee for countersigning."""
 
 import asyncio
 import random
@@ -50,7 +50,7 @@ log = structlog.get_logger()
 
 
 class BadCountersignature(Exception):
-    """The answer is not that peer's signature over the head we sent."""
+    """Raised when a response lacks the committee's valid signature over the log hash we sent."""
 
 
 @dataclass(slots=True)
@@ -125,7 +125,7 @@ def _to_countersign(
 
 
 class LogHeadSender:
-    """Sends log headers for countersigning, with one CountersignProgress per session."""
+    """Periodically sends sessions' new log entry headers to their committee to be countersigned."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
@@ -133,9 +133,9 @@ class LogHeadSender:
         self._flags: dict[str, bool] = {}  # as last stored by this worker
 
     async def send_due(self, committee_id: str | None = None) -> datetime | None:
-        """Sends the head of every session whose interval is over, or only of one committee's.
+        """Sends each due session's latest log hash for countersigning; returns the next due time.
 
-        Returns when the next is due.
+        With `committee_id`, sends only that committee's sessions.
         """
         database, now = self.services.database, self.services.clock()
         sessions, ended = await database.read(_to_countersign, committee_id, now)
@@ -185,7 +185,7 @@ class LogHeadSender:
                 follower.away = problem is not None and not differs
 
     async def _set_flag(self, name: str, value: bool) -> None:
-        """Stores a flag for the monitors: the one that alerts may be in another process."""
+        """Stores a changed health flag in the database, for a monitor in any process to read."""
         if value != self._flags.get(name):
             await self.services.database.write(
                 key_values.set_flag, name, value, self.services.clock()
@@ -225,7 +225,7 @@ class LogHeadSender:
         await self._log_countersignature(follower, answer, from_base64url(committee.spki))
 
     async def expedite_recording_end(self, session_id: str) -> None:
-        """Makes the end of an ended session's recording due at once, ahead of the interval.
+        """Schedules an immediate countersigning once an ended session's recording has finished.
 
         Without it the officer, who has the report by then, cannot verify the last minute.
         """
@@ -255,7 +255,7 @@ class LogHeadSender:
     async def _log_countersignature(
         self, follower: CountersignProgress, answer: Countersignature, spki: bytes
     ) -> None:
-        """Checks the countersignature; the application logs as many as the log needs."""
+        """Verifies the committee's countersignature and submits it to the session's log."""
         key = PublicKey.from_spki(spki)
         head = follower.headers[-1]
         statement = statements.countersignature(

@@ -1,4 +1,7 @@
-"""Replicates dispatches and replies, and lets a cell's leaders read and answer them."""
+"""Syncs the committee's signed messages to cells (dispatches) and the cells' replies.
+
+Also has the HTTP handlers with which a cell's leaders read and answer them.
+"""
 
 import hashlib
 from collections.abc import Callable, Collection, Sequence
@@ -50,7 +53,7 @@ Accept = Callable[[Connection, CoreServices, Envelope], None]  # stores and appl
 
 
 class OthersCell(InvalidDispatch):
-    """The dispatch is for a cell or a session that does not report to its sender."""
+    """Raised when a committee's message concerns a cell or session that does not report to it."""
 
 
 def dispatch_replica(
@@ -71,7 +74,7 @@ def dispatch_replica(
 
 
 def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str, str]]:
-    """Returns the outbox kind that sends our cells' names to the committee after each change."""
+    """Returns the outbox task that sends our cells' names to the committee after each change."""
 
     def pending(conn: Connection, to: Peer) -> Sequence[Message[dict[str, str]]]:
         cells = routing.cell_names(conn, to.id, vietnam_day(services.clock()))
@@ -86,7 +89,10 @@ def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str
 
 
 async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """Lists the dispatches that differ at an older committee, which cannot restore its own."""
+    """Lists the signed messages to fetch from, or replies to send to, an old-release committee.
+
+    Such a committee cannot take back messages of its own that it has lost.
+    """
     services, peer = link.services, link.peer
     read, today = services.database.read, vietnam_day(services.clock())
     cells = await read(routing.cell_names, peer.id, today) if peer.witness else {}
@@ -101,7 +107,7 @@ async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
 
 
 async def _send(link: Link, dispatch_id: str, _item: str) -> None:
-    """Sends a reply, or returns a dispatch that a restored committee has lost."""
+    """Sends the committee a cell's reply, or a message of its own that it lost in a restore."""
     (envelope,) = await link.services.database.read(store.find, id=dispatch_id)
     dispatch = dispatch_envelopes.parse_dispatch(envelope)
     if dispatch.kind in REPLIES:
@@ -134,7 +140,7 @@ async def _fetch(accept: Accept, link: Link, dispatch_id: str, _item: str) -> No
 
 
 async def _download(link: Link, dispatch_id: str) -> tuple[Envelope, Dispatch]:
-    """Verifies the dispatch, and stores its enclosure. Raises InvalidDispatch."""
+    """Downloads and verifies a signed message, and stores its PDF. Raises InvalidDispatch."""
     services, peer_id = link.services, link.peer.id
     envelope = await link.get(f"{PATH}/{dispatch_id}.json", Envelope)
     keys = await services.database.read(peer_keys.keys_of, peer_id)
@@ -167,7 +173,7 @@ def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envel
 
 
 def _may_address(conn: Connection, dispatch: Dispatch, today: date) -> bool:
-    """Returns whether the sender is the committee of the dispatch's session or cell."""
+    """Whether a signed message comes from the committee that its session or cell reports to."""
     about_session = dispatch.session_id and dispatch.kind in (*get_args(OnDossier), "visit")
     session = convening.session_by_id(conn, dispatch.session_id) if about_session else None
     if session and session.cell_id != dispatch.cell_id:
@@ -178,7 +184,7 @@ def _may_address(conn: Connection, dispatch: Dispatch, today: date) -> bool:
 
 
 def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: datetime) -> bool:
-    """Stores a verified dispatch, signs its receipt and applies it. False if it was here before."""
+    """Stores and applies a committee's verified message, and signs a receipt. False if a repeat."""
     message = dispatch_envelopes.parse_dispatch(envelope)
     if (cell := people.cell_by_id(conn, message.cell_id)) is None:
         raise InvalidDispatch("cell")
@@ -201,7 +207,7 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
 
 
 def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> None:
-    """Publishes, withdraws or repeats a notice to members, as a new dispatch instructs."""
+    """Publishes, withdraws or repeats a notice to members, as the committee's message says."""
     if dispatch.kind == "notice":
         content = dispatch.issuer, dispatch.by, dispatch.title, dispatch.text, dispatch.at
         row = CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
@@ -229,7 +235,7 @@ def _threads(conn: Connection, cell_id: str) -> Threads:
 
 
 async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
-    """Signs and stores an answer; the worker sends it once the committee is reachable."""
+    """Signs and queues a cell's reply to a finding that its committee raised."""
     cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
     if not call.body.text:
         raise BadInput("dispatch_empty")

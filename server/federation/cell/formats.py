@@ -1,4 +1,4 @@
-"""Asks the committee which formats it can judge, and holds back a report that it cannot."""
+"""Holds back reports and documents whose format the committee's release cannot verify."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -39,7 +39,7 @@ def formats_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 async def require_supported_formats(
     services: CoreServices, client: PeerClient, to: Peer, report: bytes
 ) -> None:
-    """Raises RetryLater if the committee would misjudge this sealed report.
+    """Raises RetryLater if the committee's release is too old to verify this report.
 
     It asks each time, because the committee may have been upgraded or rolled back since.
     """
@@ -55,7 +55,7 @@ async def require_supported_formats(
 async def require_document_formats(
     services: CoreServices, client: PeerClient, to: Peer, record: Record
 ) -> None:
-    """Raises RetryLater if the committee would misjudge the document's signer or its text."""
+    """Raises RetryLater if the committee's release is too old to verify this signed document."""
     if not (record.passed or record.set_apart):
         return
     supported = await exchange_formats(services, client, to)

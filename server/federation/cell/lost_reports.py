@@ -1,4 +1,4 @@
-"""Replicas of the reports and schedules that a restored committee has lost.
+"""Resends the reports and schedules that a committee lost by restoring a backup.
 
 A resent report includes the receipt and the review that the committee once signed, so that the time
 of receipt and the officer's decision are restored too.
@@ -30,7 +30,7 @@ log = structlog.get_logger()
 
 
 def known_review(report: SentReport) -> ReportStatus | None:
-    """Returns the committee's last answer about the report, if the cell has fetched one."""
+    """Returns the last fetched status of a sent report (received, accepted, returned), or None."""
     return ReportStatus.model_validate_json(report.body) if report.body else None
 
 

@@ -1,4 +1,4 @@
-"""Binds a session to its committee, and builds the live status sent there while it runs.
+"""Assigns a session to its committee, and builds the live status sent there while it runs.
 
 The status carries the log's head, the stage, counts and results, but no names.
 """
@@ -58,10 +58,10 @@ def build_live_status(
     after: int,
     until: int | None = None,
 ) -> RunningBody:
-    """Builds the message with at most one batch of the headers after entry `after`.
+    """Builds a running session's status message for the committee, with the next log headers.
 
-    `headers` and `keys` cover the whole log from entry 1. The message's `seq` and `head`
-    are those of the last header included.
+    It has at most one batch of the headers after entry `after`. `headers` and `keys` cover the
+    whole log from entry 1. The message's `seq` and `head` are those of the last header included.
     """
     batch = _batch(headers[after : min(until or len(headers), after + BATCH)], keys)
     last = batch[-1] if batch else headers[after - 1]
@@ -94,7 +94,10 @@ def build_live_status(
 
 
 async def committee_for(services: CoreServices, session_id: str) -> PeerRow | None:
-    """Returns the session's committee, binding it on first use. None if unpaired or ambiguous."""
+    """Returns the committee that a session reports to, and saves that choice on first use.
+
+    Returns None if no committee is paired, or if it is unclear which one applies.
+    """
     database, today = services.database, vietnam_day(services.clock())
     if bound := await database.read(routing.bound_committee, session_id):
         return bound

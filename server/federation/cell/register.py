@@ -1,4 +1,4 @@
-"""Sends each cell's roster and leaders to its committee's register, whenever the two differ.
+"""Keeps the committee's copy of each cell's member list and leaders up to date.
 
 Nothing is queued. A poll tells what the committee holds, so either side may have been restored.
 """
@@ -44,7 +44,10 @@ Record = TypeVar("Record", CellRoster, CellOffices)
 
 
 def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]]:
-    """Returns the outbox kinds for rosters, then offices, which need a registered cell."""
+    """Returns the outbox tasks that send the committee cells' member lists, then their leaders.
+
+    The committee accepts leaders only for a cell whose members it has.
+    """
     return [
         *_Rosters(services, client).kinds("roster_list", "roster"),
         *_Offices(services, client).kinds("office_list", "offices"),
@@ -52,7 +55,7 @@ def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]
 
 
 class _RecordSender(ABC, Generic[Record]):
-    """Synchronises one kind of per-cell record with the committee's register."""
+    """Base class that sends a cell's members or leaders when the committee's copy differs."""
 
     needs: Formats
 
@@ -64,7 +67,7 @@ class _RecordSender(ABC, Generic[Record]):
 
     @abstractmethod
     def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-        """Returns, for each of the committee's cells, a stamp that changes with its record."""
+        """Returns, by cell id, a hash that changes whenever the data to send for that cell does."""
 
     @abstractmethod
     def build(self, conn: Connection, cell_id: str) -> Record: ...
@@ -136,7 +139,7 @@ class _Rosters(_RecordSender[CellRoster]):
 
 
 def last_entries(conn: Connection, peer_id: str, cell_id: str) -> dict[str, int]:
-    """Returns, by committee, the number of the last known register entry for the cell."""
+    """Returns, by committee, the last known version number of its copy of the cell's roster."""
     stored = key_values.get(conn, f"register/{cell_id}")
     last = stored[0] if stored else {}
     return {peer_id: last} if isinstance(last, int) else last  # from the time of a single committee

@@ -1,4 +1,4 @@
-"""Outbox kinds for queued messages: a session's signed report, and changes of its schedule."""
+"""Outbox tasks that deliver a session's signed report and schedule to the committee."""
 
 from collections.abc import Awaitable, Callable, Sequence
 

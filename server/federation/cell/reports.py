@@ -61,7 +61,7 @@ def _file_blob(session_id: str, version: int, name: str) -> str:
 async def store_report_files(
     services: CoreServices, session_id: str, version: int, package: ReportPackage
 ) -> list[dict[str, Any]]:
-    """Stores the package's documents one by one, and returns the rows that will name them."""
+    """Stores a report package's documents as blobs, and returns their database rows."""
     rows = []
     for name, data in package.files.items():
         kind, _, form = name.partition(".")
@@ -90,7 +90,7 @@ class ReportPreparer:
         self._sealed: set[tuple[str, int]] = set()  # known from the log; saves reading it again
 
     async def advance_all(self) -> None:
-        """Advances every unreported session. One that fails does not hold up the others."""
+        """Runs each ended session's pending report steps; a failure does not stop the rest."""
         failure: Exception | None = None
         for session_id in await self.services.database.read(reports.unreported):
             try:

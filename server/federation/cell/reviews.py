@@ -1,7 +1,7 @@
-"""The replicas of the committee's review of each report.
+"""Syncs the committee's decision to accept each report or return it for correction.
 
-A signed review is appended to the session's log, and a return is notified to the cell's
-leaders.
+A signed decision is appended to the session's log. The cell's leaders are notified of a returned
+report.
 """
 
 from collections.abc import Collection
@@ -85,7 +85,10 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
 
 
 async def _return_decision(link: Link, session_id: str, _item: str) -> None:
-    """Sends a restored committee its lost review. It keeps a later or final one instead."""
+    """Sends a committee its own decision on a report, which it lost by restoring a backup.
+
+    The committee ignores it if it has a later or final decision.
+    """
     for row in await link.services.database.read(_newest_reports, link.peer.id, [session_id]):
         try:
             await return_signed_statements(link, row)
@@ -99,7 +102,10 @@ def _all_reports(conn: Connection, peer_id: str) -> list[SentReport]:
 
 
 async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """Lists unaccepted reports' states at an older committee. Before 0.3.0 all are unknown."""
+    """Asks an old-release committee for the review status of our reports not yet accepted.
+
+    A release before 0.3.0 cannot list them, so every status is "unknown".
+    """
     rows = await link.services.database.read(_all_reports, link.peer.id)
     hashes = {
         row.session_id: row.sha256
@@ -136,7 +142,7 @@ def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:
 
 
 async def _log_review(link: Link, row: SentReport, status: ReportStatus) -> bool:
-    """Puts the review into the log; False when it is not the committee's. Raises AppUnavailable."""
+    """Logs the committee's review of a report; False if badly signed. Raises AppUnavailable."""
     assert status.state != "received"
     key = PublicKey.from_text(row.spki)
     at = status.reviewed_at

@@ -1,4 +1,4 @@
-"""Polls each committee above for the bodies, placements and binding rulings of our cells.
+"""Polls each committee above for our cells' place in the Party hierarchy and its rulings.
 
 Nothing is queued. Both sides compare what they hold, so either may have been restored.
 """
@@ -42,7 +42,7 @@ PREFIX = "tree/"  # of a key in the key-value store, for the last answer's versi
 
 
 def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
-    """Returns the outbox kind that syncs the tree periodically, and at once when ours changes."""
+    """Returns the outbox task that syncs the Party hierarchy, periodically and on each change."""
 
     def pending(conn: Connection, to: Peer) -> Sequence[Message[OwnClaim]]:
         if (formats := announced_formats(conn, to.id)) and formats.lacks(TREE):
@@ -57,7 +57,10 @@ def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
 
 
 async def claim_first(services: CoreServices, client: PeerClient, to: Peer, cell_id: str) -> None:
-    """Tells the committee a cell's body before any of its data, so only its officers read it."""
+    """Tells the committee which Party body a cell belongs to, if it has not been told yet.
+
+    Called before any of the cell's data is sent, so that only that body's officers can read it.
+    """
     if await services.database.read(_is_unclaimed, to, cell_id, vietnam_day(services.clock())):
         await sync_tree(services, client, to)
 
@@ -75,7 +78,10 @@ def _is_unclaimed(conn: Connection, to: Peer, cell_id: str, today: date) -> bool
 async def sync_tree(
     services: CoreServices, client: PeerClient, to: Peer, own: OwnClaim | None = None
 ) -> None:
-    """Syncs our tree with the committee, if supported. Raises PeerUnavailable or PeerRefused."""
+    """Syncs our hierarchy of Party bodies with the committee, if its release supports that.
+
+    Raises PeerUnavailable or PeerRefused.
+    """
     read = services.database.read
     formats = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
     if formats.lacks(TREE):
@@ -142,7 +148,7 @@ def _apply(
 def receive_rulings(
     conn: Connection, actor: Actor, to: Peer, sent: Sequence[BindingRuling]
 ) -> bool:
-    """Replaces the stored binding rulings of a committee. Returns whether any changed.
+    """Replaces the stored rule settings that a committee imposes. Returns whether any changed.
 
     A ruling that is no longer listed ends too: the committee was restored, or our cells have left
     its body. If kept, it would bind for ever, because nobody could withdraw it.
@@ -165,7 +171,10 @@ def receive_rulings(
 
 
 def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
-    """Audits a received or withdrawn ruling, and notifies leaders if this release knows it."""
+    """Writes an audit entry when a committee imposes or withdraws a rule setting.
+
+    Also notifies leaders and administrators, unless it has expired or is unknown to this release.
+    """
     rule = next(
         (rule for rule in rules_at(row.effective_from).entries if rule.key == row.key), None
     )

@@ -1,4 +1,4 @@
-"""Describes our tree to a committee above, and updates it from the committee's signed answer."""
+"""Describes our hierarchy of Party bodies to a committee above, and applies its reply."""
 
 import hashlib
 from collections import defaultdict
@@ -56,7 +56,10 @@ class TreeMirror:
         self.changes: list[str] = []
 
     def apply(self) -> bool:
-        """Applies the committee's renames, moves and mergers. Returns whether our tree changed."""
+        """Applies the committee's renames, moves and mergers of Party bodies.
+
+        True if any changed.
+        """
         below_root = [
             (id_, self.remote[key]) for id_, key in self.joined.items() if id_ != self.tree.root
         ]
@@ -108,7 +111,10 @@ class TreeMirror:
         self._record("moved", day, body.id, subject, other_id=parent_id)
 
     def _merge(self, body: Body, remote: BodyAbove) -> None:
-        """Merges a body into its successor. Roles do not move: a peer may not grant rights."""
+        """Merges a Party body into its successor.
+
+        Users' roles are not transferred, because a peer may not grant rights.
+        """
         successor = self._counterpart(remote.successor)
         if self.tree.within(successor, body.id):
             return
@@ -167,7 +173,7 @@ class TreeMirror:
         bodies_queries.set_committee(conn, cells, target)
 
     def _counterpart(self, remote_id: str) -> str:
-        """Returns the id of the local body that mirrors a remote one, creating it if needed."""
+        """Returns the id of our copy of a committee's Party body, creating it if needed."""
         if remote_id not in self.ours:
             remote = self.remote[remote_id]
             mirrored = self._is_mirrored(remote.parent)
@@ -181,7 +187,11 @@ class TreeMirror:
         return self.ours[remote_id]
 
     def _routed(self, remote: BodyAbove, parent_id: str) -> tuple[Level, str]:
-        """Returns a level and `peer_id` that route only a new body's cells to this committee."""
+        """Chooses a new Party body's level and `peer_id` so that its cells report to this
+        committee.
+
+        Other cells keep their committee. May record this committee on the root body.
+        """
         level = next((name for name in LEVELS if name == remote.level), LEVELS[-1])
         if not self.to.witness:
             return level, ""
@@ -199,12 +209,15 @@ class TreeMirror:
         return level, ""
 
     def _is_mirrored(self, remote_id: str) -> bool:
-        """Returns whether a remote parent is linked here, or not at or above the paired body."""
+        """Whether one of the committee's Party bodies has, or should get, a local copy.
+
+        The body that we were paired for and its ancestors get no new copy.
+        """
         above = self.answer.chain(self.answer.paired, self.parents)
         return remote_id in self.ours or remote_id not in ("", *above)
 
     def _remote_of(self, body_id: str) -> str:
-        """Returns the remote id of this body or of its nearest linked ancestor, or ""."""
+        """Returns the committee's id for our Party body or its nearest matched ancestor, or ""."""
         for upper in self.tree.chain(body_id):
             if upper in self.joined:
                 return self.joined[upper]
@@ -213,7 +226,10 @@ class TreeMirror:
         return ""
 
     def _remember(self) -> None:
-        """Stores the links and placements. Unknown top bodies are bound like the paired one."""
+        """Stores which of the committee's Party bodies each of our bodies and cells maps to.
+
+        An unmatched top-level body follows the same rulings as the body that we were paired for.
+        """
         bound_by = self.remote[self.answer.paired].bound_by
         links = {top: BodyLinkRow(top, self.to.id, "", {}, bound_by) for top in self.tops}
         for body_id, remote in ((id_, self.remote[key]) for id_, key in self.joined.items()):
@@ -234,7 +250,10 @@ class TreeMirror:
         )
 
     def _day(self, *days: date) -> date:
-        """Returns the latest of the days, to preserve our history, but no later than today."""
+        """Returns a change's effective date: the latest of `days`, but no later than today.
+
+        Taking the latest keeps our earlier history intact.
+        """
         return min(max(days), self.actor.today)
 
     def _decision(self, day: date) -> Decision:
@@ -253,7 +272,10 @@ class TreeMirror:
 
 
 def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
-    """Describes our bodies and cells for `to`: all at a committee, else those reporting to it."""
+    """Builds the list of our Party bodies and cells to send to the committee `to`.
+
+    A lower committee lists all of them; a cells' installation only those that report to `to`.
+    """
     routing, links = routing_on(conn, today), received.links(conn, to.id)
     tree = routing.tree
     ours = [id_ for id_ in _from_top(tree) if not to.witness or routing.committee_of(id_) == to.id]
@@ -285,5 +307,9 @@ def _from_top(tree: Tree) -> list[str]:
 
 
 def _id_in_claim(cell: Cell) -> str:
-    """Returns a cell's id in a claim, hashed with its peer's id so that ids cannot collide."""
+    """Returns the id under which a cell is listed to the committee above.
+
+    A local cell keeps its id. Another installation's is hashed with that installation's id, so that
+    ids cannot collide.
+    """
     return hashlib.sha256("/".join(cell).encode()).hexdigest()[:40] if cell[0] else cell[1]

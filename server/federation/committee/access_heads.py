@@ -1,4 +1,4 @@
-"""Detects a truncated access log by comparing it with its stored head and the cell's copy."""
+"""Detects entries lost from a report's access log, using hashes kept here and at the cell."""
 
 from datetime import datetime
 
@@ -16,7 +16,7 @@ from server.store.federation import restores
 
 
 def load_access_log(conn: Connection, session_id: str) -> ReadingRecord:
-    """Loads a session's access log, marked intact if its chain holds and is not truncated."""
+    """Loads a session's access log, marked intact if its hash chain is valid and complete."""
     record = build_access_log(access_log.list_entries(conn, session_id))
     complete = access_log.reaches_access_head(conn, session_id)
     intact = record.intact and complete and "access" not in own_records.faults(conn, session_id)
@@ -24,9 +24,9 @@ def load_access_log(conn: Connection, session_id: str) -> ReadingRecord:
 
 
 async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
-    """Checks the heads that the cell holds, and signs the newer ones.
+    """Checks the access log hashes that a cell holds, and returns newer ones, signed.
 
-    A head that is missing here is not replaced, so the cell keeps presenting it.
+    A hash whose entry is missing here is not replaced, so the cell keeps presenting it.
     """
     keys, held = call.services.keys, call.body.heads
 

@@ -17,7 +17,10 @@ from server.store.federation import peer_keys, peers, subjects
 async def answer_comparison(
     call: Call[ComparisonRequest], replicas: Sequence[Replica]
 ) -> ComparisonAnswer:
-    """Lists our items for the requested and changed subjects. Writes nothing if there are none."""
+    """Tells a peer which records we hold, for the sessions or ids that it names or that changed.
+
+    Writes nothing to the database if there are none.
+    """
     database, request, peer_id = call.services.database, call.body, call.principal.peer_id or ""
 
     def restart(conn: Connection) -> int:

@@ -1,4 +1,4 @@
-"""Signs officers' decisions, and records where the database differs from signed records."""
+"""Signs officers' decisions on reports, and detects database rows that contradict them."""
 
 import json
 from dataclasses import dataclass, replace
@@ -81,7 +81,7 @@ def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision 
 
 
 async def with_signed_decision(services: CoreServices, row: Report) -> Report:
-    """Returns the inbox row with its signed review, repairing and recording any mismatch."""
+    """Returns a received report's row, repaired if it contradicts the officer's signed decision."""
     signed = await services.database.read(signed_decision, services.keys, row)
     if signed is None or signed.is_in(row):
         return row
@@ -92,7 +92,10 @@ async def with_signed_decision(services: CoreServices, row: Report) -> Report:
 def repair_decision(
     conn: Connection, keys: Keyring, report: InboxRow, now: datetime
 ) -> Decision | None:
-    """Restores a report's signed review, under a lock since an officer may just have decided."""
+    """Resets a report's row to the officer's signed decision, and records any mismatch.
+
+    The row is locked, since an officer may just have decided.
+    """
     row = peers.inbox_row(conn, report.peer_id, report.session_id, lock=True)
     signed = signed_decision(conn, keys, report)
     if row and signed and row.sha256 == report.sha256 and not signed.is_in(row):
@@ -102,7 +105,10 @@ def repair_decision(
 
 
 def record_fault(conn: Connection, row: InboxRow, part: own_records.Part, now: datetime) -> None:
-    """Permanently notes a database inconsistency in the dossier, and notifies administrators."""
+    """Permanently records a database inconsistency for a session, and notifies administrators.
+
+    Nobody is notified of access log entries lost through a known restore.
+    """
     if not own_records.add_fault(conn, row.session_id, part, now):
         return
     verdicts.mark_stale(conn, row.peer_id, row.session_id)

@@ -1,4 +1,4 @@
-"""Committee side of dispatch synchronisation: cells list, fetch and reply."""
+"""HTTP handlers with which cells list, fetch and reply to the committee's signed messages."""
 
 import hashlib
 from contextlib import suppress
@@ -39,10 +39,10 @@ LATER_KINDS = {
 
 
 async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
-    """Stores the names of the caller's cells.
+    """Stores the caller's cell names, and lists the ids of the messages exchanged with it.
 
-    Unless `?list=0`, also lists all its dispatches and replies if its digest differs, which
-    installations up to release 0.3.0 need.
+    The list, which releases up to 0.3.0 need, is omitted with `?list=0` or if the caller's digest
+    matches.
     """
     database, peer_id = call.services.database, call.principal.peer_id or ""
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
@@ -63,12 +63,12 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
 
 
 def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
-    """Returns the kinds of dispatch that the peer's release would refuse."""
+    """Returns the kinds of committee message that the peer's release is too old to accept."""
     return {kind for kind, needs in LATER_KINDS.items() if not has_announced(conn, peer_id, needs)}
 
 
 async def download(call: Call) -> Response:
-    """Serves a dispatch or its PDF enclosure, for the cell in the path or the calling peer."""
+    """Serves a signed committee message or its PDF, for the path's cell or the calling peer."""
     owner = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
     owner = owner or {"peer_id": call.principal.peer_id or ""}
     rows = await call.services.database.read(store.find, id=call.path["dispatch_id"], **owner)
@@ -83,7 +83,7 @@ async def download(call: Call) -> Response:
 
 
 async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
-    """Returns a dispatch's signed JSON envelope or its PDF enclosure, as the path's `form` says."""
+    """Responds with a committee message's signed JSON or attached PDF, by the path's `form`."""
     dispatch = dispatch_envelopes.parse_dispatch(envelope)
     name, form = dispatch.id, call.path["form"]
     if form == "json":
@@ -98,7 +98,7 @@ async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
 
 
 async def receive_reply(call: Call[Envelope]) -> Done:
-    """Stores a cell's signed reply to a dispatch sent to it, or about one of its sessions."""
+    """Stores a cell's signed reply to a committee message, or about one of its sessions."""
     peer_id = call.principal.peer_id or ""
     allowed = CELLS_REPLIES if call.principal.peer_kind == "cell" else ("receipt",)
 
@@ -116,7 +116,10 @@ async def receive_reply(call: Call[Envelope]) -> Done:
 
 
 async def restore_dispatch(call: Call) -> Done:
-    """Restores a lost dispatch that we signed, sent as an envelope line and any enclosure."""
+    """Stores a message that we once signed and lost in a restore, when a cell uploads it back.
+
+    The upload is one line of signed JSON, followed by any attached PDF.
+    """
     services, peer_id = call.services, call.principal.peer_id or ""
     line, _, enclosure = (await read_upload(call)).partition(b"\n")
     try:

@@ -1,4 +1,4 @@
-"""Loads a session's dossier at the upper committee, with its review state."""
+"""Loads a session's dossier at the committee: its report versions, review and access log."""
 
 import json
 from typing import Any
@@ -23,7 +23,7 @@ from server.store.tables.oversight import InboxFormerRow
 
 
 async def access_dossier(call: Call) -> ReceivedReport:
-    """Returns the inbox row of the session in the path, and logs the access.
+    """Returns the received report of the session in the URL, and logs the access.
 
     Raises NotFound.
     """
@@ -35,7 +35,10 @@ async def access_dossier(call: Call) -> ReceivedReport:
 
 
 async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
-    """Loads a dossier with all report versions. Raises Unavailable if a file is missing."""
+    """Loads a received report with its earlier versions, review and access log.
+
+    Raises Unavailable if a file is missing.
+    """
     new = await load_received_package(services, row.blob)
     dossier, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)

@@ -71,9 +71,9 @@ async def store_schedule(
 
 
 def _require_sensible(starts_at: datetime, now: datetime) -> None:
-    """Rejects a naive or far-off time, which would break the board for all cells.
+    """Raises BadInput if a session's start time has no time zone or is too far ahead.
 
-    Raises BadInput.
+    Such a time would break the committee's dashboard for all cells.
     """
     if starts_at.tzinfo is None or starts_at > now + MAX_SCHEDULE_AHEAD:
         raise BadInput("peer_schedule")
@@ -108,7 +108,7 @@ def _followed_row(
 async def countersign_head(
     services: CoreServices, peer_id: str, body: RunningBody, now: datetime
 ) -> Countersignature:
-    """Countersigns a log head that extends the headers already stored.
+    """Stores a running session's new log headers, and signs the latest hash for the cell.
 
     Raises Conflict `history_differs` if it contradicts a known entry, Conflict `headers_missing`
     with the seq to resume from if there is a gap, and BadInput for malformed headers.
@@ -133,7 +133,7 @@ async def countersign_head(
 
 
 def _checked(body: RunningBody, now: datetime) -> tuple[list[DeviceKeyEvent], str | None]:
-    """Validates a live status. Returns its device key events and the recording's final hash."""
+    """Validates a running session's status message; returns its key events and recording hash."""
     try:
         check_hash_chain(body.session_id, body.headers)
     except BadHeaders as error:
@@ -311,7 +311,10 @@ def _receive(
     corrects: str | None,
     now: datetime,
 ) -> ReportReceipt:
-    """Stores a report and signs its receipt. Fails if `corrects` is no longer the stored one."""
+    """Stores a report and returns its signed receipt.
+
+    Raises WriteConflict unless `corrects` is the stored version's hash, or None for a first report.
+    """
     manifest, keys = package.manifest, services.keys
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)

@@ -1,4 +1,4 @@
-"""Receives a cell's roster and leaders, and enters their changes in the register."""
+"""Receives cells' member lists and leaders, and records the changes at the committee."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -44,7 +44,7 @@ async def list_departures(call: Call) -> Departures:
 
 
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:
-    """Enters a cell's roster in the register. Idempotent."""
+    """Records a cell's member list in the committee's membership register. Idempotent."""
     services, peer_id = call.services, call.principal.peer_id or ""
     cell = await services.database.write(enter_roster, services, peer_id, call.body, call.now)
     return RosterHeld.from_row(cell)
@@ -92,7 +92,7 @@ def enter_roster(
 def _update_members(
     conn: Connection, services: CoreServices, cell: RegisteredCell, steps: Sequence[Step]
 ) -> None:
-    """Updates the registered members' rows to match the register's history."""
+    """Updates the committee's rows of a cell's members to match the latest recorded roster."""
     where = cell.peer_id, cell.cell_id
     rows = {row.person_id: row for row in register.members_of(conn, *where, former=True)}
     members, since = steps[-1].members, history.identities_since(steps)

@@ -1,4 +1,4 @@
-"""The signed history of one cell in the register: makes, reads and verifies its entries. Pure."""
+"""Signs, replays and verifies the committee's history of a cell's membership. Pure."""
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,7 +21,7 @@ ChangeKind = Literal["added", "left", "renamed", "respelled", "standing", "conta
 
 
 class RegisterEntry(Model):
-    """A signed register entry: how a received roster differed from the previous one."""
+    """A signed record of how a cell's member list differed from the one it sent before."""
 
     body_id: str
     peer_id: str
@@ -47,7 +47,7 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A register entry with its changes and the resulting members."""
+    """One entry of a cell's membership history, with its changes and the resulting members."""
 
     entry: RegisterEntry
     members: Members
@@ -64,7 +64,7 @@ def head_of(rows: Sequence[RegisterEntryRow]) -> str:
 
 
 def read_steps(rows: Sequence[RegisterEntryRow]) -> list[Step]:
-    """Replays register entries without verifying their signatures, skipping unreadable ones."""
+    """Replays a cell's membership history, skipping unreadable entries; checks no signatures."""
     steps: list[Step] = []
     before: Members = {}
     for row in rows:
@@ -78,7 +78,7 @@ def read_steps(rows: Sequence[RegisterEntryRow]) -> list[Step]:
 
 
 def is_intact(rows: Sequence[RegisterEntryRow], keys: Sequence[PublicKey]) -> bool:
-    """Returns whether all register entries are signed by one of `keys` and form a hash chain."""
+    """Whether a cell's membership history is a hash chain, each entry signed by one of `keys`."""
     try:
         for n, row in enumerate(rows):
             entry = RegisterEntry.model_validate_json(row.body)

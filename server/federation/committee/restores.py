@@ -72,7 +72,10 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
 
 
 def declared_restores(conn: Connection, peer_id: str) -> list[Restore]:
-    """Returns a peer's validly signed restores, each ending no later than its receipt."""
+    """Returns the periods of data that a peer has declared lost by restoring backups.
+
+    Only validly signed notices count, and no period ends later than its notice arrived.
+    """
     keys = peer_keys.keys_of(conn, peer_id)
     return [
         Restore(from_text(row.backup), min(from_text(row.restored), row.received_at))
@@ -139,7 +142,7 @@ async def show_holdings(call: Call) -> Holdings:
 
 
 async def restore_signed_statements(call: Call[OwnWords]) -> Done:
-    """Restores a receipt and review that carry our own signature.
+    """Restores our signed receipt and review of a report from the copy that a cell sends back.
 
     A later or final decision is never overwritten.
     """

@@ -1,4 +1,4 @@
-"""Places the cells that a peer claims, and signs the bodies and rulings above them."""
+"""Places a peer's cells in our Party hierarchy, and sends it the bodies and rulings above."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -26,7 +26,10 @@ from server.store.federation import peers, verdicts
 
 
 async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.TreeAnswer:
-    """Places the cells that a peer claims and returns our signed tree. Idempotent."""
+    """Assigns a peer's cells to our Party bodies and returns the signed hierarchy. Idempotent.
+
+    If the request lists no bodies and cells, only says whether the peer's copy is current.
+    """
     database, keys, query = call.services.database, call.services.keys, call.body
     peer_id = call.principal.peer_id or ""
     if query.claim is None:
@@ -51,7 +54,10 @@ def _require_consistent(claim: tree_protocol.Claim) -> None:
 
 
 def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: date) -> str:
-    """Hashes everything that a tree answer depends on, so that a restore also changes it."""
+    """Returns a hash of the hierarchy and rulings for a peer, to tell if its copy is current.
+
+    Unlike a counter, it also detects a restore.
+    """
     tree = store.tree_on(conn, today)
     above = [peer.id for peer in peers.committees_above(conn)]
     state = (
@@ -68,7 +74,7 @@ def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: 
 
 
 def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str, tuple[str, date]]:
-    """Returns the present body of each of the peer's placed cells, and since when it is there."""
+    """Maps each of a peer's cells to its current Party body and the date it joined that body."""
     placed = {}
     for (_, cell_id), periods in cell_periods(conn, peer_id).items():
         if period := period_on(periods, today):
@@ -126,7 +132,7 @@ def _answer(
 def _place(
     conn: Connection, actor: Actor, tree: Tree, peer_id: str, new: Mapping[str, str]
 ) -> dict[str, tuple[str, date]]:
-    """Places newly claimed cells in bodies. Their past sessions stay with the former body."""
+    """Assigns a peer's newly listed cells to Party bodies; past sessions keep their former body."""
     if not new:
         return {}
     peer, with_sessions = peers.peer_by_id(conn, peer_id), cells_with_sessions(conn, peer_id)
@@ -179,13 +185,19 @@ def _describe(
 
 
 def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
-    """Returns the bodies whose rulings bind the first of the chain, the highest first."""
+    """Returns the Party bodies whose rulings bind a body, highest first.
+
+    `chain` is that body followed by its ancestors.
+    """
     above = book.binding_of(chain)
     return [*(above.bound_by if above else ()), *reversed(chain)]
 
 
 def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
-    """Returns these bodies' binding rulings, own and received, including withdrawn ones."""
+    """Returns the rule settings that these Party bodies impose, including withdrawn ones.
+
+    They include those received from higher committees.
+    """
     passed_on = [
         BindingRuling.from_row(row, body=row.remote_id)
         for above in peers.committees_above(conn)
@@ -196,7 +208,7 @@ def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> li
 
 
 def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
-    """Returns all our binding rulings for these bodies, including ended and withdrawn ones.
+    """Returns the binding rulings entered here for these Party bodies, even ended or withdrawn.
 
     Each lasts until the body's next unwithdrawn ruling on that rule.
     """

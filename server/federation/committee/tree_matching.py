@@ -1,4 +1,4 @@
-"""Matches a peer's claimed bodies to ours, and lists the unmatched ones for administrators."""
+"""Matches the Party bodies that a peer lists to ours, and shows administrators the rest."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -23,10 +23,11 @@ PREFIX = "unmatched/"  # of a key in the key-value store; the peer's id follows
 
 @dataclass(frozen=True, slots=True)
 class Matches:
-    """The result of matching a peer's claimed bodies to ours, keyed by claimed body.
+    """The result of matching a peer's Party bodies to ours, keyed by the peer's body id.
 
-    `joined` has the committee's body, which may have ended. `homes` has the body for its cells:
-    the heir of the nearest joined body that lies within the paired one, or else the paired one.
+    `joined` has our matching body, which may have been dissolved. `homes` has the body that gets
+    its cells: the nearest match (or its successor) within the body that the peer was paired for, or
+    else that body itself.
     """
 
     joined: Mapping[str, str]
@@ -40,7 +41,7 @@ class Matches:
 def match_bodies(
     tree: Tree, paired: str, shown: Collection[str], claimed: Sequence[ClaimedBody], sender: str
 ) -> Matches:
-    """Matches claimed bodies to ours by id, else by code, else by their path of names.
+    """Matches a peer's Party bodies to ours by id, else by code, else by their path of names.
 
     Only bodies within `paired` and those `shown` to the peer anyway can match. The sender's root
     has the id `sender` and the installation's name, so only a code identifies it.
@@ -118,7 +119,7 @@ def remember(conn: Connection, peer_id: str, claim: Claim, matches: Matches, now
 
 
 async def list_unmatched(call: Call) -> UnmatchedBodies:
-    """Lists claimed bodies that match none of ours, with their cells that nobody has moved."""
+    """Lists peers' Party bodies that match none of ours, with their cells not yet reassigned."""
     arguments = call.principal.account_id, call.actor.today
     return UnmatchedBodies(bodies=await call.services.database.read(_unmatched, *arguments))
 

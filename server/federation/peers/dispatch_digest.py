@@ -1,4 +1,4 @@
-"""Rules that both peers apply to dispatches: the digest they compare and the reply limit."""
+"""The digest that peers use to compare their signed messages, and the limit on replies."""
 
 from collections.abc import Collection
 
@@ -16,9 +16,9 @@ MAX_REPLIES = 20  # of one kind to one dispatch
 async def dispatch_digest(
     services: CoreServices, peer_id: str, without: Collection[str] = ()
 ) -> str:
-    """Returns a digest of the ids of a peer's dispatches, except the kinds in `without`.
+    """Hashes the ids of the signed messages exchanged with a peer, except kinds in `without`.
 
-    Dispatches are only ever added, so a stored digest holds while their number stays the same.
+    Messages are only ever added, so a cached digest holds while their number stays the same.
     """
     key = PREFIX + peer_id
 

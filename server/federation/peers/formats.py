@@ -1,4 +1,4 @@
-"""The formats that each peer has announced, and where they differ from ours."""
+"""Stores the data format versions that each peer supports, and finds mismatches with ours."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -13,7 +13,7 @@ PREFIX = "formats/"  # of a key in the key-value store; the peer's id follows
 
 @dataclass(frozen=True, slots=True)
 class FormatMismatches:
-    """Peers whose reports wait, or will wait, for an upgrade; each as "name (release)"."""
+    """The peers whose release differs so that reports must wait, each as "name (release)"."""
 
     older_committees: tuple[str, ...] = ()
     newer_cells: tuple[str, ...] = ()

@@ -20,9 +20,9 @@ def has_peer(conn: Connection, kind: str) -> bool:
 
 
 def require_room_below(conn: Connection, has_lower: bool) -> None:
-    """Raises Conflict if a committee with lower committees would join one with a higher one.
+    """Raises Conflict if the joining committee has committees below it and we have one above.
 
-    There are three levels, so no hierarchy needs that. Every cycle would end with such a pairing.
+    The hierarchy has only three levels, so it never needs that. This also prevents cycles.
     """
     if has_lower and has_peer(conn, "committee"):
         raise Conflict("peer_cycle")
@@ -36,7 +36,7 @@ def require_none_above(conn: Connection, other_than: str) -> None:
 
 
 def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
-    """Returns the body. Raises BadInput if unknown, or Conflict if another peer serves it."""
+    """Returns a Party body. Raises BadInput if unknown, Conflict if another peer manages it."""
     if body_id != tree.root and body_id not in tree.parents:
         raise BadInput("peer_body_unknown")
     for upper in tree.chain(body_id):
@@ -46,7 +46,7 @@ def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
 
 
 def pairable_bodies(conn: Connection, today: date) -> tuple[PairableBody, ...]:
-    """Lists the bodies that no lower committee serves, each named with its ancestors."""
+    """Lists the Party bodies that a new peer can be paired for, named with their ancestors."""
     tree, pairable = bodies.tree_on(conn, today), []
     for body_id in tree.parents:
         chain = [tree.bodies[upper] for upper in tree.chain(body_id)[:-1]]
@@ -80,14 +80,17 @@ def place_peer(
 
 
 def release_body(conn: Connection, peer: PeerRow, today: date) -> None:
-    """Lets another installation be paired for the body of a lower committee that is removed."""
+    """Unlinks a removed peer from its Party body, so that another can be paired for that body."""
     for body in bodies.tree_on(conn, today).bodies.values():
         if body.peer_id == peer.id:
             bodies.change_body(conn, body.id, {"peer_id": ""})
 
 
 def _create_body(conn: Connection, actor: Actor, tree: Tree, name: str, level: Level) -> str:
-    """Creates a lower committee's body. A commune root becomes a province to hold a commune."""
+    """Creates the Party body for a newly paired lower committee under our root; returns its id.
+
+    If both are communes and no committee is above us, our root first becomes a province.
+    """
     root = tree.bodies[tree.root]
     if root.level == level == "commune" and not peers.higher_committees(conn):
         editing.rename_body(conn, actor, root.id, "province", root.name, root.code)

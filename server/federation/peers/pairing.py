@@ -169,8 +169,8 @@ async def request_pairing(services: CoreServices, url: str, code: str, now: date
 async def _present_code(services: CoreServices, url: str, code: str) -> PeerCard:
     """Sends the pairing code to the other installation and returns its signed identity.
 
-    A committee first asks to report to it. A cells' installation refuses that, as do releases
-    before 0.3.0, and the code stays unused.
+    A committee first tries to pair as a subordinate committee. A cells' installation refuses that,
+    as do releases before 0.3.0, without using up the code; ordinary pairing follows.
     """
     hello = build_hello(services, code)
     if hello.kind == "committee":
@@ -328,7 +328,7 @@ async def answer_pairing(services: CoreServices, hello: PeerHello, now: datetime
 async def answer_lower_committee(
     services: CoreServices, request: CommitteeHello, now: datetime
 ) -> PeerCard:
-    """Answers a committee that asks to report to this one."""
+    """Handles a subordinate committee's pairing request, and returns our signed identity."""
     if services.config.installation_kind != "committee":
         raise NotFound
     hello = request.hello

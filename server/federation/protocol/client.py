@@ -60,7 +60,7 @@ class PeerUnavailable(Exception):
 
 
 class PeerBusy(PeerUnavailable):
-    """The peer answers, and asks us to slow down."""
+    """Raised when a peer responds with HTTP 429, asking us to retry later."""
 
     def __init__(self, code: str, retry_after: object) -> None:
         super().__init__("status 429", code)
@@ -188,9 +188,9 @@ class PeerClient:
 
 
 async def probe(http: httpx.AsyncClient, url: str) -> None:
-    """Sends the peer a small public request. Raises PeerUnavailable.
+    """Checks that a peer is reachable. Raises PeerUnavailable if not.
 
-    A refusal is an answer too: a proxy may admit only the routes for peers.
+    A 4xx response counts as reachable: a proxy may admit only the routes for peers.
     """
     timeout = httpx.Timeout(CONNECT_TIMEOUT)
     response = await send_bounded_request(http, "GET", f"{url}/api/installation", {}, None, timeout)

@@ -1,4 +1,4 @@
-"""The request with which two installations compare what they hold of some subjects."""
+"""Request and response with which two installations find the records that either lacks."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""The formats that a release can judge and that a session's log needs. Pure."""
+"""The data format versions that a release can verify, and those that a log needs. Pure."""
 
 import json
 from typing import Annotated
@@ -24,7 +24,7 @@ class Formats(Model):
     entry_types: list[Name] = Field(max_length=1000)
 
     def lacks(self, needed: "Formats") -> list[str]:
-        """Returns the formats and entry types in `needed` that this release cannot judge."""
+        """Returns the formats and log entry types in `needed` that this release lacks."""
         later = [
             f"{name} {version}"
             for name, version in needed.versions.items()

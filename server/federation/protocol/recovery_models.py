@@ -1,4 +1,4 @@
-"""Messages for the recovery of a restored cell, and for the heads of access logs."""
+"""Messages for recovering a cell's data after a restore, and for access log hashes."""
 
 from typing import Annotated, Any
 

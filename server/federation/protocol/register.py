@@ -1,4 +1,4 @@
-"""The messages with which a cell keeps the committee's register up to date."""
+"""The messages with which a cell sends its members and leaders to its committee."""
 
 import hashlib
 from typing import Annotated, Literal

@@ -1,4 +1,4 @@
-"""One request for the state of many reports, so that only those that changed are fetched."""
+"""Messages that list many reports' review status, so that a cell fetches only changes."""
 
 from datetime import datetime
 from typing import Literal

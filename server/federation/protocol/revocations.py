@@ -1,4 +1,4 @@
-"""The messages with which two installations hold each other's revocations of access."""
+"""Messages with which two installations back up each other's records of revoked access."""
 
 from datetime import date
 from typing import Annotated

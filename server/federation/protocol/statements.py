@@ -11,7 +11,7 @@ from server.base.times import to_text
 
 
 def countersignature(session: str, seq: int, head: str, received_at: datetime) -> dict[str, Any]:
-    """Builds the statement that the committee has this log head, extending all earlier ones."""
+    """Builds the statement that a committee signs on receiving a session's log up to `seq`."""
     return {
         "purpose": "countersignature",
         "session": session,

@@ -1,4 +1,4 @@
-"""The messages that keep the tree of bodies and its binding rulings in step between two peers."""
+"""Messages that sync the hierarchy of Party bodies and their rulings between two peers."""
 
 import hashlib
 from collections.abc import Mapping
@@ -78,7 +78,7 @@ class BindingRuling(Model):
 
 
 class TreeAbove(Model):
-    """The bodies, placements and rulings that a committee sends a peer, replacing earlier ones."""
+    """A committee's snapshot for a peer: Party bodies, each cell's body and binding rulings."""
 
     receiver: RowId
     nonce: RowId

@@ -1,6 +1,7 @@
-"""Queries for what each side holds of some subjects, as pairs of subject and item.
+"""Queries that list the records stored here, for comparison with another installation.
 
-Each takes the peer's id and the subjects, and reads no other subject's rows.
+Most take the peer's id and session ids, read only those sessions' rows, and return (session id,
+item) pairs, where an item is typically a hash.
 """
 
 import json
@@ -165,7 +166,10 @@ def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 
 def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    """Lists the recordings whose manifest has arrived. The handover fetches their other files."""
+    """Lists the recordings that a peer need not offer: manifest received, or destroyed here.
+
+    A separate transfer fetches their media files.
+    """
     destroyed, col = destroyed_recordings(conn, sessions), handed_file.c
     manifests = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.

@@ -1,4 +1,4 @@
-"""Queries for signed decisions, and for faults of this database."""
+"""Queries for officers' signed decisions on reports, and detected database inconsistencies."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import asdict

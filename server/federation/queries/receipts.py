@@ -1,4 +1,4 @@
-"""Receipt numbers.
+"""Numbers the receipts that a committee issues for reports.
 
 A committee restored from a backup cannot know which numbers it issued after that
 backup, so from then on its numbers include the minute of the restore.

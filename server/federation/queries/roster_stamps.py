@@ -18,7 +18,7 @@ _MEMBERS = and_(member.c.cell_id == cell.c.id, member.c.left_at.is_(None))
 
 
 def of_rosters(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-    """Returns a change stamp of the roster of each cell that reports to this committee."""
+    """Returns a hash of the members of each cell under this committee, to detect changes."""
     standing = member.c["kind", "exempt", "suspended", "detained", "temporary"]
     rows = _joined(*member.c["id", "name", "email", "phone"], *standing)
     query = select(cell.c.id, cell.c.name, rows).outerjoin_from(cell, member, _MEMBERS)
@@ -26,7 +26,7 @@ def of_rosters(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
 
 
 def of_offices(conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
-    """Returns a change stamp of the leaders of each cell that reports to this committee."""
+    """Returns a hash of the leaders of each cell under this committee, to detect changes."""
     held = and_(role.c.cell_id == cell.c.id, role.c.ended_at.is_(None))
     approval = and_(
         roster_change.c.cell_id == cell.c.id, roster_change.c.entered_at == role.c.granted_at

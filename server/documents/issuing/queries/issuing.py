@@ -55,7 +55,7 @@ def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[Issued
 
 @dataclass(frozen=True, slots=True)
 class DeliveredDocument:
-    """The key and hash of a version that has arrived at the committee."""
+    """The database key and hash of a document version that the committee has received."""
 
     peer_id: str
     session_id: str
@@ -85,7 +85,7 @@ def unopened_with_documents(conn: Connection) -> Sequence[str]:
 
 
 def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
-    """Deletes the named documents' versions and drafts. Their numbers stay in the register."""
+    """Deletes the named documents' versions and drafts. Their numbers stay allocated."""
     versions = delete(document).filter_by(peer_id=peer_id, session_id=session_id)
     conn.execute(versions.where(document.c.name.in_(names)))
     drafts = delete(issued_draft).filter_by(session_id=session_id)
@@ -93,7 +93,7 @@ def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) 
 
 
 def to_send(conn: Connection, peer_id: str) -> Sequence[IssuedDocumentRow]:
-    """Returns the signed documents waiting to go to a peer that has their session's report."""
+    """Returns the signed documents to send to a committee that has their session's report."""
     query = select(document).where(
         document.c.send_at.is_not(None), is_reported(peer_id, document.c.session_id)
     )
@@ -106,7 +106,10 @@ def next_due_for_check(conn: Connection, now: datetime) -> IssuedDocumentRow | N
 
 
 def delivered(conn: Connection, peer_id: str, to: str = "") -> Sequence[DeliveredDocument]:
-    """Returns the keys and hashes of the documents that a committee (at a cell: `to`) has."""
+    """Returns the keys and hashes of the signed documents that were delivered to a committee.
+
+    At a cell, `to` limits them to the sessions reported to that committee.
+    """
     query = select(*document.c[(*KEY, "sha256")]).where(
         document.c.peer_id == peer_id,
         document.c.received_at.is_not(None),
@@ -182,7 +185,10 @@ def held_office(conn: Connection, session_id: str, person: str) -> bool:
 
 
 def last_reminders(conn: Connection, since: datetime) -> list[tuple[str, str, datetime]]:
-    """Returns (session, cell, last signing reminder or end) for sessions ended since then."""
+    """Returns (session id, cell id, last signing reminder's time) for sessions ended `since`.
+
+    Before the first reminder, the time is the session's end.
+    """
     query = (
         select(*session.c["id", "cell_id", "closed_at"], signing_reminder.c.reminded_at)
         .outerjoin(signing_reminder, signing_reminder.c.session_id == session.c.id)

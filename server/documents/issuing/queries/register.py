@@ -1,4 +1,4 @@
-"""Each cell's register of document numbers, identified by the year it began."""
+"""Queries that allocate each cell's sequential document numbers, by kind and period."""
 
 from collections.abc import Sequence
 
