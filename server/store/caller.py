@@ -33,7 +33,7 @@ class Principal:
 
 @dataclass(frozen=True, slots=True)
 class Actor:
-    """Who makes a change, when, and where its new ids come from."""
+    """The account that makes a change, with the current time and an id generator."""
 
     account_id: str | None
     now: datetime

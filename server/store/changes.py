@@ -24,7 +24,7 @@ current_writer: ContextVar[str] = ContextVar("current_writer", default="")
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """One committed transaction. A topic is a table's name, or a name given to `note`."""
+    """A notification of one commit. Its topics are changed tables, or names given to `note`."""
 
     topics: frozenset[str]
     writer: str = ""  # the job that made the change, if a job did
@@ -39,7 +39,7 @@ class Change:
 
 
 def note(conn: Connection, topic: str) -> None:
-    """Adds a topic to the transaction's change, for an event that is narrower than a table."""
+    """Adds a custom topic, finer than a table name, to the notification sent at commit."""
     conn.info.get(_NOTED, set()).add(topic)
 
 
@@ -64,7 +64,7 @@ def begin(conn: Connection) -> None:
 
 
 def collect(conn: Connection) -> Change:
-    """Returns the topics that the transaction has changed since `begin`."""
+    """Returns the changed tables and custom topics recorded in this transaction since `begin`."""
     return Change(frozenset(conn.info.pop(_NOTED, ())), current_writer.get())
 
 

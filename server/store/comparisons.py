@@ -1,4 +1,4 @@
-"""Queries for the subjects that wait to be compared with a peer, and for the progress with it."""
+"""Tracks which records ("subjects") must be synchronised with a peer, and the progress made."""
 
 import time
 from collections.abc import Collection, Mapping, Sequence
@@ -19,7 +19,7 @@ RESTARTED = "comparison_restarted"  # a topic that wakes jobs
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """Progress of the comparison with a peer. A mismatch in `sequence` reveals a restore."""
+    """Progress of data synchronisation with a peer. A `sequence` mismatch reveals a restore."""
 
     sequence: int = 0
     cursor: str = ""  # the last subject of the archive that was compared
@@ -31,14 +31,14 @@ class Progress:
 
 
 def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:
-    """Marks subjects for comparison with a peer. Call it in the transaction that changes them."""
+    """Marks record ids as needing a sync with a peer. Call it in the changing transaction."""
     row = {"peer_id": peer_id, "stamp": _new_stamp()}
     if subjects:
         conn.execute(_upsert(conn), [row | {"subject": subject} for subject in subjects])
 
 
 def mark_for_all_peers(conn: Connection, subject: str) -> None:
-    """Marks a subject for comparison with every confirmed peer, in a single statement."""
+    """Marks a record as needing a sync with every confirmed peer, in a single statement."""
     rows = select(peer.c.id, literal(subject), literal(_new_stamp()))
     confirmed = rows.where(peer.c.confirmed_at.is_not(None))
     conn.execute(_upsert(conn).from_select(["peer_id", "subject", "stamp"], confirmed))
@@ -56,7 +56,7 @@ def _upsert(conn: Connection) -> Insert:
 
 
 def mark_session(conn: Connection, session_id: str) -> None:
-    """Marks a session for comparison with its peer. Does nothing before it has a report."""
+    """Marks a session as needing a sync with its peer. Does nothing before it has a report."""
     sent = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
     received = select(inbox.c.peer_id).filter_by(session_id=session_id)
     for peer_id in conn.scalars(sent.union(received)).all():
@@ -64,7 +64,7 @@ def mark_session(conn: Connection, session_id: str) -> None:
 
 
 def mark_all(conn: Connection, peer_id: str, ids: Select[Any]) -> None:
-    """Marks all these subjects for comparison, at a lower priority than new changes."""
+    """Marks all these record ids as needing a sync, at a lower priority than new changes."""
     # SQLite needs the WHERE to parse ON CONFLICT after a SELECT.
     rows = select(literal(peer_id), ids.subquery(), literal(0)).where(true())
     insert = dialect_insert(conn.dialect.name, changed_subject)
@@ -72,21 +72,21 @@ def mark_all(conn: Connection, peer_id: str, ids: Select[Any]) -> None:
 
 
 def changed(conn: Connection, peer_id: str, limit: int) -> dict[str, int]:
-    """Returns the latest subjects marked for comparison with their stamps, oldest first."""
+    """Returns the `limit` latest record ids to sync with a peer, with stamps, oldest first."""
     query = select(changed_subject).filter_by(peer_id=peer_id)
     rows = conn.execute(query.order_by(changed_subject.c.stamp.desc()).limit(limit)).all()
     return {row.subject: row.stamp for row in reversed(rows)}
 
 
 def forget_changes(conn: Connection, peer_id: str, compared: Mapping[str, int]) -> None:
-    """Clears the marks of compared subjects, unless they have changed again."""
+    """Clears the needs-sync marks of these records, unless they have changed again."""
     same = {"peer_id": peer_id, "subject": bindparam("id"), "stamp": bindparam("compared")}
     if rows := [{"id": subject, "compared": stamp} for subject, stamp in compared.items()]:
         conn.execute(delete(changed_subject).filter_by(**same), rows)
 
 
 def is_unsettled(conn: Connection, peer_id: str, session_id: str, kinds: Collection[str]) -> bool:
-    """Returns whether a session awaits a comparison, or the first send of one of these kinds."""
+    """Whether a session awaits a sync with the peer, or has untried messages of these kinds."""
     marked = select(changed_subject).filter_by(peer_id=peer_id, subject=session_id)
     untried = select(outbox).filter_by(session_id=session_id, attempts=0)
     either = marked.exists() | untried.where(outbox.c.kind.in_(kinds)).exists()
@@ -113,7 +113,7 @@ def restart(conn: Connection, peer_id: str, now: datetime) -> Progress:
 
 
 def forget_progress(conn: Connection) -> None:
-    """Resets all comparison progress and drops queued differences, as needed after a restore."""
+    """Resets sync progress with all peers and drops queued sync messages, after a restore."""
     for peer_id in key_values.with_prefix(conn, PREFIX):
         key_values.forget(conn, PREFIX + peer_id)
     conn.execute(delete(outbox).where(outbox.c.subject.is_not(None)))

@@ -24,7 +24,7 @@ class ListenFailed(Exception):
 
 
 def notify_appended(conn: Connection, session_id: str, seq: int) -> None:
-    """Notifies the listeners at commit. Does nothing on SQLite, which has one instance."""
+    """Tells other instances at commit that a session's log grew. Not needed on SQLite."""
     if conn.dialect.name == "postgresql":
         _notify(conn, LOG_CHANNEL, f"{seq} {session_id}")
 

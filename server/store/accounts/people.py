@@ -84,7 +84,7 @@ def change_cell(conn: Connection, cell_id: str, values: Values) -> None:
 
 
 def cell_has_history(conn: Connection, cell_id: str) -> bool:
-    """Returns whether the cell has ever had members, sessions, authorisations or dispatches."""
+    """Whether the cell has ever had members, sessions, permits or committee messages."""
     addressed = conn.scalar(select(exists().where(dispatch.c.cell_id == cell_id)))
     return addressed or is_referenced(conn, cell, cell_id)
 
@@ -160,7 +160,7 @@ def member_has_history(conn: Connection, row: MemberRow) -> bool:
 
 
 def delete_member(conn: Connection, row: MemberRow) -> None:
-    """Deletes a member without history, with their account, invitation and card of codes."""
+    """Deletes a member without history, with their account, invitation and recovery codes."""
     for table in tables_tagged("deleted_with_member"):
         conn.execute(delete(table).where(table.c.member_id == row.id))
     conn.execute(delete(member).where(member.c.id == row.id))
@@ -201,7 +201,7 @@ def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
 
 
 def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:
-    """Returns the roles held now in a body that is not the root."""
+    """Returns the current roles in a Party body other than the installation's top one."""
     query = select(role).where(role.c.body_id == body_id, role.c.ended_at.is_(None))
     return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 
@@ -229,7 +229,7 @@ def grant_role(conn: Connection, values: Values) -> None:
 
 
 def move_role(conn: Connection, role_id: str, body_id: str) -> None:
-    """Moves a role to another body, keeping its id so that a restore does not revoke it."""
+    """Moves a role to another Party body, keeping its id so a restore does not revoke it."""
     conn.execute(update(role).where(role.c.id == role_id).values(body_id=body_id))
 
 

@@ -67,7 +67,7 @@ _BOX_REQUESTS = _EVENTS.where(event.c.type == "box-requested")
 
 @dataclass(frozen=True, slots=True)
 class SessionRelation:
-    """An account's relation to one session."""
+    """An account's access to a session: whether it is on the roster, leads, or is excluded."""
 
     cell_id: str
     stage: str
@@ -184,7 +184,7 @@ def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) ->
 
 
 def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool:
-    """Returns whether a summoned member who has left the cell may still sign for the session."""
+    """Whether a member who has left the cell may still sign this session's documents."""
     query = (
         select(summons.c.person)
         .join(member, member.c.id == summons.c.member_id)
@@ -196,7 +196,7 @@ def is_former_signer(conn: Connection, session_id: str, account_id: str) -> bool
 
 
 def former_signers(conn: Connection, account_id: str) -> list[str]:
-    """Returns the account's memberships that have ended and may still sign."""
+    """Returns the account's former member ids that may still sign past sessions' documents."""
     query = select(member.c.id).where(member.c.account_id == account_id, ~_STAYS, MAY_SIGN)
     return list(conn.execute(query).scalars())
 

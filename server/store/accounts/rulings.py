@@ -1,4 +1,4 @@
-"""Queries for rulings on rules, and the rules that follow from them for a body or a cell.
+"""Queries for rulings (a Party body's overrides of default rules) and the rules in force.
 
 Rulings are immutable: a withdrawal is another row.
 """
@@ -37,12 +37,12 @@ _OF_BODY = _STANDING.where(ruling.c.body_id == bindparam("body"))
 
 
 def rules_on(conn: Connection, day: date, body_id: str | None = None) -> RuleSet:
-    """Returns the rules in force on a day (in Vietnam) for a body, by default the root."""
+    """Returns the rules in force on a day (in Vietnam) for a Party body, by default the top one."""
     return RuleBook(conn).of_body(body_id, day)
 
 
 def rules_of_cell(conn: Connection, cell: Cell | str, day: date) -> RuleSet:
-    """Returns the rules of the cell's body on that day. A plain id means a local cell."""
+    """Returns the rules of the Party body above a cell on a day. A plain id is a local cell."""
     return rules_on(
         conn, day, body_of_cell(conn, ("", cell) if isinstance(cell, str) else cell, day)
     )
@@ -66,7 +66,7 @@ def rules_of_session(conn: Connection, session_id: str, day: date, peer_id: str 
 
 @dataclass(frozen=True, slots=True)
 class Level:
-    """One body's rulings by id. `name` is set only for bodies of a committee above."""
+    """One Party body's rule overrides by id. `name` is set only for an upper server's bodies."""
 
     body_id: str
     name: str | None
@@ -92,15 +92,16 @@ class RuleBook:
         return self.of_body(self._tree.body_of(cell, day), day)
 
     def of_records(self, cell: Cell, starts_at: datetime, day: date) -> RuleSet:
-        """Returns the rules for a session's records.
+        """Returns the rules that govern a session's records on `day`.
 
-        A cell uses its current body's; a committee those of the cell's body on the session's day.
+        For a local cell they are those of its current Party body. For a paired server's cell they
+        are those of the body that it belonged to when the session was held.
         """
         held_on = vietnam_day(starts_at) if cell[0] else day
         return self.of_body(self._tree.body_of(cell, held_on), day)
 
     def levels(self, body_id: str | None, day: date) -> list[Level]:
-        """Returns the bodies whose rulings reach this one, the highest first and itself last."""
+        """Returns the rule overrides of each Party body from the highest down to this one."""
         chain = self._tree.chain(body_id, day)
         binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
         above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))
@@ -108,7 +109,7 @@ class RuleBook:
         return above + [Level(upper, None, self._own(upper)) for upper in reversed(chain)]
 
     def binding_of(self, chain: Sequence[str]) -> Binding | None:
-        """Returns the link to a committee's binding rulings for the lowest body that has one.
+        """Returns the first link from a Party body in `chain` to an upper server's rule overrides.
 
         Cells are bound only by the committee that they report to.
         """
@@ -142,7 +143,7 @@ def resolve_levels(levels: Sequence[Level], day: date) -> Resolution:
 
 
 def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[RulingRow]:
-    """Returns the unwithdrawn rulings of a body, by default the root, in order of entry."""
+    """Returns a Party body's unwithdrawn rule overrides, oldest first. None is the top body."""
     return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
 
 
@@ -151,7 +152,7 @@ def standing_ids(conn: Connection) -> list[str]:
 
 
 def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRow]:
-    """Returns these bodies' rulings in order of entry, including withdrawn ones."""
+    """Returns these Party bodies' rule overrides in order of entry, including withdrawn ones."""
     return fetch_all(conn, RulingRow, _IN_ORDER.where(ruling.c.body_id.in_(body_ids)))
 
 
@@ -161,7 +162,7 @@ def withdrawal_reasons(conn: Connection) -> dict[str, str]:
 
 
 def lock_ruling(conn: Connection, ruling_id: str) -> RulingRow | None:
-    """Locks and returns a ruling, or returns None if it is unknown or withdrawn."""
+    """Locks and returns a rule override; None if it is unknown or withdrawn."""
     conn.execute(select(ruling.c.id).where(ruling.c.id == ruling_id).with_for_update())
     return fetch_first(conn, RulingRow, _STANDING.where(ruling.c.id == ruling_id))
 
@@ -175,7 +176,7 @@ def withdraw_ruling(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def cited(row: RulingRow) -> str:
-    """Formats a ruling's source: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
+    """Formats the citation of the decision behind a rule override: number, date and issuer."""
     return f"{row.number} ngày {row.date:%d/%m/%Y}, {row.issuer}"
 
 

@@ -1,4 +1,4 @@
-"""Builds an officer's access scope from the tree, and turns it into SQL conditions."""
+"""Computes which cells and sessions an officer may see, and turns that into SQL conditions."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -50,7 +50,7 @@ def access_scope(
 
 
 def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
-    """Returns an access scope that treats exactly this body's cells as its own."""
+    """Returns an access scope for exactly the cells directly under this Party body."""
     tree = tree_on(conn, today)
     own = frozenset(
         id_ for id_ in {*tree.bodies, tree.root} if tree.heir(id_) == tree.heir(body_id)
@@ -62,7 +62,7 @@ def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
 def bodies_overseen(
     conn: Connection, tree: Tree, account_id: str, role: str = "officer"
 ) -> tuple[frozenset[str], frozenset[str]]:
-    """Returns the account's own bodies and those below them, including merged predecessors."""
+    """Returns the Party bodies where the account has `role`, and those below; merged ones too."""
     tops = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, role)}
     chains = {body_id: tree.chain(tree.heir(body_id)) for body_id in {*tree.bodies, tree.root}}
     return (
@@ -78,7 +78,7 @@ def placement_history(
     only: Cell | None = None,
     bodies: Collection[str] | None = None,
 ) -> tuple[Placements, dict[Cell, list[Period]]]:
-    """Returns the cells' current and past bodies. A merged body appears as its successor.
+    """Returns each cell's current and past Party bodies; a merged one appears as its successor.
 
     With `bodies`, which must lack the root, only cells that were ever in one of them are read.
     """
@@ -125,12 +125,12 @@ def assignments_by_body(
 
 
 def present_assignments(named: Assignments, placements: Placements) -> dict[Cell, dict[str, str]]:
-    """Returns the officer assignments that were made in each cell's current body."""
+    """Returns each cell's assigned officers, ignoring assignments by its former Party bodies."""
     return {cell: who for (cell, body), who in named.items() if body == placements.body_of(cell)}
 
 
 def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessScope:
-    """Adds the officer's active grants to the scope, except those that lapsed through a move."""
+    """Adds an officer's temporary read grants to the scope, unless a cell's move voided them."""
     same = (followed.c.peer_id == reading_grant.c.peer_id) & (
         followed.c.session_id == reading_grant.c.session_id
     )
@@ -164,7 +164,7 @@ def scope_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
 
 
 def work_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
-    """Returns an SQL condition for the readable sessions in the officer's own bodies."""
+    """Returns an SQL condition for the readable sessions in the officer's own Party bodies."""
     return scope_filter(scope, table) & cell_filter(scope, table, scope.in_own_body)
 
 
@@ -177,7 +177,7 @@ def figures_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]
 def cell_filter(
     scope: AccessScope, table: FromClause, wanted: Callable[[Cell], bool]
 ) -> ColumnElement[bool]:
-    """Converts a predicate of the scope into an SQL condition on `peer_id` and `cell_id`.
+    """Converts a per-cell access check into an SQL condition on `peer_id` and `cell_id`.
 
     All cells of an installation get the same answer, except those that the scope names.
     """

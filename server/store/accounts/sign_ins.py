@@ -41,7 +41,7 @@ def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) 
 def complete_by_provider(
     conn: Connection, sign_in_id: str, factor_at: datetime, now: datetime
 ) -> None:
-    """Completes a sign-in with the OpenID provider's second factor, which is no step-up."""
+    """Completes a sign-in with the SSO provider's second factor, without granting step-up."""
     values = {"factor_at": factor_at, "provider_factor": True, "expires_at": now + IDLE}
     conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
 
@@ -126,7 +126,7 @@ def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 
 def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime) -> None:
-    """Ends a browser's previous sign-in, keeping its app device only for the same account."""
+    """Ends a browser's previous sign-in; its push registration survives for the same account."""
     own = update(sign_in).filter_by(id=sign_in_id, account_id=account_id)
     # No token has the id as its hash, so a request that is under way cannot prolong it.
     if not conn.execute(own.values(expires_at=now, token_hash=sign_in_id)).rowcount:

@@ -1,1 +1,1 @@
-"""Queries for fixity checks, filings and disposals."""
+"""Queries for file integrity checks, retention, legal holds and destruction."""

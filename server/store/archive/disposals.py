@@ -1,4 +1,4 @@
-"""Queries for holds on, and destruction of, attachments and lesser documents."""
+"""Queries for legal holds on, and destruction of, attachments and non-permanent documents."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -14,7 +14,7 @@ from server.store.tables.recordings import kept_recording
 
 
 def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:
-    """Returns a session's disposal row of this kind, or a blank row if there is none."""
+    """Returns the hold and destruction state of a session's files of this kind; blank if none."""
     query = select(disposal).filter_by(session_id=session_id, kind=kind)
     blank = DisposalRow(session_id, kind, None, None, None, None, "", None)
     return fetch_first(conn, DisposalRow, query) or blank

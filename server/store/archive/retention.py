@@ -81,7 +81,7 @@ def pending(conn: Connection) -> Sequence[str]:
 
 @dataclass(frozen=True, slots=True)
 class RetentionSubject:
-    """A session of ours (`peer_id` is empty) or one reported to us."""
+    """A session under a retention period: local (empty `peer_id`) or reported by a peer."""
 
     id: str
     title: str

@@ -1,4 +1,4 @@
-"""Queries for what an administrator manages: bodies, their cells, and accounts."""
+"""Queries for what an administrator manages: Party bodies, their cells, and accounts."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -24,7 +24,7 @@ ROLE_BODY = func.coalesce(role.c.body_id, OWN_BODY)
 
 @dataclass(frozen=True, slots=True)
 class Managed:
-    """The part of the tree that one account administers. It is empty for anybody else."""
+    """The Party bodies that one account administers; empty for a non-administrator."""
 
     tree: Tree
     whole: bool  # an administrator of the installation
@@ -40,7 +40,7 @@ class Managed:
 
 
 def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
-    """Returns the subtree that an account administers. None (the command line) manages all."""
+    """Returns the Party bodies that an account administers; all for None (the command line)."""
     tree = tree_on(conn, day)
     existing = tree.subtree([tree.root])
     if account_id is None or bodies_of_role(conn, account_id, "administrator"):
@@ -75,7 +75,7 @@ def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
 def staff_of(
     conn: Connection, roles: Collection[str], bodies: Collection[str], *, active: bool = False
 ) -> set[str]:
-    """Returns the accounts with these roles in these bodies; if `active`, with a password."""
+    """Returns the accounts with these roles in these Party bodies; `active` needs a password."""
     query = (
         select(account.c.id)
         .join(role, role.c.account_id == account.c.id)
@@ -145,7 +145,7 @@ def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
 
 
 def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
-    """Reassigns the cell installations paired for an ending body to its successor."""
+    """Reassigns the cell servers paired with a dissolved Party body to its successor."""
     conn.execute(update(peer).filter_by(body_id=body_id, kind="cell").values(body_id=successor_id))
 
 

@@ -1,4 +1,4 @@
-"""Reads the position of single bodies and cells on any day, without loading the whole tree."""
+"""Looks up the parent of a Party body or cell on any day, without loading the whole tree."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,7 +24,7 @@ _BODY = (
 
 @dataclass(frozen=True, slots=True)
 class Period:
-    """From `since` to the day before `until`, a body or a cell is in `body_id`."""
+    """A date range, excluding `until`, in which a cell or Party body belongs to `body_id`."""
 
     body_id: str
     since: date
@@ -37,7 +37,7 @@ def period_on(periods: Iterable[Period], day: date) -> Period | None:
 
 
 def cell_periods(conn: Connection, peer_id: str | None = None) -> dict[Cell, list[Period]]:
-    """Returns each cell's periods in bodies, for all placed cells or those of one peer."""
+    """Returns when each cell belonged to which Party body, optionally for one peer's cells."""
     query = select(*cell_body.c["peer_id", "cell_id", "body_id", "since", "until"])
     periods = defaultdict[Cell, list[Period]](list)
     for row in conn.execute(query if peer_id is None else query.filter_by(peer_id=peer_id)):
@@ -62,7 +62,7 @@ class TreeHistory:
         return str(self._conn.scalar(_ROOT))
 
     def chain(self, body_id: str | None, day: date) -> list[str]:
-        """Returns the body (or its successor) and its ancestors on a day. None is the root."""
+        """Returns a Party body (or its successor) and its ancestors on a day. None is the root."""
         parents: dict[str, str] = {}
         current, seen = body_id or self.root, {self.root, ""}
         while current not in seen and (row := self._body(current)):
@@ -77,11 +77,14 @@ class TreeHistory:
         return period_on(self._parents[body_id], day) if self._body(body_id) else None
 
     def peer_of(self, chain: Sequence[str]) -> str:
-        """Returns the peer id of the first body in the chain that has one, or ""."""
+        """Returns the paired server of the first Party body in `chain` that has one, or ""."""
         return next((row.peer_id for id_ in chain if (row := self._body(id_)) and row.peer_id), "")
 
     def body_of(self, cell: Cell, day: date) -> str:
-        """Returns the id of the cell's body on a day. The first call loads all placements."""
+        """Returns the id of the Party body above a cell on a day.
+
+        The first call loads all cells.
+        """
         period = period_on(self._cells.get(cell, ()), day)
         return period.body_id if period else self._of_peers.get(cell[0]) or self.root
 

@@ -1,4 +1,4 @@
-"""Queries for what a committee above has sent about its bodies, our cells and its rulings."""
+"""Queries for data from an upper committee: its Party bodies, their cells and rule overrides."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -30,18 +30,18 @@ _RULINGS = (
 
 
 def bindings(conn: Connection, body_id: str) -> Sequence[Binding]:
-    """Returns a body's links to the committees whose rulings bind it, except removed ones."""
+    """Returns a Party body's links to the paired committees whose rule overrides apply to it."""
     return fetch_all(conn, Binding, _BINDINGS, {"body": body_id})
 
 
 def links(conn: Connection, peer_id: str) -> dict[str, BodyLinkRow]:
-    """Returns the links from local bodies to this committee's bodies, by local body id."""
+    """Returns the links from local Party bodies to this committee's, by local body id."""
     query = select(body_link).filter_by(peer_id=peer_id).order_by(body_link.c.body_id)
     return {row.body_id: row for row in fetch_all(conn, BodyLinkRow, query)}
 
 
 def rulings(conn: Connection, peer_id: str) -> Sequence[ReceivedRulingRow]:
-    """Returns the rulings received from a committee, including withdrawn ones."""
+    """Returns the rule overrides received from a committee, including withdrawn ones."""
     return fetch_all(conn, ReceivedRulingRow, _RULINGS, {"peer": peer_id})
 
 

@@ -70,7 +70,7 @@ def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
 
 
 def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[str]:
-    """Returns the bodies in which the account holds this role. No body means the root."""
+    """Returns the Party bodies in which the account has this role; an unset body is the root."""
     query = select(func.coalesce(role.c.body_id, OWN_BODY)).where(
         role.c.account_id == account_id, role.c.role == name, role.c.ended_at.is_(None)
     )
@@ -100,14 +100,14 @@ def set_parent(conn: Connection, body_id: str, parent_id: str, since: date) -> N
 
 
 def place_cell(conn: Connection, cell: Cell, body_id: str, since: date) -> None:
-    """Places a cell in a body from that day on. `ALWAYS` replaces its whole history."""
+    """Puts a cell under a Party body from that day on. `ALWAYS` replaces its whole history."""
     _begin_period(conn, cell_body, {"peer_id": cell[0], "cell_id": cell[1]}, since, body_id=body_id)
 
 
 def _begin_period(
     conn: Connection, table: Table, key: Mapping[str, str], since: date, **values: str
 ) -> None:
-    """Ends the period that covers `since`, and drops those that begin on that day or later."""
+    """Inserts a period starting at `since`, ending the current one and deleting later ones."""
     conn.execute(delete(table).filter_by(**key).where(table.c.since >= since))
     conn.execute(update(table).filter_by(**key).where(on_day(table, since)).values(until=since))
     conn.execute(insert(table).values(**key, **values, since=since))

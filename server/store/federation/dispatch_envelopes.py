@@ -1,4 +1,4 @@
-"""Signs and verifies dispatches, and groups them and their replies in threads. Pure."""
+"""Signs, verifies and threads dispatches: official messages between committee and cell. Pure."""
 
 import hashlib
 from collections import defaultdict
@@ -20,11 +20,11 @@ SIGNED = ("kind", "sender", "cell_id", "by", "session_id", "report", "text", "re
 
 
 class InvalidDispatch(Exception):
-    """The dispatch has a bad signature, another addressee, or content we cannot accept."""
+    """A message from a peer has a bad signature, the wrong address or invalid content."""
 
 
 def sign_dispatch(keys: Keyring, now: datetime, **fields: Any) -> Envelope:
-    """Signs a dispatch. Its id is an idempotency key.
+    """Signs an official message to another installation. Its id is an idempotency key.
 
     The same content from the same person on the same day gets the same id, so a retry after
     a lost response sends nothing twice.
@@ -47,14 +47,14 @@ def sign_reply(keys: Keyring, now: datetime, to: Envelope, **fields: Any) -> Env
 
 
 def parse_dispatch(envelope: Envelope) -> Dispatch:
-    """Parses an envelope without verifying it, ignoring fields of newer versions."""
+    """Parses a signed message without verifying it, ignoring fields of newer versions."""
     return Dispatch.model_validate_json(envelope.body, extra="ignore")
 
 
 def verify_dispatch(
     envelope: Envelope, sender: str, keys: Collection[str], receiver: str
 ) -> Dispatch:
-    """Verifies signature, sender and receiver, and returns the dispatch.
+    """Verifies a signed message's signature, sender and receiver, and returns its content.
 
     `keys` are the sender's, including former ones. Raises InvalidDispatch.
     """
@@ -70,7 +70,7 @@ def verify_dispatch(
 
 
 def verify_own(envelope: Envelope, keys: Keyring, receiver: str) -> Dispatch:
-    """Verifies a dispatch that we once signed and its receiver returns. Raises InvalidDispatch."""
+    """Verifies our own signed message that its receiver sent back. Raises InvalidDispatch."""
     return verify_dispatch(envelope, keys.installation_id, keys.spkis, receiver)
 
 
@@ -83,7 +83,7 @@ def enclosure_blob(sha256: str) -> str:
 
 
 def build_threads(envelopes: Sequence[Envelope]) -> list[Thread]:
-    """Groups dispatches with their receipts and answers into threads, newest first."""
+    """Groups signed messages with their receipts and replies into threads, newest first."""
     views = sorted(map(_dispatch_view, envelopes), key=lambda view: view.at)
     settled = {name for view in views if view.kind == "conclusion" for name in view.rests_on}
     replies = defaultdict[tuple[str, str], list[DispatchShown]](list)
@@ -131,7 +131,7 @@ def challenge_of(fields: Mapping[str, Any], at: datetime) -> bytes:
 
 
 def personal_key_id(dispatch: Dispatch) -> str:
-    """Returns the id of the passkey that signed a dispatch, or "" without a valid signature."""
+    """Returns the id of the author's passkey that signed a message; "" if none or invalid."""
     if (signed := dispatch.personal) is None:
         return ""
     try:

@@ -1,4 +1,4 @@
-"""API models of a dispatch: its signed content, its envelope, and the forms and views."""
+"""API models of dispatches, the signed official messages between a committee and its cells."""
 
 from datetime import date, datetime
 from typing import Annotated, Any, Literal, get_args

@@ -1,4 +1,4 @@
-"""Queries for signed dispatches and their replies, which are append-only."""
+"""Queries for the append-only store of signed messages between a committee and its cells."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ from server.store.tables.oversight import petition, summary
 
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
-    """Stores a dispatch and marks it for comparison. Returns False if already stored."""
+    """Stores a signed message and marks it for syncing with the peer. False if a duplicate."""
     row = _row(peer_id, envelope, now)
     comparisons.mark_changed(conn, peer_id, row["id"])
     return insert_if_absent(conn, dispatch, row)
@@ -28,7 +28,7 @@ def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bo
 def put_sent(
     conn: Connection, sent: Mapping[Cell, tuple[str, Envelope]], now: datetime
 ) -> list[Cell]:
-    """Stores each cell's dispatch and its issuing body. Returns the cells for which it is new."""
+    """Stores a signed outgoing message per cell. Returns the cells for which it is new."""
     rows = {
         cell: _row(cell[0], envelope, now) | {"body_id": body_id}
         for cell, (body_id, envelope) in sent.items()
@@ -49,13 +49,13 @@ def _row(peer_id: str, envelope: Envelope, now: datetime) -> dict[str, Any]:
 
 
 def find(conn: Connection, /, **having: str) -> list[Envelope]:
-    """Returns the dispatch envelopes with these column values, oldest first."""
+    """Returns the signed messages that match these column values, oldest first."""
     query = select(*dispatch.c["body", "spki", "signature"]).filter_by(**having)
     return [Envelope(**row) for row in conn.execute(query.order_by(dispatch.c.kept_at)).mappings()]
 
 
 def kinds(conn: Connection, peer_id: str) -> dict[str, str]:
-    """Maps the id of each dispatch exchanged with a peer to its kind, oldest first."""
+    """Maps the id of each signed message exchanged with a peer to its kind, oldest first."""
     query = select(dispatch.c.id, dispatch.c.kind).filter_by(peer_id=peer_id)
     return {row.id: row.kind for row in conn.execute(query.order_by(dispatch.c.kept_at))}
 

@@ -45,7 +45,7 @@ def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
 
 
 def record_offer(conn: Connection, session_id: str, files: int, size: int, now: datetime) -> None:
-    """Records the files and bytes that remain. With none left, the transfer is done."""
+    """Records how many files and bytes of a recording remain to upload; none marks it done."""
     left = {"files_left": files, "bytes_left": size, "changed_at": now}
     _change(conn, session_id, **left, **({} if files else {"state": "done"}))
 

@@ -1,8 +1,7 @@
 """Queries for the outbox to peers, and for the backoff of each peer.
 
-A report, a schedule or a difference is a row from the moment it is queued. Any other message has
-a row only while it fails: the row then holds its attempts, its next try, the reason, and in
-`sha256` its key.
+Reports, schedules and sync updates get a row when queued. Any other message has a row only while it
+fails, holding its attempts, next retry, error and (in `sha256`) its key.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -48,7 +47,7 @@ def queue_differences(
     rows: Sequence[Values],
     now: datetime,
 ) -> None:
-    """Replaces the queued differences of the compared subjects, preserving existing backoffs."""
+    """Replaces the queued sync messages for the `compared` records, keeping existing backoffs."""
     stale = (
         one_of(outbox.c.subject, compared),
         ~one_of(outbox.c.id, [str(row["id"]) for row in rows]),
@@ -126,7 +125,7 @@ def explain(conn: Connection, message_id: str, reason: str) -> None:
 
 
 def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
-    """Deletes the rows of messages, except those of reports and schedules."""
+    """Deletes these messages' retry rows from the outbox, except for reports and schedules."""
     unqueued = outbox.c.kind.not_in(QUEUED_KINDS)
     conn.execute(delete(outbox).where(outbox.c.id.in_(message_ids), unqueued))
 
@@ -147,7 +146,7 @@ def finish(conn: Connection, message_id: str) -> None:
 
 
 def _compare_session(conn: Connection, message_id: str) -> None:
-    """Marks a delivered report's session for comparison, so that its other data follows."""
+    """Marks a delivered report's session for syncing, so that its other data is sent too."""
     if (row := get(conn, message_id)) and row.kind == "report" and row.session_id:
         comparisons.mark_changed(conn, row.peer_id, row.session_id)
 

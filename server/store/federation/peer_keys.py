@@ -117,7 +117,7 @@ def ids_of_other_committees(conn: Connection, peer_id: str) -> list[str]:
 
 
 def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:
-    """Stores the key for an administrator to decide on, replacing an earlier proposal."""
+    """Stores a peer's new key for an administrator's approval, replacing any pending one."""
     drop_proposal(conn, peer_id)
     values = {"peer_id": peer_id, "key_id": key_id, "spki": spki, "proposed_at": now}
     conn.execute(insert(proposed_key).values(**values))

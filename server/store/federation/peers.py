@@ -93,7 +93,7 @@ def higher_committees(conn: Connection) -> Sequence[PeerRow]:
 
 
 def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
-    """Adds a peer or replaces an unconfirmed one. False if a confirmed or removed one differs."""
+    """Adds or replaces an unconfirmed peer. False if a confirmed or removed one conflicts."""
     old = peer_by_id(conn, values["id"])
     if old is None:
         conn.execute(insert(peer).values(**values))
@@ -133,7 +133,7 @@ def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
 
 
 def put_code(conn: Connection, code_hash: str, expires_at: datetime, body_id: str = "") -> None:
-    """Stores a pairing code for a body, invalidating the body's earlier unused codes."""
+    """Stores a server pairing code for a Party body, invalidating its earlier unused codes."""
     conn.execute(delete(enrolment_code).filter_by(used_at=None, body_id=body_id))
     values = {"code_hash": code_hash, "expires_at": expires_at, "body_id": body_id}
     conn.execute(insert(enrolment_code).values(**values))
@@ -187,7 +187,7 @@ def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bo
 
 
 def put_followed(conn: Connection, values: Values) -> None:
-    """Adds or replaces the latest status of a session."""
+    """Stores the latest status that a cell's server sent about one of its sessions."""
     key = {"peer": values["peer_id"], "session": values["session_id"]}
     if conn.execute(_UPDATE_FOLLOWED, {**key, **values}).rowcount == 0:
         _insert(conn, followed, [values])
@@ -271,7 +271,7 @@ def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
 
 
 def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> list[str]:
-    """Returns the results reported during the session, if its report has different ones."""
+    """Returns the vote results that a cell sent live, if its final report contradicts them."""
     row = conn.execute(
         select(followed.c.status).where(
             followed.c.peer_id == peer_id, followed.c.session_id == session_id
@@ -404,7 +404,7 @@ def _insert(conn: Connection, table: Table, rows: Sequence[Values]) -> None:
 
 
 def save_returned_report(conn: Connection, row: InboxRow) -> None:
-    """Archives a returned report before its correction replaces it in the inbox."""
+    """Archives a report that was sent back to its cell, before the correction replaces it."""
     names = inbox_former.c.keys()
     conn.execute(insert(inbox_former).values(**{name: getattr(row, name) for name in names}))
 

@@ -1,6 +1,6 @@
-"""Queries for permits to meet online and their revocations, which are both dispatches.
+"""Queries for a committee's signed permits to meet online, and their revocations.
 
-A revocation applies to a number, so that it also covers a copy that the cell entered by hand.
+A revocation names the permit's number, so it also covers a copy that the cell entered by hand.
 """
 
 from collections.abc import Collection, Iterator

@@ -1,4 +1,4 @@
-"""Blocks sign-ins and roster uploads after a restore, until peers return our revocations."""
+"""Blocks sign-ins and roster uploads after a restore, until peers resend lost revocations."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -41,7 +41,7 @@ def allow_sign_in(conn: Connection) -> None:
 
 
 def sign_in_waits(conn: Connection, now: datetime) -> bool:
-    """Returns whether sign-in is blocked after a restore, pending the peers' answers."""
+    """Whether sign-in is blocked after a restore, until peers resend lost access revocations."""
     if not (silent := key_values.with_prefix(conn, AWAITED)):
         return False
     if (first := key_values.get(conn, FIRST_ANSWER)) and now - first[1] >= PATIENCE:

@@ -37,7 +37,7 @@ class Restore:
 
 @dataclass(frozen=True, slots=True)
 class RestoreAnswer:
-    """The outcome of recovering sessions from one committee, which names them by title."""
+    """The outcome of recovering sessions from a committee after a restore; lists hold titles."""
 
     complete: bool  # False: an older committee, which only showed that it has nothing newer
     recovered: int = 0
@@ -57,13 +57,13 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
 
 
 def own(conn: Connection, name: str = RESTORES) -> list[Restore]:
-    """Returns this installation's restores, or only the `UNSETTLED` ones, oldest first."""
+    """Returns our restores from backup, oldest first; `UNSETTLED` selects unreconciled ones."""
     stored = key_values.get(conn, name)
     return [Restore(*map(from_text, times)) for times in stored[0]] if stored else []
 
 
 def answers(conn: Connection) -> dict[str, RestoreAnswer]:
-    """Returns each committee's answer about the unsettled restores, by peer id."""
+    """Returns the outcome of recovering sessions from each committee after a restore, by id."""
     stored = key_values.with_prefix(conn, ANSWER)
     return {peer_id: RestoreAnswer(**value) for peer_id, value in stored.items()}
 
@@ -86,7 +86,7 @@ def session_numbers_wait(conn: Connection, session_id: str) -> bool:
 
 
 def record_answer(conn: Connection, peer_id: str, answer: RestoreAnswer, now: datetime) -> None:
-    """Stores a committee's answer after a restore, which unblocks its cells' numbering."""
+    """Stores what was recovered from a committee after a restore, unblocking document numbers."""
     key_values.put(conn, ANSWER + peer_id, asdict(answer), now)
     changes.note(conn, session.name)  # wakes the job that prepares reports
     if not numbers_wait(conn):
@@ -100,7 +100,7 @@ def _settled(conn: Connection) -> set[str]:
 
 
 def unsettled_with(conn: Connection, peer_id: str) -> list[Restore]:
-    """Returns the restores that this committee has not answered yet."""
+    """Returns our restores from backup that are not yet reconciled with this committee."""
     unsettled = own(conn, UNSETTLED)
     return [] if unsettled and peer_id in _settled(conn) else unsettled
 
@@ -150,7 +150,7 @@ def missing_files(conn: Connection, session_id: str) -> set[str]:
 
 
 def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
-    """Returns the sessions that may have continued after the backup, pending the committee."""
+    """Returns sessions whose log a restore may have cut short, until the committee is heard."""
     if not (unsettled := own(conn, UNSETTLED)):
         return set()
     first, last, of = unsettled[0].backup_at - SETTLING, unsettled[-1].restored_at, session.c

@@ -79,14 +79,14 @@ def cells_of_committee(conn: Connection, peer_id: str, day: date) -> frozenset[s
 
 
 def bound_committee(conn: Connection, session_id: str) -> PeerRow | None:
-    """Returns the committee that a session is bound to, or None before the first contact."""
+    """Returns the committee that a session permanently reports to; None before first contact."""
     query = select(peer).join(session, session.c.committee_id == peer.c.id)
     bound = query.where(session.c.id == session_id, peer.c.confirmed_at.is_not(None))
     return fetch_first(conn, PeerRow, bound)
 
 
 def may_be_bound_to(peer_id: str | None) -> ColumnElement[bool]:
-    """Returns an SQL condition for sessions that are unbound or this peer's; all for None."""
+    """Returns an SQL condition for sessions with this committee or none yet; all for None."""
     bound = session.c.committee_id
     return true() if peer_id is None else or_(bound == peer_id, bound == "")
 
@@ -99,8 +99,8 @@ def committee_of_session(conn: Connection, session_id: str, day: date) -> PeerRo
 def recording_reader(conn: Connection, session_id: str, day: date) -> str | None:
     """Returns the id of the committee that may fetch the session's recording.
 
-    A restored database may lack a session whose files are still on disk. An only committee gets
-    those too, or it would note them as lost.
+    A restored database may lack a session whose files are still on disk. If only one committee is
+    paired, it may fetch those too, so that it does not record them as lost.
     """
     if conn.scalar(select(session.c.id).where(session.c.id == session_id)) is None:
         paired = peers.committees(conn)
@@ -132,7 +132,7 @@ def committees_of_sessions(
 
 
 def bind_session(conn: Connection, session_id: str, day: date) -> PeerRow | None:
-    """Binds a session permanently to its committee and returns that. Call before sending."""
+    """Fixes for good which committee a session reports to, and returns it. Call before sending."""
     this = session.c.id == session_id
     conn.execute(select(session.c.id).where(this).with_for_update())
     if committee := committee_of_session(conn, session_id, day):

@@ -1,4 +1,4 @@
-"""Queries for the subjects of replication: the things that an installation shares with a peer."""
+"""Queries for the ids of records, such as sessions, that are synchronised with a peer."""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ Ids = Select[Any]  # of one column
 
 @dataclass(frozen=True, slots=True)
 class Subjects:
-    """Queries, one per side, for the ids shared with a peer. An index should give id order."""
+    """The lower and upper server's queries for record ids to sync. Id order should be indexed."""
 
     below: Callable[[str], Ids]
     above: Callable[[str], Ids]

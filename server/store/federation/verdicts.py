@@ -1,6 +1,6 @@
-"""Queries for the stored summaries of verdicts, and for the time at which each is checked again.
+"""Queries for cached verdicts (results of verifying a cell's report) and their recheck times.
 
-A summary serves lists. The dossier's own page always computes the verdict anew.
+Lists use the cache; a report's own page always verifies it again.
 """
 
 from collections.abc import Collection, Sequence
@@ -34,7 +34,7 @@ _OF_REPORT = and_(
 
 @dataclass(frozen=True, slots=True)
 class CellAnswers:
-    """The part of a verdict that the cell may see: not the answer about witnesses."""
+    """The report checks that a cell may see: lawfulness and integrity, not members' testimony."""
 
     lawful: Answer
     intact: Answer
@@ -46,7 +46,7 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
 
 
 def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = AT_ONCE) -> None:
-    """Schedules a recheck of a verdict. Call it in the transaction that changes the evidence.
+    """Schedules a report to be verified again. Call it in the transaction changing its evidence.
 
     Evidence that arrives in many pieces passes a time `by`, so that one check covers them.
     """
@@ -58,7 +58,7 @@ def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = A
 
 
 def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
-    """Schedules a recheck of the verdicts of all undecided reports, or of one cell's."""
+    """Schedules all reports still under review, or one cell's, to be verified again."""
     _mark_undecided(conn, *(followed.c[name] == value for name, value in of_cell.items()))
 
 
@@ -67,7 +67,7 @@ def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
 
 
 def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
-    """Schedules a recheck of the verdicts that a new permit may affect, even accepted ones."""
+    """Schedules re-verification of reports, even accepted, that a new online permit may affect."""
     mark_undecided_stale_in(conn, cells)
     doubted = cast(stored.c.for_cell, Text).contains('"permit_unchecked"')
     for row in conn.execute(_marks().where(among_cells(followed, cells), doubted)).all():
@@ -82,7 +82,7 @@ def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
 
 
 def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers | None:
-    """Returns the cell's part of the verdict, or None until its newest report is checked."""
+    """Returns the lawfulness and integrity results of a cell's latest report; None if unchecked."""
     query = select(stored.c.for_cell, stored.c.checked_at).join_from(stored, inbox, _OF_REPORT)
     row = conn.execute(query.where(_row(peer_id, session_id))).first()
     if row is None or row.for_cell is None:
@@ -92,7 +92,7 @@ def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers
 
 
 def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
-    """Returns the next report to check: changed ones first, then new ones, then those due."""
+    """Returns the next report to verify: changed ones first, then new ones, then those due."""
     due = select(inbox).join(stored, _OF_REPORT).order_by(stored.c.due_at)
     new = select(inbox).outerjoin(stored, _OF_REPORT).where(stored.c.version.is_(None))
     for query in (
@@ -112,7 +112,7 @@ def next_due(conn: Connection) -> datetime | None:
 
 
 def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> None:
-    """Sets a verdict's next check time. Call it before checking, so that no change is lost."""
+    """Sets when a report is next verified. Call it before verifying, so no change is lost."""
     row = _row(report.peer_id, report.session_id)
     empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(**empty))
@@ -122,13 +122,13 @@ def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> None:
 
 
 def reschedule(conn: Connection, report: InboxRow, was: datetime, due: datetime) -> None:
-    """Moves the next check, unless the evidence has changed since it was set to `was`."""
+    """Moves a report's next verification from `was` to `due`, unless new evidence moved it."""
     row = _row(report.peer_id, report.session_id)
     conn.execute(update(stored).where(row, stored.c.due_at == was).values(due_at=due))
 
 
 def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: datetime) -> None:
-    """Stores the summary of a scheduled report, unless a check that began later has ended first."""
+    """Stores a report's verification summary, unless a more recent one is already stored."""
     three = (answers.lawful, answers.intact, answers.witnesses)
     conn.execute(
         update(stored)
@@ -150,7 +150,7 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
 
 @dataclass(frozen=True, slots=True)
 class StoredMarks:
-    """The three headline answers of a session's verdict, without their grounds."""
+    """A report's cached headline results: lawful, intact, and confirmed by members."""
 
     peer_id: str
     session_id: str
@@ -159,7 +159,7 @@ class StoredMarks:
 
 
 def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:
-    """Returns the verdict marks of recent or unaccepted sessions in the officer's own bodies."""
+    """Returns verification results of recent or unaccepted reports for an officer's dashboard."""
     current = or_(followed.c.starts_at >= since, inbox.c.state != "accepted")
     own = cell_filter(scope, followed, scope.in_own_body)
     return fetch_all(conn, StoredMarks, _marks().where(current, own))

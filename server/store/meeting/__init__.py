@@ -1,1 +1,1 @@
-"""Queries for drafts, summonses, the event log and presence."""
+"""Queries for draft sessions, invitations, the event log and presence."""

@@ -23,7 +23,7 @@ def set_problem(conn: Connection, box: str, sentence: str) -> None:
 
 
 def note_part(conn: Connection, box: str, person: str, held: bool) -> None:
-    """Records whether a board member's device holds their key part. The last report stands."""
+    """Records whether a vote counter's device still has its part of a ballot box's key."""
     row = cell_box.c.id == box
     known = conn.scalar(select(cell_box.c.without_part).where(row).with_for_update()) or ""
     people = set(known.split()) - {person} if held else {*known.split(), person}
@@ -31,7 +31,7 @@ def note_part(conn: Connection, box: str, person: str, held: bool) -> None:
 
 
 def without_part(conn: Connection, session_ids: list[str]) -> dict[str, frozenset[tuple[str, str]]]:
-    """Returns, by session, the (box, board member) pairs whose device lacks its key part."""
+    """Returns, by session, the (ballot box, vote counter) pairs whose key part is lost."""
     query = select(*cell_box.c["session_id", "id", "without_part"])
     rows = fetch_grouped(conn, query.where(cell_box.c.session_id.in_(KEYS)), session_ids)
     return {

@@ -108,7 +108,7 @@ def delete_draft(conn: Connection, session_id: str) -> None:
 
 
 def remove_from_drafts(conn: Connection, cell_id: str, member_id: str) -> None:
-    """Takes the member off the participants of the cell's drafts."""
+    """Removes a member from the participants of the cell's not yet convened sessions."""
     drafts = select(session.c.id, session.c.participants).filter_by(cell_id=cell_id, stage="draft")
     for session_id, participants in conn.execute(drafts.with_for_update()).all():
         if member_id in participants:

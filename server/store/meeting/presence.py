@@ -1,6 +1,6 @@
-"""Presence: leases of members' devices, and reminders for their owners.
+"""Queries for which members' devices are online, and for reminders to vote.
 
-The live socket renews a lease, and it expires by the database's clock.
+A device's WebSocket renews its lease, which expires by the database's clock.
 """
 
 from collections.abc import Iterable
@@ -95,7 +95,10 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
 
 
 def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
-    """Records rehearsals' active sources, and drops deleted ones' leases to protect the batch."""
+    """Records device activity in rehearsals. Returns the leases except deleted rehearsals'.
+
+    Writing those would fail the whole batch.
+    """
     ids = {lease.session for lease in leases if rehearsals.is_rehearsal(lease.session)}
     existing = rehearsals.existing(conn, ids) if ids else set()
     sending = {

@@ -66,7 +66,7 @@ def existing(conn: Connection, session_ids: Collection[str]) -> set[str]:
 
 
 def note_sending(conn: Connection, sending: Collection[tuple[str, str, str]]) -> None:
-    """Records which (session, person, source) triples were active in rehearsals."""
+    """Records whose connection, camera or microphone was active in a practice session."""
     rows = [{"session_id": s, "person": p, "source": source} for s, p, source in sorted(sending)]
     insert_if_absent(conn, rehearsal_device, *rows)
 

@@ -1,4 +1,4 @@
-"""Tables of the tree of Party bodies and their rulings."""
+"""Tables of the tree of Party bodies and their overrides of default rules."""
 
 import datetime as dt
 from dataclasses import dataclass
@@ -140,7 +140,7 @@ received_ruling = table("received_ruling", ReceivedRulingRow)
 
 @dataclass(frozen=True, slots=True)
 class Binding:
-    """The bodies of a paired committee whose rulings bind one of ours, the highest first."""
+    """A paired committee's Party bodies whose rule overrides apply to ours, highest first."""
 
     peer_id: str
     bound_by: list[str]

@@ -1,4 +1,4 @@
-"""The upper committee's directory of device keys; corrected reports and their former versions."""
+"""Adds the committee's directory of device keys, and earlier versions of corrected reports."""
 
 import sqlalchemy as sa
 from alembic import op

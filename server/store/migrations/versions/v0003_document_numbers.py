@@ -1,4 +1,4 @@
-"""The register of document numbers."""
+"""Adds the table of official serial numbers given to documents."""
 
 import sqlalchemy as sa
 from alembic import op

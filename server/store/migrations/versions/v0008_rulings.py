@@ -1,4 +1,4 @@
-"""Adds bodies' rulings on rules, and their withdrawals."""
+"""Adds Party bodies' overrides of default rules, and their withdrawals."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Figures and searchable passages of each session; dispatches; a grant can be ended early."""
+"""Adds session statistics, search text, signed committee messages and revocable read grants."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Why a member left the cell, which decides whether they may still sign."""
+"""Adds why a member left the cell, which decides whether they may still sign documents."""
 
 import sqlalchemy as sa
 from alembic import op

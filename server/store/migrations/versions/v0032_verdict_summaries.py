@@ -1,4 +1,4 @@
-"""The stored summary of each report's verdict."""
+"""Adds cached summaries of the committee's verification of each report."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,6 +1,6 @@
-"""Members' confirmations, and messages to people who have no account here.
+"""Adds members' confirmations of reported sessions, and messages to people without accounts.
 
-The members of sessions that were reported before are not asked.
+Members are not asked to confirm sessions reported before this migration.
 """
 
 import sqlalchemy as sa

@@ -1,4 +1,4 @@
-"""Adds the results of the committee's recording samples, and marks damaged copies."""
+"""Adds the results of the committee's spot checks of recordings, and marks damaged copies."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The body that each ruling and dispatch belongs to."""
+"""Adds the owning Party body to each rule override and signed committee message."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Restore statements, signed decisions and the heads of access logs."""
+"""Adds records of restores from backup, signed decisions and access logs' latest hashes."""
 
 import sqlalchemy as sa
 from alembic import op

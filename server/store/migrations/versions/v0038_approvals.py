@@ -1,4 +1,4 @@
-"""Roles and access that wait for a second person."""
+"""Adds requests for roles and access that need a second person's approval."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""A member's dates in the Party, and the destination of a transfer."""
+"""Adds a member's Party admission dates, and where they transferred to."""
 
 import sqlalchemy as sa
 from alembic import op

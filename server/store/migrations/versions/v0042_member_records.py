@@ -1,4 +1,4 @@
-"""Reports on tasks, and the entries, correction requests and readings of members' records."""
+"""Adds task progress reports, and members' records with correction requests and a read log."""
 
 from typing import Any
 

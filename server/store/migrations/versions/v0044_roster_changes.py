@@ -1,4 +1,4 @@
-"""Answered proposals to change the roster, party groups, and offices in the register."""
+"""Adds decisions on proposed roster changes, party groups, and registered members' offices."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Encrypted ballots, trustees' key parts, and the cell's unfinished boxes."""
+"""Adds tables for encrypted ballots, decryption key parts and unfinished secret votes."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The secret votes of which the upper committee's server is a trustee."""
+"""Adds the table of secret votes for which the committee's server holds part of the key."""
 
 import sqlalchemy as sa
 from alembic import op

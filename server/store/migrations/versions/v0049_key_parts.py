@@ -1,4 +1,4 @@
-"""Which members of a counting board are on a device without their part of a box's key."""
+"""Records which vote counters' devices have lost their part of a ballot box's key."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The body in which an officer was assigned to a cell, and an index of sessions by cell."""
+"""Adds the Party body to officers' cell assignments, and an index of sessions by cell."""
 
 import sqlalchemy as sa
 from alembic import op

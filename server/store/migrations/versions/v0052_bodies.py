@@ -1,4 +1,4 @@
-"""The history of the tree of bodies, and the body whose officers decide an approval."""
+"""Adds the change history of Party bodies, and which body decides each approval request."""
 
 import sqlalchemy as sa
 from alembic import op

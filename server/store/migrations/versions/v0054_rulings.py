@@ -1,4 +1,4 @@
-"""Binding rulings, and what a committee above has sent about its bodies and rulings."""
+"""Adds binding rule overrides, and the Party bodies and overrides sent by an upper committee."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Pairing between committees, what passes between them, and the health of peers."""
+"""Adds pairing between committees' servers, the data that they exchange, and peer health."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Monthly figures and signed summaries. The figures of indexed sessions are copied at once."""
+"""Adds monthly statistics and signed summaries, backfilling from already indexed sessions."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Organisation lists that wait to be checked or imported."""
+"""Adds uploaded lists of Party organisations that await validation or import."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Which roster entry manages an account. Every entry keeps its account, so nobody loses access."""
+"""Records which cell membership manages a shared account. Nobody loses access."""
 
 from collections import defaultdict
 from typing import Any
@@ -39,7 +39,7 @@ def upgrade() -> None:
 
 
 def _managing(entries: list[Any]) -> Any:
-    """Picks the entry that manages a shared account, or None if a person has to choose."""
+    """Picks the membership that manages a shared account, or None if a person has to choose."""
     current = [entry for entry in entries if entry.left_at is None]
     if not current:
         return max(reversed(entries), key=lambda entry: (entry.temporary != "here", entry.left_at))

@@ -1,4 +1,4 @@
-"""Schedules stored verdicts for rechecking, and undecided reports for new member samples."""
+"""Schedules reports for re-verification, and undecided ones for a new sample of witnesses."""
 
 from alembic import op
 

@@ -1,4 +1,4 @@
-"""Replication by comparison, in place of the flags that said what had been sent."""
+"""Replaces "already sent" flags with tables for syncing by comparing data with each peer."""
 
 import sqlalchemy as sa
 from alembic import op
