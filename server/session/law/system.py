@@ -40,7 +40,7 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 
 
 def system_events(state: State, event: Event, now: datetime) -> Events:
-    """Validates an event sent by the worker or recorder and returns it, unless redundant."""
+    """Validates a log event sent by another server process and returns it, unless redundant."""
     match event:
         case log_events.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:

@@ -93,7 +93,7 @@ def higher_committees(conn: Connection) -> Sequence[PeerRow]:
 
 
 def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
-    """Adds or replaces an unconfirmed peer. False if a confirmed or removed one conflicts."""
+    """Adds a peer or replaces an unconfirmed one. False if a confirmed or removed one differs."""
     old = peer_by_id(conn, values["id"])
     if old is None:
         conn.execute(insert(peer).values(**values))
