@@ -1,4 +1,4 @@
-"""Resolves conflicts between the rule overrides of a Party body and the bodies above it."""
+"""Resolves conflicts between the rulings of a Party body and the bodies above it."""
 
 from bisect import bisect_right
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,7 @@ _EDITIONS = sorted(
 
 @dataclass(frozen=True, slots=True)
 class Placed:
-    """A rule override with the rank of the Party body that issued it; 0 is the highest."""
+    """A ruling with the rank of the Party body that issued it; 0 is the highest."""
 
     level: int
     ruling: Ruling

@@ -1,6 +1,6 @@
 """Checks that cell and committee allow the same secret votes and store the same ballots.
 
-A rule override that only the cell has entered thus raises an alarm before a session needs it.
+A ruling that only the cell has entered thus raises an alarm before a session needs it.
 """
 
 from datetime import date, timedelta

@@ -118,9 +118,9 @@ def clock_is_off(
 def confirm_totp(
     conn: Connection, keys: Keyring, account_id: str, code: str, now: datetime
 ) -> str | None:
-    """Makes the pending authenticator app the account's only one; None when the code is wrong.
+    """Confirms the pending authenticator app; returns its id, or None if the code is wrong.
 
-    Returns the id for a new set of recovery codes, which replaces the old set.
+    The account's earlier app and recovery codes are revoked.
     """
     row = factors.pending(conn, account_id, "totp")
     if row is None:

@@ -66,7 +66,7 @@ def rules_of_session(conn: Connection, session_id: str, day: date, peer_id: str 
 
 @dataclass(frozen=True, slots=True)
 class Level:
-    """One Party body's rule overrides by id. `name` is set only for an upper server's bodies."""
+    """One Party body's rulings by id. `name` is set only for an upper server's bodies."""
 
     body_id: str
     name: str | None
@@ -101,7 +101,7 @@ class RuleBook:
         return self.of_body(self._tree.body_of(cell, held_on), day)
 
     def levels(self, body_id: str | None, day: date) -> list[Level]:
-        """Returns the rule overrides of each Party body from the highest down to this one."""
+        """Returns the rulings of each Party body from the highest down to this one."""
         chain = self._tree.chain(body_id, day)
         binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
         above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))
@@ -109,7 +109,7 @@ class RuleBook:
         return above + [Level(upper, None, self._own(upper)) for upper in reversed(chain)]
 
     def binding_of(self, chain: Sequence[str]) -> Binding | None:
-        """Returns the first link from a Party body in `chain` to an upper server's rule overrides.
+        """Returns the first link from a Party body in `chain` to an upper server's rulings.
 
         Cells are bound only by the committee that they report to.
         """
@@ -143,7 +143,7 @@ def resolve_levels(levels: Sequence[Level], day: date) -> Resolution:
 
 
 def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[RulingRow]:
-    """Returns a Party body's unwithdrawn rule overrides, oldest first. None is the top body."""
+    """Returns a Party body's unwithdrawn rulings, oldest first. None is the top body."""
     return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
 
 
@@ -152,7 +152,7 @@ def standing_ids(conn: Connection) -> list[str]:
 
 
 def rulings_of(conn: Connection, body_ids: Collection[str]) -> Sequence[RulingRow]:
-    """Returns these Party bodies' rule overrides in order of entry, including withdrawn ones."""
+    """Returns these Party bodies' rulings in order of entry, including withdrawn ones."""
     return fetch_all(conn, RulingRow, _IN_ORDER.where(ruling.c.body_id.in_(body_ids)))
 
 
@@ -162,7 +162,7 @@ def withdrawal_reasons(conn: Connection) -> dict[str, str]:
 
 
 def lock_ruling(conn: Connection, ruling_id: str) -> RulingRow | None:
-    """Locks and returns a rule override; None if it is unknown or withdrawn."""
+    """Locks and returns a ruling; None if it is unknown or withdrawn."""
     conn.execute(select(ruling.c.id).where(ruling.c.id == ruling_id).with_for_update())
     return fetch_first(conn, RulingRow, _STANDING.where(ruling.c.id == ruling_id))
 
@@ -176,7 +176,7 @@ def withdraw_ruling(conn: Connection, values: Mapping[str, Any]) -> None:
 
 
 def cited(row: RulingRow) -> str:
-    """Formats the citation of the decision behind a rule override: number, date and issuer."""
+    """Formats the citation of the decision behind a ruling: number, date and issuer."""
     return f"{row.number} ngày {row.date:%d/%m/%Y}, {row.issuer}"
 
 

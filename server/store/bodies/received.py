@@ -1,4 +1,4 @@
-"""Queries for data from an upper committee: its Party bodies, their cells and rule overrides."""
+"""Queries for data from an upper committee: its Party bodies, their cells and rulings."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -30,7 +30,7 @@ _RULINGS = (
 
 
 def bindings(conn: Connection, body_id: str) -> Sequence[Binding]:
-    """Returns a Party body's links to the paired committees whose rule overrides apply to it."""
+    """Returns a Party body's links to the paired committees whose rulings apply to it."""
     return fetch_all(conn, Binding, _BINDINGS, {"body": body_id})
 
 
@@ -41,7 +41,7 @@ def links(conn: Connection, peer_id: str) -> dict[str, BodyLinkRow]:
 
 
 def rulings(conn: Connection, peer_id: str) -> Sequence[ReceivedRulingRow]:
-    """Returns the rule overrides received from a committee, including withdrawn ones."""
+    """Returns the rulings received from a committee, including withdrawn ones."""
     return fetch_all(conn, ReceivedRulingRow, _RULINGS, {"peer": peer_id})
 
 

@@ -140,7 +140,7 @@ received_ruling = table("received_ruling", ReceivedRulingRow)
 
 @dataclass(frozen=True, slots=True)
 class Binding:
-    """A paired committee's Party bodies whose rule overrides apply to ours, highest first."""
+    """A paired committee's Party bodies whose rulings apply to ours, highest first."""
 
     peer_id: str
     bound_by: list[str]

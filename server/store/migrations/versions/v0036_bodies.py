@@ -1,4 +1,4 @@
-"""Adds the owning Party body to each rule override and signed committee message."""
+"""Adds the owning Party body to each ruling and signed committee message."""
 
 import sqlalchemy as sa
 from alembic import op

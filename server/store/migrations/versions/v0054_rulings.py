@@ -1,4 +1,4 @@
-"""Adds binding rule overrides, and the Party bodies and overrides sent by an upper committee."""
+"""Adds binding rulings, and the Party bodies and overrides sent by an upper committee."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Fixtures: a cell that may convene sessions, generated PDFs, and rule overrides."""
+"""Fixtures: a cell that may convene sessions, generated PDFs, and rulings."""
 
 from collections.abc import Callable
 from dataclasses import replace
