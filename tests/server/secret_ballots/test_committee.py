@@ -34,6 +34,7 @@ from tests.support.installations import (
     send_once,
     signed_post,
 )
+from tests.support.peers import committee as committee
 from voting import belenios
 
 
