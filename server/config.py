@@ -287,8 +287,8 @@ def _mail_server(read: SettingsReader) -> MailServer | None:
 
 
 def _gateway(read: SettingsReader) -> Gateway | None:
-    names = ("URL", "HEADERS", "BODY", "ACCEPTED")
-    url, headers, body, accepted = (read.secret(f"CHIBO_SMS_{name}") for name in names)
+    names = ("CHIBO_SMS_URL", "CHIBO_SMS_HEADERS", "CHIBO_SMS_BODY", "CHIBO_SMS_ACCEPTED")
+    url, headers, body, accepted = map(read.secret, names)
     if not url:
         return None
     try:

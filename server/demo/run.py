@@ -65,7 +65,10 @@ PASSED_ON = (
     "LIVEKIT_API_SECRET",
 )
 # Settings that the demo takes under a separate name for each of its two installations.
-OF_EACH = ("CHIBO_DATABASE_URL", "CHIBO_BLOB_URL")
+OF_EACH = {
+    "CHIBO_DATABASE_URL": ("CHIBO_CELL_DATABASE_URL", "CHIBO_COMMITTEE_DATABASE_URL"),
+    "CHIBO_BLOB_URL": ("CHIBO_CELL_BLOB_URL", "CHIBO_COMMITTEE_BLOB_URL"),
+}
 REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
 
@@ -201,9 +204,9 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
             raise CannotStart(f"{name} is {port!r}; set it to a port number up to 65535.")
     if shared := [name for name in REFUSED if env.get(name)]:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
-    for setting in OF_EACH:
-        urls = [url for kind in NAMES if (url := env.get(per_installation_setting(setting, kind)))]
-        names = " và ".join(per_installation_setting(setting, kind) for kind in NAMES)
+    for settings in OF_EACH.values():
+        urls = [url for name in settings if (url := env.get(name))]
+        names = " và ".join(settings)
         if len(urls) == 1 or len(set(urls)) < len(urls):
             raise CannotStart(say("demo.one_each", names=names))
         if fresh and urls:
@@ -212,7 +215,7 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
 
 def per_installation_setting(setting: str, kind: str) -> str:
     """Returns a setting's name for one installation, e.g. CHIBO_CELL_DATABASE_URL."""
-    return setting.replace("CHIBO_", f"CHIBO_{kind.upper()}_")
+    return dict(zip(NAMES, OF_EACH[setting], strict=True))[kind]
 
 
 def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -> list[Plan]:
