@@ -91,7 +91,9 @@ def test_small_budget_changes_do_not_switch_layer() -> None:
     ),
     st.floats(0, 1e7),
 )
-def test_allocation_stays_within_bandwidth_budget(requested: list[object], budget: float) -> None:
+def test_allocation_exceeds_bandwidth_budget_by_at_most_hysteresis_margin(
+    requested: list[object], budget: float
+) -> None:
     demands = []
     for n, (layers, wanted, priority, current, levels) in enumerate(requested):  # type: ignore[misc]
         shares = (0.4, 0.6, 1.0)[3 - levels :]

@@ -96,7 +96,7 @@ def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> st
 
 
 async def invite(call: Call) -> models.Invitation:
-    """Creates a first-password link for a member. Any later link needs a two-person reset."""
+    """Creates a link to set a first password. Raises Conflict after a password or a reset."""
     return await invite_account(call, await _account(call, "link"))
 
 

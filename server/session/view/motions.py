@@ -24,7 +24,8 @@ class MotionVisibility(Enum):
 def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisibility:
     """Returns how much of a vote the viewer may see: text, counts or names.
 
-    All see names once it is closed, chair and secretary before. Whoever has voted sees the counts.
+    In an open vote, chair and secretary see names, whoever has voted sees counts, and all see names
+    once it is closed. A secret vote never shows who chose what.
     """
     if motion.box is not None:  # it has no figures before the count
         closed = motion.closed_at is not None

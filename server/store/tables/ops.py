@@ -1,4 +1,4 @@
-"""Tables of background jobs, stored files and their disposal."""
+"""Tables of jobs' leases and status, installation state, stored files' hashes and disposals."""
 
 import datetime as dt
 from dataclasses import dataclass

@@ -113,7 +113,7 @@ def test_running_recorder_without_tracks_allows_opening():
     assert m.state.stage is Stage.OPEN
 
 
-def test_camera_unknown_to_recorder_blocks_opening():
+def test_session_cannot_open_while_a_live_camera_is_not_being_recorded():
     m = meeting().gather()
     m.switched_on = frozenset({("p04", "camera")})
     refusal = m.refused("p01", "open")

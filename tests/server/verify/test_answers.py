@@ -138,7 +138,7 @@ def test_session_without_votes_needs_confirmation_by_most_attendees():
     assert (verdict.witnesses.tone, verdict.lawful.headline) == ("good", "Họp chưa xong")
 
 
-def test_paper_vote_needs_confirmation_by_majority_in_room():
+def test_only_voters_in_room_count_towards_confirming_paper_vote():
     m = hall("elect_committee", afar=("p09",)).propose("committee", *people(1, 4), seats=3).board()
     m.on_paper([8], [6], [5], [2])
     vote = answers(m, confirmed(*people(1, 4), "p09")).votes[-1]

@@ -33,7 +33,7 @@ class Item(Protocol):
 
 
 def resolution_items(items: Sequence[Item]) -> list[str]:
-    """Returns the ids of the non-secret agenda items that vote on a resolution."""
+    """Returns the ids of the agenda items that vote on a resolution and hold no state secret."""
     return [
         item.id
         for item in items
@@ -45,7 +45,7 @@ def resolution_items(items: Sequence[Item]) -> list[str]:
 def chosen_item(items: Sequence[Item], wanted: str | None) -> str | None:
     """Picks the agenda item for a draft resolution: `wanted`, or else the first suitable one.
 
-    Raises Conflict if `wanted` is not a non-secret vote on a resolution.
+    Raises Conflict if `wanted` is not a vote on a resolution, or involves state secrets.
     """
     fitting = resolution_items(items)
     if wanted is not None and wanted not in fitting:

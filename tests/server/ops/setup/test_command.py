@@ -123,7 +123,7 @@ def test_setup_behind_proxy_needs_no_certificate(
         ("ok\nCHIBO_PLACE=Nà Lúa\n", "ok"),
     ],
 )
-def test_setup_preserves_quotes_in_setting_arguments(tmp_path: Path, typed: str, kept: str | None):
+def test_setup_strips_only_quotes_around_whole_value(tmp_path: Path, typed: str, kept: str | None):
     args = ("--address", HOST, "--proxy", "127.0.0.1", f"CHIBO_SMS_ACCEPTED={typed}")
     assert main(arguments(tmp_path, *args)) == 0
     assert read(tmp_path / "chibo.env")["CHIBO_SMS_ACCEPTED"] == (kept or typed)
