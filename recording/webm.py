@@ -71,7 +71,10 @@ def _write(
     base = Fraction(1, RATES[head.kind])
     start = units[0].ticks
     for n, unit in enumerate(units):
-        packet = av.Packet(unit.data)
+        # Safari drops shorter audio packets, which would leave a hole in every pause.
+        packet = av.Packet(
+            opus.at_least_two_bytes(unit.data) if head.kind == "audio" else unit.data
+        )
         packet.stream = stream
         packet.time_base = base
         packet.pts = packet.dts = unit.ticks - start

@@ -36,6 +36,13 @@ def concealed(packet: bytes, room: int) -> bytes | None:
     return bytes([config << 3 | packet[0] & 4])
 
 
+def at_least_two_bytes(packet: bytes) -> bytes:
+    """Rewrites a one-byte packet as the same empty frames with an explicit count (§3.2.5)."""
+    if len(packet) != 1:
+        return packet
+    return bytes([packet[0] | 3, 2 if packet[0] & 3 else 1])
+
+
 def samples(packet: bytes) -> int | None:
     """Returns an Opus packet's duration in samples, or None if invalid (RFC 6716 R1 to R7)."""
     if not packet:

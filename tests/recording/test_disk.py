@@ -1,10 +1,12 @@
 """Tests a recording's files on disk: synced data survives a crash at any moment."""
 
+import io
 import shutil
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
+import av
 import pytest
 from pyrage import DecryptError, x25519
 
@@ -15,7 +17,7 @@ from recording.journal import SegmentHead, Unit
 from recording.playback import segment_path, timeline, timeline_of
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.verify import verify
-from recording.webm import RATES
+from recording.webm import RATES, mux
 from signaling.client import assets
 from tests.recording.recorder_rig import assert_decodes_fully, beeps, duration, sound
 
@@ -106,6 +108,16 @@ def test_suppressed_silence_keeps_its_length_in_playback(
     assert beeps(path) == pytest.approx(onsets, abs=0.011)
     assert sound(path) == pytest.approx(10, abs=0.03)
     assert_decodes_fully(path)
+
+
+@pytest.mark.parametrize("toc", [0x08, 0x78, 0x79, 0xFC], ids=["silk", "hybrid", "double", "celt"])
+def test_pause_keeps_its_length_if_player_drops_one_byte_packets(toc: int) -> None:
+    """Safari drops them. A silent sender sends one every 400 ms, and the recorder fills between."""
+    head = SegmentHead("TR_audio", 0, "audio", "an", "microphone", 0, 0)
+    units = [Unit(ticks, START_NS, True, bytes([toc])) for ticks in range(0, 96_000, 19_200)]
+    with av.open(io.BytesIO(mux(head, units, 19_200))) as file:
+        packets = [packet for packet in file.demux() if packet.size != 1]  # an empty one flushes
+        assert sum(frame.samples for packet in packets for frame in packet.decode()) == 96_000
 
 
 @pytest.mark.needs("ffmpeg")
