@@ -15,7 +15,7 @@ from signaling.client.assets import Asset, Frame, write
 CLOCK = 90_000
 SECONDS = 4
 KEYFRAMES_APART = 2  # seconds; between them, publishers skip to the next one when asked
-# Width, height, frames and bits a second, as in web/src/lib/media/room.svelte.ts.
+# Width, height, frames and bits a second, as in web/src/lib/media/capture.ts.
 LAYERS = ((160, 90, 12, 60_000), (320, 180, 20, 160_000), (640, 360, 24, 450_000))
 
 
