@@ -2,11 +2,11 @@
 names the first mismatch."""
 
 import hashlib
-import os
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from pathlib import Path
 
-from recording import manifest
+from recording import manifest, packs
 from recording.errors import BadManifest
 
 
@@ -50,10 +50,9 @@ def verify(directory: Path, head: str = "") -> str | None:
 
     def hash_of(name: str) -> str | None:
         file = directory / name
-        # Unlike Path.is_file, this does not raise for a name that no file can have.
-        if not os.path.isfile(file) or not file.resolve().is_relative_to(directory.resolve()):
-            return None
-        with file.open("rb") as stream:
-            return hashlib.file_digest(stream, "sha256").hexdigest()
+        with suppress(OSError, ValueError):  # the latter for a name that no file can have
+            if file.resolve().is_relative_to(directory.resolve()):
+                return hashlib.sha256(packs.read_file(file)).hexdigest()
+        return None
 
     return first_fault(data.split(b"\n")[:-1], hash_of, head)

@@ -6,6 +6,7 @@ from server.federation.protocol.client import PeerClient
 from server.jobs.scheduler import Job
 from server.recordings.committee.evidence import ManifestCollector
 from server.recordings.retention.destruction import RecordingDestroyer
+from server.recordings.storage.packing import SegmentPacker
 from server.recordings.storage.upload import SegmentUploader
 from server.store.core import CoreServices
 
@@ -23,4 +24,5 @@ def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
     return [
         Job("manifests", ManifestCollector(services, client).poll, max_interval=30),
         Job("recordings", store_recordings, ["recording", "kept_recording"], 300, 2),
+        Job("recording_packs", SegmentPacker(services).run, max_interval=600),
     ]

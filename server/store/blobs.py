@@ -3,6 +3,7 @@
 import asyncio
 import errno
 import fcntl
+import io
 import os
 import re
 import secrets
@@ -24,6 +25,7 @@ from obstore.exceptions import (
 )
 from obstore.store import S3Store
 
+from recording import packs
 from server.base.errors import Unavailable
 from server.store.core import Blobs, BlobStream
 from signaling.shared.tasks import spawn
@@ -47,14 +49,28 @@ class BlobMissing(Exception):
 
 def open_blobs(url: str) -> Blobs:
     """Returns the store for `file:///folder` or `s3://bucket/prefix` (AWS_* variables apply)."""
+    folder = local_folder(url)
+    return LocalBlobs(folder) if folder else S3Blobs(url)
+
+
+def local_folder(url: str) -> Path | None:
+    """Returns the folder of the store at this URL, or None for a bucket."""
     parts = urlsplit(url)
-    if parts.scheme == "file":
-        return LocalBlobs(Path(unquote(parts.path)))
-    return S3Blobs(url)
+    return Path(unquote(parts.path)) if parts.scheme == "file" else None
+
+
+def remove_tree(folder: Path) -> None:
+    """Deletes a folder, also while another thread deletes files in it. Raises OSError."""
+    while folder.exists():
+        with suppress(FileNotFoundError):
+            shutil.rmtree(folder)
 
 
 class LocalBlobs:
-    """Blob store in a local folder, with atomic and durable writes."""
+    """Blob store in a local folder, with atomic and durable writes.
+
+    A packed segment is read and listed under its own name. Only `clear` deletes it.
+    """
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -72,19 +88,19 @@ class LocalBlobs:
 
     async def clear(self, folder: str) -> None:
         path = self._path(folder)
-        with translate_os_errors(), suppress(FileNotFoundError):
-            await asyncio.to_thread(shutil.rmtree, path)
+        with translate_os_errors():
+            await asyncio.to_thread(remove_tree, path)
 
     async def get(self, name: str) -> bytes:
         path = self._path(name)
         with translate_os_errors():
-            return await asyncio.to_thread(path.read_bytes)
+            return await asyncio.to_thread(packs.read_file, path)
 
     async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
         path = self._path(name)
         with translate_os_errors():
-            file = await asyncio.to_thread(path.open, "rb")
-            size = os.fstat(file.fileno()).st_size
+            file = await asyncio.to_thread(_open, path)
+            size = file.seek(0, os.SEEK_END)
         start, end = clamp_range(size, first, last)
         return BlobStream(size, _pieces(file, start, end))
 
@@ -106,13 +122,27 @@ class LocalBlobs:
             return await asyncio.to_thread(lambda: list(self.names(folder)))
 
     def names(self, folder: str = "") -> Iterator[str]:
-        for path in sorted((self.folder / folder).rglob("*")):
-            name = path.relative_to(self.folder).as_posix()
-            if path.is_file() and NAME.fullmatch(name):
-                yield name
+        names = (path.relative_to(self.folder).as_posix() for path in _walk(self.folder / folder))
+        return filter(NAME.fullmatch, names)
 
     def _path(self, name: str) -> Path:
         return self.folder / validate_name(name)
+
+
+def _walk(root: Path) -> list[Path]:
+    paths = set[Path]()
+    for parent, _, files in os.walk(root):
+        if (folder := Path(parent)).name != packs.FOLDER:
+            paths.update(filter(Path.is_file, (folder / name for name in files)))
+            paths.update(folder / name for name in packs.members(folder) if "/" not in name)
+    return sorted(paths)
+
+
+def _open(path: Path) -> BinaryIO:
+    try:
+        return path.open("rb")
+    except FileNotFoundError:
+        return io.BytesIO(packs.read_file(path))
 
 
 @contextmanager

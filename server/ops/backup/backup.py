@@ -18,10 +18,11 @@ from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from unicodedata import normalize
-from urllib.parse import unquote, urlsplit
+from urllib.parse import urlsplit
 
 import pyrage
 
+from recording import packs
 from server.base.command_errors import explain_error
 from server.base.keys import FILES
 from server.base.machine import start_command
@@ -48,6 +49,7 @@ from server.ops.backup.reader import (
 from server.ops.backup.restored_copy import mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.settings_file import BadSettings, decode_text
+from server.store.blobs import local_folder
 from server.store.database import Database
 from server.store.federation import restores
 from server.store.schema import head
@@ -177,9 +179,8 @@ def check_backup(
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
     """Yields the folders that are backed up file by file. Blobs in S3 are backed up there."""
-    blobs = urlsplit(config.blob_url)
-    if blobs.scheme == "file":
-        yield "blobs", Path(unquote(blobs.path))
+    if blobs := local_folder(config.blob_url):
+        yield "blobs", blobs
     yield "recordings", config.recording_dir
 
 
@@ -202,19 +203,28 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
         return
     try:
         # Segments after the lists that name them, because both may be growing.
-        children = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path))
+        children = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path.name))
     except FileNotFoundError:
         return  # nothing was written there yet, or it has just been destroyed
     for path in children:
-        if path.is_symlink():
-            path.stat()
-            target = path.resolve()
-            if keys and (target.is_relative_to(keys) or keys.is_relative_to(target)):
-                continue
+        if _leads_to(path, keys):
+            continue
         if path.is_file():
             yield path
-        elif path.is_dir() and path.name != OF_THE_DISK:
+        elif path.is_dir() and path.name not in (OF_THE_DISK, packs.FOLDER):
             yield from _files(path, keys, (*above, real))
+    # Listed last: a segment that has gone since the listing above is in a pack by now.
+    if (packed := folder / packs.FOLDER).is_dir() and not _leads_to(packed, keys):
+        yield from (p for p in _files(packed, keys, (*above, real)) if p.suffix != ".partial")
+
+
+def _leads_to(path: Path, keys: Path | None) -> bool:
+    """Checks if the path is a link into or above the key folder. Raises OSError if it dangles."""
+    if not path.is_symlink():
+        return False
+    path.stat()
+    target = path.resolve()
+    return keys is not None and (target.is_relative_to(keys) or keys.is_relative_to(target))
 
 
 def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:

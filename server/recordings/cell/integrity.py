@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from pathlib import Path
 
-from recording import playback
+from recording import packs, playback
 from recording.errors import RecordingError
 from server.base.errors import NotFound, Unavailable
 from server.base.json_lines import json_lines
@@ -131,18 +131,21 @@ class StoredEvidence:
         self._lines[name] = data
 
     def names(self) -> list[str]:
-        return [*self._lines, *(FOLDER + name for name in {*self._folder.names(), *self.digests})]
+        return [*self._lines, *(FOLDER + name for name in {*self._files(), *self.digests})]
+
+    def _files(self) -> list[str]:
+        packs_folder = f"segments/{packs.FOLDER}/"
+        single = [name for name in self._folder.names() if not name.startswith(packs_folder)]
+        return single + [f"segments/{name}" for name in packs.members(self.recording / "segments")]
 
     def read(self, name: str) -> bytes:
         if name in self._lines:
             return self._lines[name]
-        return self._folder.read(name.removeprefix(FOLDER))
+        return packs.read_file(self.recording / name.removeprefix(FOLDER))
 
     def sha256(self, name: str) -> str:
-        if name in self._lines:
-            return hashlib.sha256(self._lines[name]).hexdigest()
-        file = name.removeprefix(FOLDER)
-        return self.digests.get(file) or self._folder.sha256(file)
+        known = self.digests.get(name.removeprefix(FOLDER))
+        return known or hashlib.sha256(self.read(name)).hexdigest()
 
     @property
     def recording(self) -> Path:

@@ -7,9 +7,7 @@ deletes it.
 
 import asyncio
 import json
-import shutil
 import time
-from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -36,7 +34,7 @@ from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
 from server.store.accounts import people
 from server.store.archive import retention
-from server.store.blobs import translate_os_errors
+from server.store.blobs import remove_tree, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import handovers, peers
@@ -233,8 +231,7 @@ async def _wipe(services: CoreServices, session_id: str) -> None:
 
 def _empty(folder: Path) -> None:
     for name in ("segments", "open"):
-        with suppress(FileNotFoundError):
-            shutil.rmtree(folder / name)
+        remove_tree(folder / name)
     for half_written in folder.glob(f".{session_keys.OWN_KEY_FILE}.*"):
         half_written.unlink()
 

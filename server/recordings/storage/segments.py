@@ -7,6 +7,7 @@ from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
+from recording import packs
 from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from server.base.errors import NotFound, Unavailable
@@ -64,7 +65,7 @@ async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -
 
 async def _read_local_or_remote(services: CoreServices, session_id: str, path: Path) -> bytes:
     with suppress(OSError):
-        return await asyncio.to_thread(path.read_bytes)
+        return await asyncio.to_thread(packs.read_file, path)
     store, there = recording_store(services), f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import structlog
 
+from recording import packs
 from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from server.base.errors import NotFound, Unavailable
@@ -46,6 +47,7 @@ class SegmentUploader:
     def __init__(self, services: CoreServices) -> None:
         self.services = services
         self._listed_at: dict[str, float] = {}
+        self._moved: dict[str, set[str]] = {}  # by session; a pack stays until all of it is moved
 
     async def step(self) -> bool:
         """Uploads for one time slice. Returns whether any recording was not yet in the store."""
@@ -77,9 +79,10 @@ class SegmentUploader:
             row.finished_at is not None,
         )
         late = await segments.read_supplement_list(self.services, session_id)
+        moved = self._moved.setdefault(session_id, set())
         try:
             left = await asyncio.to_thread(
-                _local_segments, folder, None if ended else row.uploaded or 0
+                _local_segments, folder, None if ended else row.uploaded or 0, moved
             )
         except NotFound:  # nothing yet, or a manifest that the verdict will report on
             return
@@ -95,22 +98,26 @@ class SegmentUploader:
         for at in range(0, len(left), CONCURRENT_UPLOADS):
             batch = left[at : at + CONCURRENT_UPLOADS]
             uploads = (_segment(store, session_id, *pair, ended) for pair in batch)
-            for outcome in await asyncio.gather(*uploads, return_exceptions=True):
+            outcomes = await asyncio.gather(*uploads, return_exceptions=True)
+            for (path, _), outcome in zip(batch, outcomes, strict=True):
                 if isinstance(outcome, BaseException):
                     raise outcome
+                if outcome:
+                    moved.add(path.name)
             if not ended:
                 await write(retention.change, session_id, {"uploaded": batch[-1][1]["seq"] + 1})
             if time.monotonic() > until:
                 return
         if ended:
             self._listed_at.pop(session_id)
+            await asyncio.to_thread(_delete_packs, folder / "segments", self._moved.pop(session_id))
             await write(retention.change, session_id, {"moved_at": self.services.clock()})
             if late != await segments.read_supplement_list(self.services, session_id):
                 await write(retention.change, session_id, {"moved_at": None})
 
 
-def _local_segments(folder: Path, since: int | None) -> list[tuple[Path, Record]]:
-    """Lists the segments still on local disk, from manifest line `since` on.
+def _local_segments(folder: Path, since: int | None, moved: set[str]) -> list[tuple[Path, Record]]:
+    """Lists the segments still on local disk and not `moved`, from manifest line `since` on.
 
     If `since` is None, lists all of them, including late speech.
     """
@@ -118,21 +125,40 @@ def _local_segments(folder: Path, since: int | None) -> list[tuple[Path, Record]
     paths = (
         (resolve_recording_file(folder, name), entry)
         for name, entry in listed.items()
+        if name not in moved
         if since is None or (entry["seq"] >= since and not supplement.is_late(entry))
     )
-    return [(path, record) for path, record in paths if path.is_file()]
+    packed = packs.members(folder / "segments")
+    return [(path, record) for path, record in paths if path.name in packed or path.is_file()]
 
 
-async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> None:
+async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> bool:
+    """Uploads a segment. Returns whether the local copy is no longer needed."""
     name = f"{session_id}/segments/{path.name}"
-    if await _upload(store, name, path, record["sha256"]) and ended:
-        await asyncio.to_thread(_delete_local, store, name, path)
+    stored = await _upload(store, name, path, record["sha256"])
+    return stored and ended and await asyncio.to_thread(_delete_local, store, name, path)
 
 
-def _delete_local(store: Blobs, name: str, path: Path) -> None:
+def _delete_local(store: Blobs, name: str, path: Path) -> bool:
     """Deletes the local file, unless the store is the same folder under another name."""
-    if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
-        path.unlink()
+    if isinstance(store, LocalBlobs):
+        there = store.folder / name
+        for ours, theirs in (
+            (path, there),
+            (path.with_name(packs.FOLDER), there.with_name(packs.FOLDER)),
+        ):
+            if ours.exists() and theirs.exists() and ours.samefile(theirs):
+                return False
+    path.unlink(missing_ok=True)
+    return True
+
+
+def _delete_packs(folder: Path, moved: set[str]) -> None:
+    """Deletes the packs whose segments are all in the store."""
+    members = packs.members(folder)
+    needed = {member.pack for name, member in members.items() if name not in moved}
+    for pack in {member.pack for member in members.values()} - needed:
+        pack.unlink()
 
 
 async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool:
@@ -141,7 +167,7 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     A file whose hash is wrong is not uploaded, so it cannot replace a good copy.
     """
     try:
-        data = await asyncio.to_thread(path.read_bytes)
+        data = await asyncio.to_thread(packs.read_file, path)
     except FileNotFoundError:
         return False
     digest = hashlib.sha256(data).hexdigest()

@@ -187,6 +187,11 @@ def unmoved(conn: Connection) -> Sequence[UnmovedRecording]:
     return fetch_all(conn, UnmovedRecording, _recordings().where(kept.c.moved_at.is_(None)))
 
 
+def finished(conn: Connection) -> Sequence[str]:
+    """Returns the sessions whose recording has ended and is not destroyed, newest first."""
+    return conn.scalars(_recordings().where(recording.c.finished_at.is_not(None))).all()
+
+
 def _recordings() -> Select[Any]:
     """Returns a query for the undestroyed recordings: running ones first, then the newest."""
     return (

@@ -1,6 +1,7 @@
 """Scheduled and interim backups, their retention, and restoring backups of old releases."""
 
 import datetime as dt
+import hashlib
 import os
 import shutil
 import sqlite3
@@ -11,6 +12,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select, text
 
+from recording import packs
 from server.base.keys import KeysUnusable, create_key_files, new_id
 from server.base.times import VIETNAM
 from server.cli import main
@@ -20,6 +22,7 @@ from server.federation.cell.attachments import may_forward
 from server.federation.queries import attachments
 from server.ops.backup import scheduled
 from server.ops.backup.backup import files, restore_backup
+from server.ops.backup.pool import BackupPool
 from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import StillACopy, take_over
@@ -178,6 +181,26 @@ def test_nightly_backups_are_restorable_and_deduplicate_recordings(
     restore_backup(new, archives[1], passphrase)
     assert next(new.recording_dir.rglob("*.webm")).read_bytes() == segment.read_bytes()
     assert (new.keys_dir / "seal.pem").read_bytes() == (config.keys_dir / "seal.pem").read_bytes()
+
+
+def test_backup_during_packing_has_every_segment(
+    config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder, store = config.recording_dir / HELD / "segments", BackupPool.store
+    contents = {path.name: path.read_bytes() for path in folder.iterdir()}
+    digests = {name: hashlib.sha256(data).hexdigest() for name, data in contents.items()}
+
+    def pack_first(pool: BackupPool, name: str, path: Path) -> str:
+        if path.parent == folder:
+            packs.pack(folder, digests)
+        return store(pool, name, path)
+
+    monkeypatch.setattr(BackupPool, "store", pack_first)
+    back_up(config, NIGHT)
+    new = installation(tmp_path / "two")
+    restore_backup(new, next(tmp_path.glob("one/backups/*.tar")), None)
+    members = packs.members(new.recording_dir / HELD / "segments")
+    assert {name: member.read() for name, member in members.items()} == contents != {}
 
 
 async def test_worker_backs_up_once_when_due(

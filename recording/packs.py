@@ -1,0 +1,161 @@
+"""Packs: uncompressed ZIP files that hold the finished segments of a folder.
+
+The file `FOLDER/NAME` is either there itself, or it is the member `NAME` of a pack in
+`FOLDER/packs/`. The file itself wins, then the newest pack, so writing a file repairs it.
+
+A pack never changes, and is durable before its files are deleted. Whoever looks at the files
+first and at the packs afterwards therefore needs no lock. All functions block.
+"""
+
+import hashlib
+import os
+import secrets
+import struct
+import time
+import zipfile
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from functools import lru_cache
+from pathlib import Path
+from typing import NamedTuple
+
+FOLDER = "packs"
+_SIGNATURE = b"PK\x03\x04"
+_HEADER = struct.Struct("<18xIIHH")  # before each member: its two sizes, name and extra lengths
+
+
+class Member(NamedTuple):
+    pack: Path
+    offset: int
+    size: int
+
+    def read(self) -> bytes:
+        with self.pack.open("rb") as file:
+            file.seek(self.offset)
+            return file.read(self.size)
+
+
+def read_file(path: Path) -> bytes:
+    """Reads a file, packed or not. Raises OSError.
+
+    Damaged bytes are returned as they are: the caller has the hash.
+    """
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        if member := members(path.parent).get(path.name):
+            return member.read()
+        raise
+
+
+def members(folder: Path) -> Mapping[str, Member]:
+    """Returns where each packed file of the folder is, by its name."""
+    stats = ((entry.path, entry.stat()) for entry in _entries(folder))
+    versions = tuple((path, stat.st_size, stat.st_ctime_ns) for path, stat in stats)
+    return _index(versions, time.monotonic() // 60) if versions else {}
+
+
+def pack(folder: Path, digests: Mapping[str, str]) -> None:
+    """Moves the named files into one new pack. Raises OSError, and can then be repeated.
+
+    A file that does not have its SHA-256 stays where it is.
+    """
+    packs = folder / FOLDER
+    packs.mkdir(exist_ok=True)  # not its parents: a destroyed recording must not come back
+    for interrupted in packs.glob(".*.partial"):
+        interrupted.unlink(missing_ok=True)
+    packed = _intact(members(folder), digests)
+    packed |= _write(folder, {name: digests[name] for name in digests if name not in packed})
+    for path in (packs, folder):
+        _sync(path)
+    for name in packed:
+        (folder / name).unlink(missing_ok=True)
+
+
+def _write(folder: Path, digests: Mapping[str, str]) -> set[str]:
+    """Writes a pack, and returns the names that were read back from it intact."""
+    numbers = (entry.name.partition("-")[0] for entry in _entries(folder))
+    number = 1 + max(map(int, filter(str.isdecimal, numbers)), default=0)
+    # The random part keeps two writers, and a pack that returns from a backup, apart.
+    target = folder / FOLDER / f"{number:05}-{secrets.token_hex(4)}.zip"
+    partial = target.with_name(f".{target.name}.partial")
+    try:
+        with zipfile.ZipFile(partial, "x") as archive:
+            for name, digest in digests.items():
+                data = (folder / name).read_bytes()
+                if hashlib.sha256(data).hexdigest() == digest:
+                    archive.writestr(zipfile.ZipInfo(name), data)
+        _sync(partial)
+        if written := _intact(_members_of(partial), digests):
+            partial.rename(target)
+        return written
+    finally:
+        partial.unlink(missing_ok=True)
+
+
+def _intact(packed: Mapping[str, Member], digests: Mapping[str, str]) -> set[str]:
+    return {
+        name
+        for name, digest in digests.items()
+        if name in packed and hashlib.sha256(packed[name].read()).hexdigest() == digest
+    }
+
+
+def _sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def _entries(folder: Path) -> list[os.DirEntry[str]]:
+    try:
+        with os.scandir(folder / FOLDER) as entries:
+            packs = [entry for entry in entries if entry.name.endswith(".zip") and entry.is_file()]
+    except (FileNotFoundError, NotADirectoryError):
+        return []
+    return sorted(packs, key=os.fspath)
+
+
+@lru_cache(maxsize=8)
+def _index(versions: tuple[tuple[str, int, int], ...], _minute: float) -> dict[str, Member]:
+    """Lists the packs' members. A pack that cannot be read is left out until the next minute."""
+    index: dict[str, Member] = {}
+    for path, *_ in versions:
+        with suppress(OSError):
+            index |= _members_of(Path(path))
+    return index
+
+
+def _members_of(path: Path) -> dict[str, Member]:
+    """Lists a pack by its directory or, if that does not add up, by its members' own headers."""
+    with (
+        suppress(zipfile.BadZipFile, NotImplementedError, ValueError),
+        zipfile.ZipFile(path) as archive,
+    ):
+        listed, end = {}, 0
+        for info in archive.infolist():
+            start = end + _HEADER.size + len(info.filename)
+            listed[info.filename] = Member(path, start, info.file_size)
+            end = start + info.file_size
+        if end == archive.start_dir:
+            return listed
+    return dict(_scan(path))
+
+
+def _scan(path: Path) -> Iterator[tuple[str, Member]]:
+    with path.open("rb") as file:
+        at, end = 0, os.fstat(file.fileno()).st_size
+        while len(block := os.pread(file.fileno(), 4096, at)) >= _HEADER.size:
+            stored, size, name_length, extra_length = _HEADER.unpack_from(block)
+            start = at + _HEADER.size + name_length + extra_length
+            if block.startswith(_SIGNATURE) and stored == size and start + size <= end:
+                yield (
+                    block[_HEADER.size :][:name_length].decode("latin-1"),
+                    Member(path, start, size),
+                )
+                at = start + size
+            else:
+                found = block.find(_SIGNATURE, 1)
+                at += found if found > 0 else len(block) - len(_SIGNATURE)

@@ -1,0 +1,114 @@
+"""Worker job that moves finished recordings' segments into packs, at a cell and a committee.
+
+A session has some 20,000 segments, and every backup has to look at every file.
+"""
+
+import asyncio
+import os
+import shutil
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from datetime import timedelta
+from pathlib import Path
+
+from recording import packs
+from server.base.errors import NotFound
+from server.base.threads import in_long_task_pool
+from server.recordings.keys.session_keys import is_cell
+from server.recordings.storage import committee_copies
+from server.recordings.storage.disk import load_manifest_index
+from server.store.archive import retention
+from server.store.blobs import local_folder, translate_os_errors
+from server.store.core import CoreServices
+from server.store.meeting import sessions
+
+PACK_BYTES = 256 * 1024**2
+MIN_FILES = 50  # fewer are not worth a pack
+QUIET_PERIOD = timedelta(minutes=20)  # without a new file; late speech arrives for 15 minutes
+BACKED_UP_AFTER = timedelta(days=1)
+
+
+class SegmentPacker:
+    """Packs segments. Its progress is the folders themselves. One per worker."""
+
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._done: dict[Path, float] = {}  # each folder's modification time when it was packed
+
+    async def run(self) -> None:
+        """Packs what is due. Raises Unavailable if a folder failed, after trying the others."""
+        with translate_os_errors():
+            failure = None
+            for folder, changed in await in_long_task_pool(self._due, await self._folders()):
+                try:
+                    with suppress(FileNotFoundError, NotFound):  # destroyed, or no manifest
+                        if not await self._pack(folder):
+                            return
+                    self._done[folder] = changed
+                except OSError as error:
+                    failure = error
+            if failure:
+                raise failure
+
+    async def _folders(self) -> list[Path]:
+        config = self.services.config
+        if not is_cell(self.services):
+            root, pattern = local_folder(config.blob_url), committee_copies.folder("*")
+            return await asyncio.to_thread(sorted, root.glob(pattern)) if root else []
+        if config.recording_url:
+            return []
+        finished = await self.services.database.read(retention.finished)
+        return [config.recording_dir / session_id / "segments" for session_id in finished]
+
+    def _due(self, folders: list[Path]) -> list[tuple[Path, float]]:
+        now, due = self.services.clock().timestamp(), []
+        for folder in filter(Path.is_dir, folders):
+            with suppress(FileNotFoundError):
+                changed = folder.stat().st_mtime
+                age = timedelta(seconds=now - changed)
+                if changed == self._done.get(folder) or age < QUIET_PERIOD:
+                    continue
+                if age < BACKED_UP_AFTER or self._backups_can_double():
+                    due.append((folder, changed))
+        return due
+
+    def _backups_can_double(self) -> bool:
+        """Earlier backups keep an old recording's single files, and the next adds its packs."""
+        folder = self.services.config.upkeep.backup_dir
+        if folder is None:
+            return True
+        usage = shutil.disk_usage(folder)
+        return usage.free > usage.used
+
+    async def _pack(self, folder: Path) -> bool:
+        """Packs one recording. Returns False if a session or a full disk makes it wait."""
+        for batch in await in_long_task_pool(lambda: [*_batches(folder, self._unpacked(folder))]):
+            free = (await asyncio.to_thread(shutil.disk_usage, folder)).free
+            running = await self.services.database.read(sessions.running)
+            if running or free < committee_copies.DISK_RESERVE + PACK_BYTES:
+                return False
+            await in_long_task_pool(packs.pack, folder, batch)
+        return True
+
+    def _unpacked(self, folder: Path) -> dict[str, str]:
+        """Returns the SHA-256 that each single segment should have, by its name."""
+        with os.scandir(folder) as entries:
+            names = {entry.name for entry in entries if entry.is_file(follow_symlinks=False)}
+        if len(names) < MIN_FILES:
+            return {}
+        if not is_cell(self.services):
+            return {name: name for name in names if not name.startswith(".")}
+        listed = load_manifest_index(folder.parent).files
+        return {name: record["sha256"] for name, record in listed.items() if name in names}
+
+
+def _batches(folder: Path, digests: Mapping[str, str]) -> Iterator[dict[str, str]]:
+    batch, size = {}, 0
+    for name, digest in digests.items():
+        batch[name] = digest
+        size += (folder / name).stat().st_size
+        if size >= PACK_BYTES:
+            yield batch
+            batch, size = {}, 0
+    if batch:
+        yield batch
