@@ -33,6 +33,7 @@ class BackupUnreadable(BackupFailed):
 class BackupArchive:
     def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
         self.tar = tar
+        self._entries = {entry.name: entry for entry in tar}  # tarfile searches a list each time
         facts = json.load(member(tar, LIST))
         if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
             raise BackupFailed(
@@ -52,7 +53,7 @@ class BackupArchive:
 
     def file(self, name: str) -> IO[bytes]:
         if self._pool is None or name.startswith("database/") or name == KEYS:
-            return member(self.tar, name)
+            return member(self.tar, self._entries.get(name, name))
         try:
             return self._pool.path(self.listed[name]).open("rb")
         except FileNotFoundError:
@@ -90,13 +91,13 @@ def require_digest(name: str, actual: str, digest: str) -> None:
         raise BackupFailed(f"{name} trong bản sao lưu đã bị thay đổi.")
 
 
-def member(archive: tarfile.TarFile, name: str) -> IO[bytes]:
+def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:
     try:
         file = archive.extractfile(name)
     except KeyError:
         file = None
     if file is None:
-        raise BackupFailed(f"thiếu {name}.")
+        raise BackupFailed(f"thiếu {getattr(name, 'name', name)}.")
     return file
 
 
