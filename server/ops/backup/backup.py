@@ -13,7 +13,7 @@ import json
 import os
 import shutil
 import tarfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
@@ -153,20 +153,18 @@ def check_backup(
     source: Path,
     passphrase_file: Path | None,
     data_dir: Path,
-    checked: Mapping[str, str] | None = None,
+    skipped: Container[str],
+    test_restore: bool,
 ) -> None:
-    """Verifies a backup's hashes and test-restores its database. Raises BackupFailed.
-
-    With `checked`, an earlier backup's listing, only verifies the hashes of changed files.
-    """
+    """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed."""
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
             in_tar = name.startswith("database/") or name == KEYS
-            if checked and checked.get(name) == digest and not in_tar:
+            if digest in skipped and not in_tar:
                 continue
             path = work / Path(name).name
             with archive.file(name) as file:
-                extract = in_tar and checked is None
+                extract = in_tar and test_restore
                 actual = write_file(path, file) if extract else file_sha256(file)
             if actual != digest:
                 archive.forget(name)  # the next backup copies it anew

@@ -8,10 +8,13 @@ import hashlib
 import os
 import secrets
 from collections.abc import Collection, Mapping
+from datetime import date
 from pathlib import Path
 from typing import IO
 
 CHUNK = 1 << 20  # bytes
+REREAD_BYTES = 2 * 1024**3  # of old files in one night, while that takes at most MAX_NIGHTS
+MAX_NIGHTS = 32
 
 
 class BackupPool:
@@ -19,6 +22,8 @@ class BackupPool:
 
     def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
         self.folder, self._known = folder, known or {}
+        self._reused: dict[str, int] = {}  # the size of each file that `store` did not write
+        self._written: set[str] = set()
 
     def path(self, digest: str) -> Path:
         return self.folder / digest[:2] / digest
@@ -37,6 +42,7 @@ class BackupPool:
     def store(self, name: str, path: Path) -> str:
         """Adds a file to the pool if new and returns its digest. Raises FileNotFoundError."""
         if digest := self.unchanged_digest(name, path):
+            self._reused[digest] = self.path(digest).stat().st_size
             return digest
         with path.open("rb") as source:
             stat = os.fstat(source.fileno())
@@ -55,7 +61,23 @@ class BackupPool:
                 part.replace(self.path(digest))
             finally:
                 part.unlink(missing_ok=True)
+        self._written.add(digest)
         return digest
+
+    def reused(self) -> set[str]:
+        """Returns the digests of the stored files that an earlier backup wrote and read back."""
+        return self._reused.keys() - self._written
+
+    def due_for_rereading(self, day: date) -> set[str]:
+        """Returns that day's share of the reused files: all of them in a small pool.
+
+        The cycle is a power of two, so a file has its turn within MAX_NIGHTS as the pool grows.
+        """
+        nights, size = 1, sum(self._reused.values())
+        while nights < MAX_NIGHTS and size > nights * REREAD_BYTES:
+            nights *= 2
+        turn = day.toordinal() % nights
+        return {digest for digest in self._reused if int(digest, 16) % nights == turn}
 
     def prune(self, used: Collection[str]) -> None:
         """Deletes pool files that no backup uses, including those of interrupted backups."""

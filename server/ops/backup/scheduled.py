@@ -105,7 +105,7 @@ class _Series:
         Only the nightly run prunes the files that the backups share.
         """
         earlier, known = self.made(self.interim_name), self._newest_listing()
-        target, message = self._write(self.interim_name, now, self._pool(known), known)
+        target, message = self._write(self.interim_name, now, self._pool(known))
         last_night = sorted(self.made().values())[-1:]
         lost = self._lost_folders(target, [*last_night, *earlier.values()])
         # Drop backups dated in the future: a restore would mistake them for the newest.
@@ -129,9 +129,7 @@ class _Series:
                 return read_listing(path)
         return {}
 
-    def _write(
-        self, name: str, now: datetime, pool: BackupPool, checked: dict[str, str] | None = None
-    ) -> tuple[Path, str]:
+    def _write(self, name: str, now: datetime, pool: BackupPool) -> tuple[Path, str]:
         config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
         for partial in self.folder.glob(f".{self.name}-*.part"):
             partial.unlink()
@@ -139,8 +137,11 @@ class _Series:
         first, second = (f"{name}-{now.astimezone(VIETNAM):{stamp}}.tar" for stamp in STAMPS)
         target = self.folder / (second if (self.folder / first).exists() else first)
         message = make_backup(config, target, passphrase, pool)
+        nightly, skipped = name == self.name, pool.reused()
+        if nightly:
+            skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
         try:
-            check_backup(target, passphrase, config.data_dir, checked)
+            check_backup(target, passphrase, config.data_dir, skipped, test_restore=nightly)
         except BaseException:
             target.unlink()
             raise

@@ -24,7 +24,7 @@ from server.ops.backup import scheduled
 from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.queries import check_integrity
-from server.ops.backup.reader import BackupFailed
+from server.ops.backup.reader import BackupArchive, BackupFailed
 from server.ops.backup.restored_copy import StillACopy, take_over
 from server.ops.backup.schedule import (
     CHANGED,
@@ -201,6 +201,27 @@ def test_backup_during_packing_has_every_segment(
     restore_backup(new, next(tmp_path.glob("one/backups/*.tar")), None)
     members = packs.members(new.recording_dir / HELD / "segments")
     assert {name: member.read() for name, member in members.items()} == contents != {}
+
+
+def test_large_backup_rereads_new_files_at_once_and_old_files_in_turn(
+    config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.ops.backup.pool.REREAD_BYTES", 1)
+    monkeypatch.setattr("server.ops.backup.pool.MAX_NIGHTS", 4)
+    read, open_file = list[str](), BackupArchive.file
+
+    def noting(archive: BackupArchive, name: str):
+        if not name.startswith("database/"):
+            read.append(name)
+        return open_file(archive, name)
+
+    monkeypatch.setattr(BackupArchive, "file", noting)
+    names = [name for name, _ in files(config)]
+    back_up(config, NIGHT)
+    assert read == names
+    for night in range(1, 5):
+        back_up(config, NIGHT + night * DAY)
+    assert sorted(read) == sorted(2 * names)
 
 
 async def test_worker_backs_up_once_when_due(
