@@ -152,10 +152,13 @@ class Recorder:
 
 
 class World:
-    def __init__(self, cell: Installation, committee: Installation, chance: Random) -> None:
+    def __init__(
+        self, cell: Installation, committee: Installation, chance: Random, m: Session | None = None
+    ) -> None:
         self.cell, self.committee, self.chance = cell, committee, chance
         convened = meeting_of(cell, mode="online").state.convened
-        self.m = Session(replace(convened, web_bundle=committee.services.web_bundle or "0" * 64))
+        web_bundle = committee.services.web_bundle or "0" * 64
+        self.m = m or Session(replace(convened, web_bundle=web_bundle))
         self.recorder: Recorder
         self.committee_offset = NONE
         self.application_runs = self.messages_pass = True
