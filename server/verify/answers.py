@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Literal
 
 # info: a neutral note that changes no answer. open: not checked or not confirmed yet, which is no
-# suspicion. doubt: the officer should look. bad: unlawful, altered or disputed.
+# suspicion. doubt: the officer should look. bad: unlawful, altered, or an upheld dispute.
 Tone = Literal["good", "info", "open", "doubt", "bad"]
 WORST_FIRST: tuple[Tone, ...] = ("bad", "doubt", "open", "info", "good")
 
@@ -104,6 +104,7 @@ class Statement:
 
     answer: Literal["confirmed", "disputed"]
     way: Literal["device", "verified_contact", "cell_contact", "call"]
+    upheld: bool = False  # an officer concluded that the dispute is founded
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +113,7 @@ class Outside:
 
     People are keyed by their id in the log (p01). A reason in `lawful` whose code begins with
     `permit` replaces what the log says of the permit. `asked`: members were asked to confirm.
+    `other_disputes` are by members whom the log omits, or whose own device confirmed.
     """
 
     lawful: Sequence[Ground] = ()
@@ -120,6 +122,7 @@ class Outside:
     presence: Mapping[str, Presence] = field(default_factory=dict)
     statements: Mapping[str, Statement] = field(default_factory=dict)
     asked: bool = False
+    other_disputes: Sequence[Statement] = ()
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
@@ -129,6 +132,7 @@ class Outside:
             {**self.presence, **other.presence},
             {**self.statements, **other.statements},
             self.asked or other.asked,
+            (*self.other_disputes, *other.other_disputes),
         )
 
 

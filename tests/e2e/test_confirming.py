@@ -94,7 +94,7 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         task = officer.page.get_by_role("listitem").filter(has_text=re.compile("báo sai"))
         await task.get_by_role("link").first.click()
         await officer.sees(WORDS)
-        await officer.sees("1 ý kiến báo sai chưa kết luận")
+        await officer.sees("1 ý kiến báo sai chờ xét")
         await officer.press("Nhắc 4 đồng chí")  # also while a dispute is open
         await expect(officer.button("Nhắc 4 đồng chí")).to_have_attribute("aria-disabled", "true")
         await officer.page.get_by_text("Từng đồng chí: 2/6 đã trả lời").click()

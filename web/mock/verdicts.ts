@@ -136,7 +136,7 @@ export function brokenVerdict(): Verdict {
 }
 
 export const disputedVerdict = (): Verdict =>
-  verdict({ witnesses: answer('bad', 'Có người báo sai', '1 đồng chí báo sai với cấp trên.') });
+  verdict({ witnesses: answer('doubt', 'Báo sai, chờ xét', '1 đồng chí báo sai với cấp trên.') });
 
 /** Of a report whose recording has not come whole yet. */
 export function openVerdict(): Verdict {

@@ -195,7 +195,7 @@ def _dispute(conn: Connection, session_id: str, dispute_id: str) -> Confirmation
 
 
 async def settle_dispute(call: Call[models.SettleDisputeBody]) -> models.Witnesses:
-    """Closes a member's dispute as upheld or unfounded. An upheld one stays in the verdict."""
+    """Closes a member's dispute as upheld or unfounded. Only an upheld one is a fault."""
     body = call.body
     if len(body.note) < NOTE_MIN:
         raise BadInput("dispute_without_note")
@@ -208,7 +208,8 @@ async def settle_dispute(call: Call[models.SettleDisputeBody]) -> models.Witness
         queries.change_answer(
             conn, body.id, {"outcome": body.outcome, "outcome_note": body.note} | by
         )
-        call.actor.audit(conn, "dispute.settle", _subject(dispute))
+        subject = say(f"confirmation.outcome.{body.outcome}", dispute=_subject(dispute))
+        call.actor.audit(conn, "dispute.settle", subject)
 
     return await _change(call, act)
 

@@ -34,10 +34,12 @@ def testimony(
     """Reduces a member's answers, oldest first, to one confirmation or dispute, or None.
 
     No confirmation takes back a dispute: only an officer can find it unfounded. A dispute through
-    the cell's number does not outweigh the member's own device, but it stays on the board.
+    the cell's number does not outweigh the member's own device, unless an officer upholds it.
     """
     ways = [(counted_way(answer, independent), answer) for answer in answers]
-    disputed = {way for way, row in ways if row.answer == "disputed" and row.outcome != "unfounded"}
+    if upheld := {way for way, row in ways if row.outcome == "upheld"}:
+        return Statement("disputed", min(upheld, key=STRONGEST_FIRST.index), upheld=True)
+    disputed = {way for way, row in ways if row.is_open_dispute}
     confirmed = {
         way
         for way, last in dict(ways).items()

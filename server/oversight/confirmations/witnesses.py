@@ -40,6 +40,16 @@ class AskedMember:
         """
         return self.row.sampled and self.counted in (None, Statement("confirmed", "cell_contact"))
 
+    @property
+    def disputes_unsummoned(self) -> bool:
+        return not self.row.person and bool(self.counted and self.counted.answer == "disputed")
+
+    @property
+    def answered_both_ways(self) -> bool:
+        """Whether the member's device confirmed while a dispute through the cell is open."""
+        confirmed = bool(self.counted and self.counted.answer == "confirmed")
+        return confirmed and any(answer.is_open_dispute for answer in self.answers)
+
 
 @dataclass(frozen=True, slots=True)
 class Hearing:
@@ -87,7 +97,7 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
     return Outside(
         witnesses=(
             *obstacles(hearing, services.config),
-            *_other_disputes(hearing),
+            *_dispute_notes(hearing),
             *_by_card(hearing),
             *_nobody_enrolled(hearing),
         ),
@@ -97,6 +107,7 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
             if member.row.person and member.counted
         },
         asked=bool(hearing.members),
+        other_disputes=tuple(_other_disputes(hearing)),
     )
 
 
@@ -154,17 +165,21 @@ def _by_card(hearing: Hearing) -> Iterator[Ground]:
         yield _ground("info", "by_card", n=count)
 
 
-def _other_disputes(hearing: Hearing) -> Iterator[Ground]:
+def _other_disputes(hearing: Hearing) -> Iterator[Statement]:
+    for member in hearing.members:
+        if member.counted and member.disputes_unsummoned:
+            yield member.counted
+        elif member.answered_both_ways:
+            yield Statement("disputed", "cell_contact")
+
+
+def _dispute_notes(hearing: Hearing) -> Iterator[Ground]:
     """Yields verdict notes on disputes: unfounded, contradicted, or by uninvited members."""
     for member in hearing.members:
-        name, standing = member.row.statement["name"], member.counted and member.counted.answer
-        if standing == "disputed" and not member.row.person:
-            yield _ground("bad", "left_out_disputes", name=name)
-        elif standing == "confirmed" and any(
-            answer.answer == "disputed" and answer.outcome != "unfounded"
-            for answer in member.answers
-        ):
-            yield _ground("doubt", "two_answers", name=name)
+        if member.disputes_unsummoned:
+            yield _ground("doubt", "left_out_disputes", name=member.row.statement["name"])
+        elif member.answered_both_ways:
+            yield _ground("doubt", "two_answers", name=member.row.statement["name"])
     unfounded = (answer.outcome == "unfounded" for row in hearing.members for answer in row.answers)
     if count := sum(unfounded):
         yield _ground("info", "unfounded", n=count)

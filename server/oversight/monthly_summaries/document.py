@@ -186,7 +186,8 @@ def _verdicts(counts: MonthCounts) -> Iterator[str]:
     parts = ", ".join(f"{n} {words}" for n, words in tally if n)
     yield _text("verdicts", sessions=counts.sessions, parts=parts)
     if counts.disputes:
-        yield _text("disputes", n=counts.disputes, open=counts.disputes_open)
+        key = "disputes_waiting" if counts.disputes_open else "disputes"
+        yield _text(key, n=counts.disputes, open=counts.disputes_open)
     else:
         yield _text("no_disputes")
 
@@ -249,7 +250,12 @@ def _cell_rows(cell: MonthCell) -> Iterator[tuple[str, ...]]:
             continue
         came = _text("unknown") if row.expected is None else f"{row.attended}/{row.expected}"
         score = "" if row.score is None else str(row.score)
-        yield cell.name, when, came, score, _text(f"verdict.{row.verdict}")
+        yield cell.name, when, came, score, verdict_label(row)
+
+
+def verdict_label(session: CountedSession) -> str:
+    verdict = _text(f"verdict.{session.verdict}")
+    return _text("awaiting_review", verdict=verdict) if session.disputes_open else verdict
 
 
 def session_note(session: CountedSession) -> str:

@@ -20,6 +20,7 @@ from server.oversight.monthly_summaries.document import (
     session_note,
     signature_lines,
     summary_document,
+    verdict_label,
 )
 from server.oversight.monthly_summaries.figures import (
     CountedSession,
@@ -184,5 +185,5 @@ def _rows(cell: MonthCell) -> Iterator[list[Value]]:
 
 def _figures(row: CountedSession) -> list[Value]:
     topics = "; ".join(say(f"monthly.topic.{topic}") for topic in row.petitions[:100])
-    checked: list[Value] = [say(f"monthly.verdict.{row.verdict}"), row.disputes]
+    checked: list[Value] = [verdict_label(row), row.disputes]
     return [row.expected, row.attended, row.score, *checked, row.tasks_due, row.tasks_done, topics]

@@ -12,7 +12,9 @@ from voting.kinds import ONE_ROOM
 NOT_CONFIRMED = "Chưa xác nhận"
 _OFFLINE = "Ở đây không hỏi được đảng viên: lời xác nhận chỉ có ở máy chủ của cấp trên."
 _NOT_ASKED = "Cấp trên chưa hỏi được đảng viên; hiện chỉ có lời của máy chủ chi bộ."
-_DOUBT_HEADLINES = {
+_HEADLINES = {
+    "disputed": "Báo sai, chờ xét",
+    "dispute_upheld": "Báo sai có cơ sở",
     "alone": "Chỉ có lời của chi bộ",
     "replaced_decided": "Có phiếu bị đảo",
     "hands_decided": "Chỉ có lời thư ký",
@@ -86,16 +88,20 @@ def _limits(state: Ground, grounds: Sequence[Ground]) -> Iterator[str]:
 def alarmed(grounds: tuple[Ground, ...]) -> Answer:
     """Builds the verdict on members' confirmation of a session that is disputed or suspicious."""
     first = grounds[0]
-    usual = "Có người báo sai" if first.tone == "bad" else "Cần hỏi lại"
-    return Answer(first.tone, _DOUBT_HEADLINES.get(first.code, usual), first.sentence, grounds)
+    usual = "Có sai sót" if first.tone == "bad" else "Cần hỏi lại"
+    return Answer(first.tone, _HEADLINES.get(first.code, usual), first.sentence, grounds)
 
 
 def disputes(outside: Outside | None) -> Iterator[Ground]:
-    statements = outside.statements.values() if outside else ()
-    if count := sum(statement.answer == "disputed" for statement in statements):
-        yield Ground(
-            "bad", "disputed", f"{count} đồng chí báo với cấp trên là hồ sơ ghi không đúng."
-        )
+    """Weighs members' disputes. Only one that an officer has upheld is a fault."""
+    statements = (*outside.statements.values(), *outside.other_disputes) if outside else ()
+    disputed = [statement for statement in statements if statement.answer == "disputed"]
+    if upheld := sum(statement.upheld for statement in disputed):
+        sentence = f"{upheld} đồng chí báo hồ sơ ghi không đúng; cán bộ kết luận là có cơ sở."
+        yield Ground("bad", "dispute_upheld", sentence)
+    if waiting := len(disputed) - upheld:
+        sentence = f"{waiting} đồng chí báo hồ sơ ghi không đúng; chờ xét, chưa tính là sai sót."
+        yield Ground("doubt", "disputed", sentence)
 
 
 def _state(outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int) -> Ground:
@@ -112,7 +118,8 @@ def _state(outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int
         return Ground("open", "not_asked", _NOT_ASKED)
     waiting = sum(not vote.stands_on_confirmed for vote in votes)
     what = f"{waiting} kết quả còn chờ" if votes else "còn chờ"
-    calm = "" if any(disputes(outside)) else "Chưa ai báo sai; "
+    dismissed = any(ground.code == "confirmation_unfounded" for ground in outside.witnesses)
+    calm = "" if dismissed or any(disputes(outside)) else "Chưa ai báo sai; "
     sentence = f"{calm}{what} thêm {missing} đồng chí xác nhận trực tiếp."
     return Ground("open", "waiting", sentence[0].upper() + sentence[1:])
 

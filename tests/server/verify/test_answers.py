@@ -123,11 +123,12 @@ def test_only_confirmation_from_enrolled_device_counts_as_direct(five_to_two: Me
     assert ground_of(verdict.witnesses, f"confirmed_{way}").sentence.startswith("7 đồng chí")
 
 
-def test_members_dispute_turns_only_witness_part_of_verdict_bad(five_to_two: Meeting):
+@pytest.mark.parametrize(("upheld", "tone"), [(False, "doubt"), (True, "bad")])
+def test_dispute_changes_only_witness_answer(five_to_two: Meeting, upheld: bool, tone: str):
     calm = confirmed(*people(1, 6))
-    disputed = calm | Outside(statements={"p07": Statement("disputed", "cell_contact")})
+    disputed = calm | Outside(statements={"p07": Statement("disputed", "cell_contact", upheld)})
     before, after = answers(five_to_two, calm), answers(five_to_two, disputed)
-    assert (before.witnesses.tone, after.witnesses.tone) == ("good", "bad")
+    assert (before.witnesses.tone, after.witnesses.tone) == ("good", tone)
     assert (after.lawful, after.intact) == (before.lawful, before.intact)
 
 
@@ -347,7 +348,7 @@ def test_dispute_is_shown_even_with_inconsistent_log(five_to_two: Meeting):
     assert (verdict.lawful.tone, verdict.intact.tone, verdict.witnesses.tone) == (
         "open",
         "open",
-        "bad",
+        "doubt",
     )
 
 

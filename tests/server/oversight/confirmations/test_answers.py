@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import httpx
+import pytest
 
 from server.base.keys import Keyring
 from server.http.peer_signatures import signed_headers
@@ -74,7 +75,7 @@ async def test_device_confirmations_outrank_links_sent_to_cell_supplied_contacts
             ("disputed", "device"),
         ]
         assert [row["words"] for row in now[4]["disputes"]] == [WORDS]
-        assert (await third_answer(officer))["tone"] == "bad"
+        assert (await third_answer(officer))["tone"] == "doubt"
         assert await on_board(pair) == 2
         for n in range(12):
             ok(await by_link(http, links["1"], "disputed", words=str(n)))
@@ -154,3 +155,31 @@ async def test_dispute_is_hidden_from_cell_until_officer_forwards_it(
         assert (await on_board(pair), (await third_answer(officer))["tone"]) == (0, "bad")
         ok(await by_link(http, links["5"], "disputed", about="attendance"))
         assert await on_board(pair) == 1
+
+
+@pytest.mark.parametrize(
+    ("number", "outcome"),
+    [(2, "unfounded"), (1, "upheld"), (7, "upheld")],
+    ids=["attended", "confirmed_on_device", "not_summoned"],
+)
+async def test_dispute_awaits_review_and_is_a_fault_only_once_upheld(
+    pair: Pair, office: PostOffice, number: int, outcome: str
+) -> None:
+    committee = pair[1]
+    await delivered(pair, held(pair[0]))
+    await registered(committee)
+    links = await mailed(committee, office)
+    async with await committee.officer() as officer, visitor(committee) as http:
+        ok(await (await Phone(http, 1).enrolled(officer)).answers("confirmed"))
+        before = await third_answer(officer)
+        ok(await by_link(http, links[str(number)], "disputed"))
+        waiting = await third_answer(officer)
+        assert (waiting["tone"], waiting["headline"]) == ("doubt", "Báo sai, chờ xét")
+
+        (dispute,) = (await listed(officer))[number]["disputes"]
+        conclusion = {"id": dispute["id"], "outcome": outcome, "note": "Đã nghe lại bản ghi."}
+        ok(await officer.post(f"{WITNESSES}/outcome", json=conclusion))
+        after = await third_answer(officer)
+        assert after["tone"] == ("bad" if outcome == "upheld" else before["tone"])
+        assert "chờ xét" not in answer_text(after)
+        assert "Chưa ai báo sai" not in answer_text(after)

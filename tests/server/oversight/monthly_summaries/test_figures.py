@@ -223,6 +223,21 @@ def test_late_report_or_backdated_cell_transfer_outdates_signed_summary(conn_tes
     conn_test(check)
 
 
+def test_summary_exports_say_that_an_open_dispute_awaits_review(conn_test):
+    def check(conn: Connection) -> None:
+        add_cell(conn, "a", "A")
+        dispute(conn, report(conn, "a", "2025-03-03", 18, "doubt"), "p1", "")
+        content = load_draft(conn, "A", MONTH, TODAY, "Lò Thị Mai").content
+
+        page = files.render(content, "html").decode()
+        (row,) = sheet_of(files.render(content, "xlsx"), "Buổi họp")
+        assert row["Kiểm tra hồ sơ"] == "Cần xem lại; báo sai chờ xét"
+        assert row["Kiểm tra hồ sơ"] in page
+        assert "1 chờ xét, chưa tính là sai sót" in page
+
+    conn_test(check)
+
+
 def test_summary_exports_mark_unknown_figures_and_escape_names(conn_test):
     def check(conn: Connection) -> None:
         add_cell(conn, "a", "A", name="=1+1 <b>")

@@ -15,7 +15,7 @@ export const answers = {
   checked: 'Máy này tự kiểm tra lúc {time}.',
   'notes.more': 'Còn {n} ghi chú',
   disputes: '{n} đồng chí báo sai',
-  'disputes.open': '{n} ý kiến báo sai chưa kết luận',
+  'disputes.open': '{n} ý kiến báo sai chờ xét',
 
   'votes.title': 'Ý kiến tán thành đến từ đâu',
   'votes.each': 'Mỗi nội dung cần {of}',

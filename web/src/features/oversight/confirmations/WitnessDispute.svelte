@@ -55,6 +55,7 @@
   <h3>{name}: {t(`about.${about}`)}</h3>
   {#if dispute.words}<blockquote>{dispute.words}</blockquote>{/if}
   <p class="second">
+    {#if !dispute.outcome}<b>{t('waiting')}</b>{/if}
     {t('came', { way: t(`way.${dispute.way}`), time: clock(dispute.at), day: day(dispute.at) })}
     {dispute.released_at ? t('released', { day: day(dispute.released_at) }) : t('hidden')}
   </p>
@@ -95,7 +96,7 @@
     onclose={() => (dialog = '')}
     {action}
   >
-    <Select label={t('settle.outcome')} {options} bind:value={outcome} />
+    <Select label={t('settle.outcome')} hint={t('settle.effect')} {options} bind:value={outcome} />
     <Field
       label={t('settle.note')}
       hint={t('settle.hint')}

@@ -63,8 +63,11 @@
             <span>
               {facts(one)}.
               {#if reported(one)}<span class={one.verdict}>{labelOf(one.verdict)}.</span>{/if}
-              {#if one.disputes}
-                <span class="bad">{t('session.disputes', { n: one.disputes })}.</span>
+              {#if one.disputes_open}
+                <span class="doubtful">{t('session.disputes', { n: one.disputes_open })}.</span>
+              {/if}
+              {#if one.disputes > one.disputes_open}
+                {t('session.concluded', { n: one.disputes - one.disputes_open })}.
               {/if}
               {#if one.petitions.length}
                 {t('count', {

@@ -20,12 +20,12 @@
     align-items: center;
     min-height: 44px;
   }
-  .bad,
-  .disputes {
+  .bad {
     color: var(--red-ink);
     font-weight: 600;
   }
-  .doubtful {
+  .doubtful,
+  .disputes {
     color: var(--warn);
     font-weight: 600;
   }
