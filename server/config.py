@@ -91,6 +91,7 @@ class Config:
     tls_key: str
     metrics_token: Secret
     sessions_at_once: int  # limit on concurrent sessions; 0: no limit
+    transfer_kbps: int  # for large transfers to peers while a session runs
     trusted_proxies: str  # addresses whose X-Forwarded-For is believed
     web_dist: Path
     name: str  # of the installation, shown before anybody signs in
@@ -174,6 +175,7 @@ class Config:
             tls_cert=tls_cert,
             tls_key=tls_key,
             metrics_token=Secret(read.secret("CHIBO_METRICS_TOKEN")),
+            transfer_kbps=read.number("CHIBO_TRANSFER_KBPS", 2000, NOT_A_NUMBER, range(64, 10**8)),
             sessions_at_once=read.number(
                 "CHIBO_SESSIONS_AT_ONCE",
                 _default_session_capacity(),

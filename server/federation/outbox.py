@@ -20,6 +20,7 @@ import structlog
 
 from server.base.connection_failures import CERTIFICATE_FAILURES
 from server.base.texts import say
+from server.federation.protocol.bandwidth import limited
 from server.federation.protocol.client import (
     PeerAddress,
     PeerBusy,
@@ -88,7 +89,7 @@ class Kind(Generic[T]):
     explain: Callable[[PeerError], str] = explain_error
     receivers: Callable[[Connection], Sequence[Peer]] = peers.committees
     every: timedelta | None = None  # a poll stays pending, and is repeated at this interval
-    bulk: bool = False  # waits while a session runs, which needs the bandwidth
+    bulk: bool = False  # gets limited bandwidth while a session runs
     longest_delay: timedelta = timedelta(seconds=LONGEST_DELAY)  # that `RetryLater` asks for
 
 
@@ -204,8 +205,6 @@ class Outbox:
         for entry in entries:
             if at := self._postponed_until(kind, entry):
                 times.append(at)
-            elif kind.bulk and len(await database.read(sessions.running)) > 0:
-                break
             elif kind.bulk and self.services.clock() > slice_end:
                 return [self.services.clock()]
             else:
@@ -249,7 +248,8 @@ class Outbox:
                 await write(self._record_failure, kind, entry, reason, retry_at)
             return retry_at
         try:
-            await kind.send(entry.peer, entry.message.data)
+            with limited(self._bulk_rate if kind.bulk else None):
+                await kind.send(entry.peer, entry.message.data)
         except PeerBusy as busy:
             return await self._pause(kind, entry, busy)
         except Exception as error:
@@ -260,6 +260,10 @@ class Outbox:
             return clock()  # a transfer in batches may have more
         span = self._polled[entry.peer.id][entry.id] = clock(), clock() + kind.every
         return span[1]
+
+    async def _bulk_rate(self) -> float:
+        running = await self.services.database.read(sessions.running)
+        return self.services.config.transfer_kbps * 1000 / 8 if running else 0
 
     async def _pause(self, kind: Kind[Any], entry: _Entry, busy: PeerBusy) -> datetime:
         """Pauses sending to a busy peer. No attempt is counted, as chunked retries add load."""

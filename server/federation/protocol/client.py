@@ -21,6 +21,7 @@ from server.base.connection_failures import connection_failure
 from server.base.keys import Keyring
 from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
+from server.federation.protocol.bandwidth import Pacer, current_rate
 from server.federation.protocol.models import KeyRotations, PiecesHeld
 from server.http.peer_signatures import signed_headers
 
@@ -97,6 +98,7 @@ class PeerClient:
     def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
         self.keys, self.clock = keys, clock
         self.http = peer_http_client()
+        self._pacer = Pacer()
 
     async def post(self, to: PeerAddress, path: str, body: bytes, kind: str, answer: type[M]) -> M:
         """Sends `body` of media type `kind`. Raises PeerUnavailable or PeerRefused."""
@@ -117,9 +119,7 @@ class PeerClient:
         timeout = httpx.Timeout(
             REQUEST_TIMEOUT + len(data) / MIN_UPLOAD_RATE, connect=CONNECT_TIMEOUT
         )
-        response = await send_bounded_request(
-            self.http, "POST", to.url + path, headers, data, timeout
-        )
+        response = await self._send("POST", to.url + path, headers, data, timeout)
         parse_response(response, Done)
 
     async def announce_key_rotation(self, to: PeerAddress, body: KeyRotations) -> None:
@@ -145,7 +145,7 @@ class PeerClient:
     async def fetch(self, to: PeerAddress, path: str) -> bytes:
         """Downloads a file from the peer. Raises PeerUnavailable or PeerRefused."""
         headers = self._signed(to, "GET", path, b"")
-        response = await send_bounded_request(self.http, "GET", to.url + path, headers, None)
+        response = await self._send("GET", to.url + path, headers, None)
         if not response.is_success:
             parse_response(response, Done)
         return response.content
@@ -174,6 +174,23 @@ class PeerClient:
     def _signed(self, to: PeerAddress, method: str, path: str, body: bytes) -> dict[str, str]:
         return signed_headers(self.keys, to.installation, method, path, body, self.clock())
 
+    async def _send(
+        self,
+        method: str,
+        url: str,
+        headers: Mapping[str, str],
+        body: bytes | None,
+        timeout: httpx.Timeout = TIMEOUT,
+    ) -> httpx.Response:
+        """Sends a request within the task's bandwidth limit, if it has one."""
+        if not (rate := await current_rate()):
+            return await send_bounded_request(self.http, method, url, headers, body, timeout)
+        headers = {**headers, "content-length": str(len(body))} if body else headers
+        slices = self._pacer.slices(body, rate) if body else body
+        response = await send_bounded_request(self.http, method, url, headers, slices, timeout)
+        await self._pacer.wait(len(response.content), rate)
+        return response
+
     async def _call(
         self,
         method: str,
@@ -183,7 +200,7 @@ class PeerClient:
         body: bytes | None,
         answer: type[M],
     ) -> M:
-        response = await send_bounded_request(self.http, method, to.url + path, headers, body)
+        response = await self._send(method, to.url + path, headers, body)
         return await in_thread_pool(parse_response, response, answer)
 
 
@@ -207,7 +224,7 @@ async def send_bounded_request(
     method: str,
     url: str,
     headers: Mapping[str, str],
-    body: bytes | None,
+    body: bytes | AsyncIterator[bytes] | None,
     timeout: httpx.Timeout = TIMEOUT,
 ) -> httpx.Response:
     """Sends a request and reads the response within limits of size and time.

@@ -129,8 +129,6 @@ async def _is_here(link: Link, session_id: str, record: Record) -> bool:
 
 async def _download(link: Link, session_id: str, record: Record) -> bytes:
     """Downloads a recording segment. Returns b"" if the committee's copy is gone or altered."""
-    if await link.services.database.read(sessions.running):
-        raise RetryLater(say("outbox.error.after_session"))
     name = quote(segment_basename(record), safe="")
     try:
         data = await link.download(f"{PATH}/{session_id}/{name}")

@@ -2,7 +2,7 @@
 
 A transfer starts once the session is reported. The committee lists the files it wants
 and lacks, so an interrupted transfer resumes at the next offer and nothing is sent
-twice. Nothing is sent while a session runs, which leaves it the bandwidth.
+twice. While a session runs, the outbox limits the bandwidth.
 """
 
 import asyncio
@@ -20,6 +20,7 @@ from recording.manifest import NAME as MANIFEST
 from server.base.errors import Conflict, NotFound
 from server.base.texts import say
 from server.federation.outbox import (
+    BULK_TIME_SLICE,
     Kind,
     Message,
     Peer,
@@ -45,7 +46,6 @@ from server.store.database import Connection
 from server.store.federation import handovers as store
 from server.store.federation import outbox
 from server.store.federation.handovers import KIND
-from server.store.meeting import sessions
 
 PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
@@ -86,8 +86,9 @@ class RecordingSender:
             raise late_refusal
         left = wanted.files_left, wanted.bytes_left
         await database.write(store.record_offer, session_id, *left, self.services.clock())
+        slice_end = self.services.clock() + BULK_TIME_SLICE
         for index, name in enumerate(wanted.files):
-            if await database.read(sessions.running):
+            if self.services.clock() > slice_end:
                 return
             data = await _read(self.services, session_id, name)
             try:

@@ -1,6 +1,7 @@
 """The outbox: retries, backoff per message and per peer, and what the administrator sees."""
 
 import hashlib
+import time
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -24,6 +25,7 @@ from server.federation.outbox import (
     backoff_delay,
     poll,
 )
+from server.federation.protocol.bandwidth import current_rate
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Holdings
 from server.ops.queries import counts
@@ -289,16 +291,23 @@ async def test_bulk_upload_backlog_does_not_starve_other_messages(rig: Rig):
     assert rig.tried == ["x", "signed meanwhile", "y", "z"]
 
 
-async def test_bulk_messages_wait_while_session_runs(rig: Rig):
-    meeting = meeting_of(rig.cell).gather().open()
-    await rig.cell.hold(meeting)
-    rig.pending, rig.kind = ["a"], replace(rig.kind, bulk=True)
-    await rig.run()
-    assert rig.tried == []
+async def test_bulk_messages_get_limited_bandwidth_only_while_session_runs(rig: Rig):
+    await rig.cell.hold(meeting_of(rig.cell).gather().open())
+    services, data, seconds = rig.cell.services, bytes(60_000), []
+
+    async def upload(to, _message) -> None:
+        async with PeerClient(services.keys, services.clock) as client:
+            began = time.monotonic()
+            await client.push(address(to), f"/api/peer/parcels/{'1' * 64}/0", data)
+        seconds.append((await current_rate(), time.monotonic() - began))
+
+    bulk = Kind("attachment", lambda *_: [Message("a", None)], upload, bulk=True)
+    await rig.outbox(bulk, replace(bulk, bulk=False)).send_due()
     ended = session.update().filter_by(id=SESSION).values(stage="closed")
-    await rig.cell.services.database.write(lambda conn: conn.execute(ended))
-    await rig.run()
-    assert rig.pending == []
+    await services.database.write(lambda conn: conn.execute(ended))
+    await rig.outbox(bulk).send_due()
+    assert [rate for rate, _ in seconds] == [250_000, 0, 0]
+    assert seconds[0][1] > 0.95 * len(data) / 250_000
 
 
 async def test_every_outbox_message_kind_has_display_name(rig: Rig):
