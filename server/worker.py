@@ -1,6 +1,7 @@
 """The background worker, which runs the jobs of all features.
 
-Any number of workers may run; a lease in the database elects the one that runs the jobs.
+Any number of workers may run; a lease in the database elects the one that runs the jobs. The
+others help with the shared jobs.
 """
 
 import asyncio
@@ -128,12 +129,14 @@ class Worker:
 
     async def __aenter__(self) -> "Worker":
         self._task = spawn(Leadership(self.services).run(self.scheduler.run))
+        self._standby = spawn(self.scheduler.run_shared())
         self.monitor.start()
         return self
 
     async def __aexit__(self, *_: object) -> None:
         self._task.cancel()
-        await asyncio.gather(self._task, return_exceptions=True)
+        self._standby.cancel()
+        await asyncio.gather(self._task, self._standby, return_exceptions=True)
         await self.monitor.stop()
         await self.client.close()
         await self.app.close()

@@ -22,6 +22,7 @@ SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
 SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
 FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
 LISTEN_RETRY = 10.0  # seconds
+STANDBY_POLL_INTERVAL = 10.0  # seconds; only the leader gets change notifications
 PARTS_PER_INTERVAL = 10  # a job with more parts is woken less often than its `min_interval`
 log = structlog.get_logger()
 
@@ -45,6 +46,7 @@ class Job:
     max_interval: float = 300.0  # seconds from one run to the next when nothing wakes it
     min_interval: float = 1.0  # seconds; wake-ups within this time become one run
     parts: Callable[[], Awaitable[Collection[str]]] | None = None
+    shared: bool = False  # every worker runs it, so `run` must claim its work in the database
 
 
 def retry_backoff(failures: int) -> float:
@@ -63,7 +65,7 @@ class Scheduler:
         # By job and part (None: the job itself): failures in a row, and when it is due.
         self._runs: dict[str, dict[str | None, tuple[int, datetime]]] = {}
         self._save_now = asyncio.Event()
-        self._listening = False
+        self._listening = self._running = False
 
     async def run(self) -> None:
         """Runs the jobs until it is cancelled, and returns only when all have stopped.
@@ -76,11 +78,28 @@ class Scheduler:
         self._runs = {name: {None: (row.failures, now)} for name, row in self._statuses.items()}
         self._listening = False
         self._save_now.set()
-        async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._listen())
-            tasks.create_task(self._save_statuses())
+        self._running = True
+        try:
+            async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._listen())
+                tasks.create_task(self._save_statuses())
+                for job in self.jobs.values():
+                    tasks.create_task(self._start(job), name=f"job {job.name}")
+        finally:
+            self._running = False
+
+    async def run_shared(self) -> None:
+        """Runs the shared jobs while this worker is not the leader, until it is cancelled."""
+        while True:
+            await asyncio.sleep(STANDBY_POLL_INTERVAL)
             for job in self.jobs.values():
-                tasks.create_task(self._start(job), name=f"job {job.name}")
+                try:
+                    while job.shared and not self._running:
+                        due = await job.run()
+                        if due is None or due > self._clock():
+                            break
+                except Exception:
+                    log.exception("job_failed", job=job.name)
 
     def wake(self, *names: str) -> None:
         """Makes these jobs due now; without names, all."""

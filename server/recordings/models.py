@@ -117,6 +117,13 @@ class SessionAccess(Model):
     handover: Handover | None = None  # None: nobody has asked for it
 
 
+class CheckProgress(Model):
+    """How many of the recording's files are to be checked in the background, and how many are."""
+
+    files: int
+    files_checked: int
+
+
 class Verdict(Model):
     """The overall result of a verification, and each check as a sentence."""
 
@@ -128,3 +135,5 @@ class Verdict(Model):
     checks: list[dict[str, Any]]  # {ok, level: ok|note|unchecked|erased|broken, sentence}
     checked_at: datetime
     answers: Answers | None = None
+    progress: CheckProgress | None = None  # null unless files are being checked
+    expires_at: datetime | None = None  # when a deadline passes that may change the result

@@ -20,6 +20,21 @@ class RecordingSampleRow:
 recording_sample = table("recording_sample", RecordingSampleRow)
 
 
+# Upper committee: a file of a recording that it has yet to hash.
+@dataclass(frozen=True, slots=True)
+class FileCheckRow:
+    peer_id: Key
+    session_id: Key
+    name: Annotated[str, Sql(200, primary_key=True)]  # the last part of `path`
+    path: Annotated[str, Sql(200)]  # this and the next two as in the manifest
+    sha256: Annotated[str, Sql(64)]
+    bytes: int
+    requested_at: dt.datetime
+
+
+file_check = table("file_check", FileCheckRow)
+
+
 @dataclass(frozen=True, slots=True)
 class FilmRow:
     session_id: Key

@@ -11,6 +11,7 @@ Level = Literal["ok", "note", "unchecked", "erased", "broken"]
 Topic = Literal["lawful", "intact", "witnesses"]
 # Codes that the answers look for.
 LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
+FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
 MARK = {
     "ok": "ĐÚNG",
     "note": "LƯU Ý",

@@ -6,6 +6,7 @@ from server.base.keys import Keyring
 from server.documents.reports.bundle import build_signed_report, pack_report
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch
+from server.store.tables.oversight import verdict_summary
 from tests.support.countersigning import say, told
 from tests.support.installations import (
     SESSION,
@@ -64,3 +65,14 @@ def sentences(verdict: dict, level: str = "") -> str:
 async def get_verdict(committee: Installation) -> dict:
     async with await committee.officer() as officer:
         return ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
+
+
+async def expire_verdicts(committee: Installation) -> None:
+    """Stands in for the scheduled recheck, after a change that bypassed the committee's server."""
+    expired = verdict_summary.update().values(verdict="", cell_asked_at=None)
+    await committee.services.database.write(lambda conn: conn.execute(expired).rowcount)
+
+
+async def rechecked_verdict(committee: Installation) -> dict:
+    await expire_verdicts(committee)
+    return await get_verdict(committee)

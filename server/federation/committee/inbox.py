@@ -38,7 +38,7 @@ from server.federation.queries import receipts
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peer_keys
+from server.store.federation import peer_keys, verdicts
 from server.store.federation import peers as store
 from voting.signing import PublicKey
 
@@ -196,6 +196,8 @@ def _extend(
     if old and before.get("opened"):
         values["starts_at"] = old.starts_at
     store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
+    if "number" in before:  # the report is already here
+        verdicts.mark_stale(conn, peer_id, body.session_id)
 
 
 def _header_row(

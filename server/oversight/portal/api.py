@@ -26,10 +26,8 @@ from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
 from server.oversight.portal import live_board
 from server.oversight.portal.live_board import current_board
-from server.oversight.verdict.summaries import check_and_store
-from server.oversight.verdict.verdict import CONTINUE_BUDGET, INITIAL_BUDGET
+from server.oversight.verdict.stored import check_and_store, current_verdict
 from server.recordings.committee import handover
-from server.recordings.committee.evidence import FetchBudget
 from server.recordings.models import HandedRecording, Verdict
 from server.recordings.playback import committee as playback_committee
 from server.recordings.timeline import THUMBNAIL
@@ -102,17 +100,14 @@ async def review(call: Call[ReviewBody]) -> Dossier:
 
 
 async def show_verdict(call: Call) -> Verdict:
-    return await _check(call, INITIAL_BUDGET)
+    row = await dossiers.access_dossier(call)
+    return await current_verdict(call.services, row, call.services.web_bundle)
 
 
 async def continue_verification(call: Call) -> Verdict:
-    """Verifies the next batch of recording files. The client repeats it until none is left."""
-    return await _check(call, CONTINUE_BUDGET)
-
-
-async def _check(call: Call, budget: FetchBudget) -> Verdict:
-    row, services = await dossiers.access_dossier(call), call.services
-    return await check_and_store(services, row, call.now, budget, services.web_bundle)
+    """Checks everything again. A large recording's files follow in the background."""
+    row = await dossiers.access_dossier(call)
+    return await check_and_store(call.services, row, call.services.web_bundle, "full")
 
 
 async def show_recording(call: Call) -> HandedRecording:

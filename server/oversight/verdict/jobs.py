@@ -8,7 +8,7 @@ from server.documents.issuing.record import sha256_of
 from server.documents.issuing.signing import renew_timestamp
 from server.federation.committee.document_check import verify_received_document
 from server.jobs.scheduler import Job
-from server.oversight.verdict.summaries import VerdictChecker
+from server.oversight.verdict.stored import VerdictChecker
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -47,5 +47,5 @@ def _notify_administrators(conn: Connection, now: datetime) -> None:
 def jobs(services: CoreServices) -> list[Job]:
     return [
         Job("document_checks", partial(recheck_next_document, services), ["issued_document"]),
-        Job("verdicts", VerdictChecker(services).run, ["inbox", STALE], 300, 1),
+        Job("verdicts", VerdictChecker(services).run, ["inbox", STALE], 300, 0.02, shared=True),
     ]

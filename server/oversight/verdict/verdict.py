@@ -29,7 +29,6 @@ from server.documents.reports.bundle import (
 )
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.key_directory import DeviceKeyEvent, check_device_keys
-from server.federation.protocol.client import PeerClient
 from server.federation.queries import key_directory as directory
 from server.federation.tables import KeyDirectoryRow
 from server.oversight.verdict import other_sessions, permits
@@ -41,24 +40,22 @@ from server.oversight.verdict.other_sessions import (
     check_against_other_sessions,
 )
 from server.oversight.verdict.outside import gather_outside
+from server.oversight.verdict.recording import examine_recording
 from server.oversight.verdict.restores import countersigned_hashes
 from server.oversight.verdict.returns import check_returned_reports
-from server.recordings.committee import decryption_check
 from server.recordings.committee.assessment import (
     RecordingEvidence,
     check_recording_evidence,
     trusted_manifest,
+    trusted_segments,
 )
 from server.recordings.committee.evidence import (
+    LONGEST_WAIT,
     MALFORMED_DATA_ERRORS,
-    FetchBudget,
-    hash_segments,
+    RECORDING_FINISH_DELAY,
     lines_of,
-    load_recording_evidence,
-    refresh_manifest,
 )
-from server.recordings.models import Verdict
-from server.recordings.supplement.committee import check_lost_speech, check_supplement
+from server.recordings.models import CheckProgress, Verdict
 from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
@@ -74,7 +71,7 @@ from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import SIGNATURE, check_report
 from server.verify.findings import Finding, Findings, Level
 from server.verify.log.session import check_witness, read_session
-from server.verify.recording.manifest import Manifest, read_manifest
+from server.verify.recording.manifest import Manifest
 from server.verify.source import Source, ZipSource, read_json
 from server.verify.verdict.answering import answer
 from voting.errors import VotingError
@@ -84,11 +81,6 @@ from voting.succession import Rotation, successors
 
 SAME_DAY = timedelta(hours=12)
 MAX_EARLIER_REPORTS = 8  # earlier reports that a report is compared with
-INITIAL_BUDGET = FetchBudget(
-    seconds=8, bytes=8 * 1024 * 1024
-)  # of a recording, before the officer reads
-# The budget for each further request to continue the check.
-CONTINUE_BUDGET = FetchBudget(seconds=20, bytes=512 * 1024 * 1024, again=timedelta(0))
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,16 +110,19 @@ def _key_event(row: KeyDirectoryRow) -> DeviceKeyEvent:
 
 
 async def verify_received_report(
-    services: CoreServices, row: ReceivedReport, now: datetime, budget: FetchBudget, pages: str = ""
+    services: CoreServices,
+    row: ReceivedReport,
+    data: bytes | None,
+    log: Sequence[VerifiedEntry],
+    recording: RecordingEvidence,
+    now: datetime,
+    pages: str,
 ) -> Verdict:
-    """Runs every check on a stored report and returns the verdict.
+    """Runs every check on a report's package `data`, from what is stored here.
 
-    `budget` is for files of the recording that have not come yet. `pages` is the hash of the
-    web bundle that we serve.
+    `pages` is the hash of the web bundle that we serve.
     """
-    try:
-        data = await services.blobs.get(row.blob)
-    except BlobMissing:
+    if data is None:
         missing = [failed_check("package_missing")]
         return build_verdict(missing, answer((), missing), now)
     read, session = services.database.read, (row.peer_id, row.session_id)
@@ -146,7 +141,10 @@ async def verify_received_report(
         [_key_event(key) for key in keys],
         await read(directory.reused_key_ids, *session),
         [PublicKey.from_text(spki) for spki in senders],
-        replace(await _recording(services, row, data, budget), earlier=None in arrivals.values()),
+        replace(
+            await examine_recording(services, row, log, recording),
+            earlier=None in arrivals.values(),
+        ),
         notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
         [
@@ -168,10 +166,10 @@ async def verify_received_report(
     own_keys = services.keys.public_keys
     checks = await in_long_task_pool(package_checks, data, row, known, own_keys)
     issued = await read(issuing.versions, *session)
-    late = overdue_findings(await in_long_task_pool(_required_documents, data), issued, now)
+    required = await in_long_task_pool(_required_documents, data)
+    late = overdue_findings(required, issued, now)
     signed = (*document_faults(issued), *correction_notes(issued), *late)
     checks += signed
-    log = await in_long_task_pool(_log, data)
     outside = (
         await gather_outside(services, row, log, known.recording, now, known.earlier)
         if log
@@ -179,7 +177,25 @@ async def verify_received_report(
     )
     findings = [*checks, *passed_signatures(issued)]
     answers = await in_long_task_pool(_answers, log, findings, outside, known.recording)
-    return build_verdict(checks, answers, now).model_copy(update={"unsigned": bool(late)})
+    deadlines = [required.due] if required else []
+    if known.recording.copies:
+        deadlines += [row.received_at + RECORDING_FINISH_DELAY, row.received_at + LONGEST_WAIT]
+        deadlines += {since + LONGEST_WAIT for since in known.recording.queued.values()}
+    more = {
+        "unsigned": bool(late),
+        "progress": await in_thread_pool(_progress, log, known.recording),
+        "expires_at": min((time for time in deadlines if time >= now), default=None),
+    }
+    return build_verdict(checks, answers, now).model_copy(update=more)
+
+
+def _progress(log: Sequence[VerifiedEntry], recording: RecordingEvidence) -> CheckProgress | None:
+    left = sum(since >= recording.overdue_before for since in recording.queued.values())
+    if not left or recording.answer == "gone":
+        return None
+    skipped = recording.optional - recording.queued.keys() - recording.files.keys()
+    files = max(left, len(trusted_segments(log, recording)) - len(skipped))
+    return CheckProgress(files=files, files_checked=files - left)
 
 
 def _answers(
@@ -191,7 +207,7 @@ def _answers(
     records: Sequence[Mapping[str, Any]] = ()
     with suppress(*MALFORMED_DATA_ERRORS):  # already reported by the checks
         copy = trusted_manifest(log, recording)
-        if copy and isinstance(manifest := read_manifest(copy.lines), Manifest):
+        if copy and isinstance(manifest := copy.parsed, Manifest):
             records = manifest.records
     return answer(log, findings, outside, records)
 
@@ -221,33 +237,14 @@ async def _earlier_logs(
     read = services.database.read
     for blob in await read(store.reported_before, peer_id, session_id, MAX_EARLIER_REPORTS):
         with suppress(BlobMissing):
-            log = await in_long_task_pool(_log, await services.blobs.get(blob))
+            log = await in_long_task_pool(log_of_package, await services.blobs.get(blob))
             logs += [log] if log and log[0].data else []
         if sum(other_sessions.session_kind(earlier) in REGULAR for earlier in logs) == 2:
             break
     return logs
 
 
-async def _recording(
-    services: CoreServices, row: ReceivedReport, data: bytes, budget: FetchBudget
-) -> RecordingEvidence:
-    """Refreshes the recording's manifest and hashes from the cell, and returns all evidence."""
-    async with PeerClient(services.keys, services.clock) as client:
-        fetched = await refresh_manifest(services, client, row)
-        evidence = await load_recording_evidence(services, row, fetched)
-        log = await in_thread_pool(_log, data)
-        if log and await hash_segments(services, client, row, log, evidence, budget):
-            evidence = await load_recording_evidence(services, row, fetched)
-    sample = await decryption_check.check_decryption(services, row, log, evidence) if log else ()
-    late = await check_supplement(services, row, log, evidence) if log else []
-    if log and evidence.copies:
-        late += await check_lost_speech(services, row)
-    if evidence.held:  # decrypting reads files, and may have found one damaged
-        evidence = await load_recording_evidence(services, row, fetched)
-    return replace(evidence, unsealing=sample, late=late)
-
-
-def _log(data: bytes) -> list[VerifiedEntry]:
+def log_of_package(data: bytes) -> list[VerifiedEntry]:
     """Returns the log entries of a report package that verify. Other checks report the faults."""
     try:
         return read_log(lines_of(unpack_report(data).files.get(LOG, b"")), Findings())

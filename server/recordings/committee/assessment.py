@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
+from functools import cached_property
 from typing import Any, Literal
 
 from server.base.texts import say
@@ -15,7 +16,7 @@ from server.base.times import VIETNAM, stamp_vi
 from server.recordings.committee import restore_losses
 from server.store.federation.restores import Restore
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding, Findings
+from server.verify.findings import FILES_SAMPLED, Finding, Findings
 from server.verify.log.amendments import names_of
 from server.verify.log.session_times import session_timeline
 from server.verify.recording import coverage
@@ -33,16 +34,23 @@ from voting.signing import PublicKey
 
 # Why the cell gives no manifest: it is unreachable, has none, or does not know that we may ask.
 ManifestFetchResult = Literal["given", "away", "gone", "unasked", "garbled"]
+# Files drawn from those that stay at the cell. If 1% are altered, 95% of samples find one.
+SAMPLE_SIZE = 300
 MAX_LISTED = 8  # findings per kind of fault
 Record = Mapping[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class ManifestCopy:
     """A copy of a recording's manifest, and when it was received from the cell."""
 
     at: datetime
     lines: Sequence[bytes]
+
+    @cached_property
+    def parsed(self) -> Manifest | int:
+        """The manifest, or the number of the line at which its chain breaks."""
+        return read_manifest(self.lines)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +77,11 @@ class RecordingEvidence:
     late: Sequence[Finding] = ()  # results of checking the supplement, and what it leaves missing
     # The SHA-256 of each file that had come intact and was then found damaged in our own store.
     damaged: Mapping[str, str] = field(default_factory=dict)
-    cell_busy: bool = False  # the installation holds another session, so its handover waits
+    cell_busy: bool = False  # the installation holds another session, which slows its handover
+    wanted: Set[str] = frozenset()  # base names of the files that we keep, here or not yet
+    optional: Set[str] = frozenset()  # paths of the files without which the verdict is complete
+    queued: Mapping[str, datetime] = field(default_factory=dict)  # to be hashed, and since when
+    overdue_before: datetime = datetime(2000, 1, 1, tzinfo=UTC)  # for `queued`
 
 
 def trusted_manifest(
@@ -89,36 +101,24 @@ def trusted_manifest(
         if best is not None and _continues(copy, best):
             best = copy
         elif best is None:
-            manifest = read_manifest(copy.lines)
+            manifest = copy.parsed
             if isinstance(manifest, Manifest) and heads <= manifest.heads.keys():
                 best = copy
     best = best or next(iter(received.copies), None)
-    manifest = read_manifest(best.lines) if best else 0
+    manifest = best.parsed if best else 0
     if best and isinstance(manifest, Manifest) and received.last_head in manifest.heads:
-        return replace(best, lines=best.lines[: manifest.heads[received.last_head]])
+        end = manifest.heads[received.last_head]
+        return replace(best, lines=best.lines[:end]) if end < len(best.lines) else best
     return best
 
 
-def segments_to_verify(
-    manifest: Manifest, received: RecordingEvidence, before: datetime
-) -> list[Record]:
-    """Returns the segments to verify, in order of priority.
-
-    First come those never fetched, audio ahead of video since it matters most; then those
-    the cell lacked, as its disk may be back; then those last verified by `before`.
-    """
-
-    def priority(record: Record) -> tuple[int, float]:
-        arrivals = _arrivals_by_digest(received, record)
-        if arrivals.keys() - {""}:
-            return 3, max(arrivals.values()).timestamp()
-        return 2 if arrivals else int(record["kind"] != "audio"), record["start_utc_ms"]
-
-    turns = sorted(((priority(seg), seg) for seg in manifest.segments), key=lambda pair: pair[0])
-    return [segment for (rank, at), segment in turns if rank < 3 or at <= before.timestamp()]
+def trusted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> list[Record]:
+    """Returns the segments of the trusted manifest; none if it or the log is unreadable."""
+    copy = trusted_manifest(log, received) if log else None
+    return list(copy.parsed.segments) if copy and isinstance(copy.parsed, Manifest) else []
 
 
-def _arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
+def arrivals_by_digest(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
     arrivals = received.files.get(record["file"], {})
     if _damaged_here(received, record):  # the cell has done its part, and need not have it still
         return {digest: at for digest, at in arrivals.items() if digest}
@@ -147,14 +147,14 @@ def was_received(received: RecordingEvidence, record: Record) -> bool:
 
 
 def _was_handed_over(received: RecordingEvidence, copy: ManifestCopy) -> bool:
-    manifest = read_manifest(copy.lines)
+    manifest = copy.parsed
     return isinstance(manifest, Manifest) and all(
         was_received(received, record) for record in manifest.segments
     )
 
 
 def _has_all_replicas(received: RecordingEvidence, copy: ManifestCopy) -> bool:
-    manifest = read_manifest(copy.lines)
+    manifest = copy.parsed
     return isinstance(manifest, Manifest) and all(
         has_replica(received, record) for record in manifest.segments
     )
@@ -175,7 +175,7 @@ def check_recording_evidence(
     points = logged_heads(log)
     copy = trusted_manifest(log, received)
     if not points and not received.last_head:  # the recorder itself has reported nothing
-        if copy is not None or _was_recorded(log):
+        if copy is not None or was_recorded(log):
             yield Finding("unchecked", _finding_text("unbound"))
         if copy is None:
             return
@@ -196,7 +196,7 @@ def check_recording_evidence(
         if received.answer in ("away", "unasked"):
             yield Finding("unchecked", _finding_text(received.answer))
         return
-    manifest = read_manifest(copy.lines)
+    manifest = copy.parsed
     if isinstance(manifest, int):
         yield _broken("altered", line=manifest)
         return
@@ -230,7 +230,7 @@ def _lost_in_restore(
     """Returns the cell's backup restore that explains missing segments, if any, and those."""
     if not received.restores or received.destroyed:
         return None, []
-    manifest = read_manifest(copy.lines) if copy else 0
+    manifest = copy.parsed if copy else 0
     segments = manifest.segments if isinstance(manifest, Manifest) else ()
     ends = [*map(restore_losses.written_at, segments), *(entry.time for entry, _ in points)]
     cause, lost = None, list[Record]()
@@ -320,7 +320,7 @@ def _changes(
     for copy in received.copies:
         if _continues(kept, copy) or (_continues(copy, kept) and not _media_after(kept, copy)):
             continue
-        other = read_manifest(copy.lines)
+        other = copy.parsed
         if isinstance(other, Manifest) and _is_cut_by_restore(received, other, manifest):
             continue  # the backup was made during the session, and its recorder ended it anew
         yield _broken("given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at))
@@ -364,13 +364,17 @@ def _files(
         kind: defaultdict[str, list[Record]](list)
         for kind in ("file_altered", "file_gone", "file_missing")
     }
-    good, left = [], 0
+    good, left, skipped = [], 0, 0
     for record in others:
-        arrivals = _arrivals_by_digest(received, record)
+        arrivals = arrivals_by_digest(received, record)
         if _damaged_here(received, record) and arrivals.keys() <= {record["sha256"]}:
             continue
         if not arrivals:
-            left += 1
+            requested = received.queued.get(record["file"], received.overdue_before)
+            if record["file"] in received.optional and requested >= received.overdue_before:
+                skipped += 1
+            else:
+                left += 1
             continue
         last = max(arrivals, key=lambda digest: arrivals[digest])
         if arrivals.keys() - {"", record["sha256"]}:
@@ -397,13 +401,20 @@ def _files(
         if here:
             yield Finding("ok", _finding_text("files_some", count=here, total=total))
     elif left:
-        text_key = "files_away" if received.answer == "away" else "files_left"
+        text_key = (
+            "files_away" if received.answer == "away" and not received.wanted else "files_left"
+        )
         yield Finding("unchecked", _finding_text(text_key, left=left, total=total))
         if good:
             yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
     elif good and len(good) == total:
         times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
         yield Finding("ok", _finding_text("files", count=total, **times))
+    elif good and len(good) + skipped == total:
+        sentence = _finding_text(
+            "files_sampled", count=len(good), total=total, skipped=skipped, sample=SAMPLE_SIZE
+        )
+        yield Finding("ok", sentence, code=FILES_SAMPLED)
     elif good and (damaged or explained):
         yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
     if received.cell_busy and not received.destroyed:
@@ -452,12 +463,12 @@ def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
 
 def _media_after(kept: ManifestCopy, longer: ManifestCopy) -> bool:
     """Checks if the longer manifest adds media, rather than only a recorder's restart."""
-    manifest = read_manifest(longer.lines)
+    manifest = longer.parsed
     records = manifest.records[len(kept.lines) :] if isinstance(manifest, Manifest) else ()
     return not records or recording_continues(records)
 
 
-def _was_recorded(log: Iterable[VerifiedEntry]) -> bool:
+def was_recorded(log: Iterable[VerifiedEntry]) -> bool:
     """Whether the log says that a recorder was at work."""
     state_field = {"opened": "recorder", "recorder-changed": "state"}
     return any(

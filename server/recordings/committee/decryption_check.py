@@ -14,7 +14,7 @@ from server.recordings.committee.assessment import (
     RecordingEvidence,
     has_replica,
     segment_basename,
-    trusted_manifest,
+    trusted_segments,
 )
 from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
 from server.recordings.keys import session_keys
@@ -23,7 +23,7 @@ from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
-from server.verify.recording.manifest import decrypted_name, read_manifest
+from server.verify.recording.manifest import decrypted_name
 
 AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are decrypted for one verdict
 
@@ -35,7 +35,7 @@ async def check_decryption(
     received: RecordingEvidence,
 ) -> list[Finding]:
     """Decrypts a sample of our copied segments and compares them with the manifest's hashes."""
-    encrypted = await in_thread_pool(_encrypted_segments, log, received)
+    encrypted = list(filter(decrypted_name, await in_thread_pool(trusted_segments, log, received)))
     here = [segment for segment in encrypted if has_replica(received, segment)]
     if not encrypted or (not here and (received.destroyed or received.cell_busy)):
         return []  # another finding says why
@@ -67,12 +67,6 @@ async def check_decryption(
         "note" if services.clock() < row.received_at + RECORDING_FINISH_DELAY else "unchecked"
     )
     return [Finding(level, say("vault.no_key") if shut else say("portal.unsealing.none_here"))]
-
-
-def _encrypted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> list[Record]:
-    copy = trusted_manifest(log, received)
-    manifest = read_manifest(copy.lines) if copy else 0
-    return [] if isinstance(manifest, int) else list(filter(decrypted_name, manifest.segments))
 
 
 def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:

@@ -1,12 +1,10 @@
-"""Fetches, hashes and stores evidence of a recording from the cell's server."""
+"""Fetches and stores evidence of a recording from the cell's server."""
 
-import asyncio
 import hashlib
-import time
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import replace
 from datetime import datetime, timedelta
 from urllib.parse import quote
 
@@ -19,15 +17,10 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.recordings.committee.assessment import (
     ManifestCopy,
     ManifestFetchResult,
-    Record,
     RecordingEvidence,
-    segment_basename,
-    segments_to_verify,
-    trusted_manifest,
-    was_received,
 )
+from server.recordings.queries import file_checks, received_files
 from server.recordings.queries import received as queries
-from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
 from server.store.archive import retention
 from server.store.blobs import BlobMissing
@@ -37,16 +30,13 @@ from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting.sessions import GOING_ON
 from server.store.tables.recordings import HandedFileRow, ReceivedFileRow
-from server.verify.chain import VerifiedEntry
 from server.verify.recording import supplement
 from server.verify.recording.manifest import read_manifest
-from signaling.shared.tasks import spawn
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
-CONCURRENT_DOWNLOADS = 4
 COLLECTION_PERIOD = timedelta(days=2)  # the cell may be unreachable for a while after its report
 RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
-LONGEST_WAIT = timedelta(days=1)  # of a handover, for other sessions of the installation
+LONGEST_WAIT = timedelta(days=1)  # for requested files, before the verdict calls them unchecked
 LONGEST_SILENCE = timedelta(hours=2)  # of a running session: one in a room writes little
 MALFORMED_DATA_ERRORS = (
     ValueError,
@@ -57,19 +47,6 @@ MALFORMED_DATA_ERRORS = (
     OverflowError,
     OSError,
 )
-
-
-@dataclass(frozen=True, slots=True)
-class FetchBudget:
-    """Limits of time and bytes for verifying files while a user waits.
-
-    Files last verified more than `again` ago are verified again, since a cell can lose them
-    at any time.
-    """
-
-    seconds: float
-    bytes: int
-    again: timedelta = timedelta(days=1)
 
 
 async def refresh_manifest(
@@ -93,11 +70,13 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
     """Stores a new version of a cell's recording manifest. Returns False if it is unreadable."""
     session_id = row.session_id
     data = data[: data.rfind(b"\n") + 1]  # the line being written has not been reported yet
-    if not await in_thread_pool(_usable, data):
-        return False
     known = await services.database.read(queries.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
-    if digest not in {copy.sha256 for copy in known} and len(known) < MAX_MANIFEST_COPIES:
+    if digest in {copy.sha256 for copy in known}:
+        return True
+    if not await in_thread_pool(_usable, data):
+        return False
+    if len(known) < MAX_MANIFEST_COPIES:
         await services.blobs.put(_blob(session_id, digest), data)
         await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
@@ -137,8 +116,9 @@ class ManifestCollector:
     async def poll(self) -> None:
         since = self.services.clock() - COLLECTION_PERIOD
         rows = await self.services.database.read(peers.received_since, since)
+        away = set[str]()
         for row in rows:
-            if row.session_id in self.done:
+            if row.session_id in self.done or row.peer_id in away:
                 continue
             answer = await refresh_manifest(self.services, self.client, row)
             # The manifest grows while the recorder runs; then it is reported as finished.
@@ -146,6 +126,10 @@ class ManifestCollector:
                 "recorded" in row.status
                 or row.received_at < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
             )
+            if answer == "away" and not await self.client.is_reachable(
+                PeerAddress(row.peer_id, row.url)
+            ):
+                away.add(row.peer_id)
             if answer != "away" and finished:
                 self.done.add(row.session_id)
         self.done &= {row.session_id for row in rows}
@@ -169,10 +153,15 @@ def _usable(data: bytes) -> bool:
 
 
 async def load_recording_evidence(
-    services: CoreServices, row: ReceivedReport, answer: ManifestFetchResult
+    services: CoreServices,
+    row: ReceivedReport,
+    answer: ManifestFetchResult,
+    copies: Sequence[ManifestCopy] = (),
 ) -> RecordingEvidence:
     """Loads the committee's manifests, file hashes and certificates for a recording."""
     peer_id, session_id = row.peer_id, row.session_id
+    # The queue is read first: a file that arrives meanwhile is then at worst hashed twice.
+    queued = await services.database.read(file_checks.queued, peer_id, session_id)
     rows = await services.database.read(queries.files, peer_id, session_id)
     head, head_received_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
@@ -180,11 +169,12 @@ async def load_recording_evidence(
         files[file.name][file.sha256] = file.received_at
     files.pop(MANIFEST, None)
     handed = await services.database.read(received_files.list_files, peer_id, session_id)
+    manifests = [file for file in rows if file.name == MANIFEST]
+    if len(copies) != len(manifests):
+        copies = await load_manifest_copies(services, session_id, manifests)
     return RecordingEvidence(
         answer,
-        await load_manifest_copies(
-            services, session_id, [file for file in rows if file.name == MANIFEST]
-        ),
+        copies,
         files,
         head,
         head_received_at,
@@ -194,7 +184,18 @@ async def load_recording_evidence(
         seals=services.keys.public_keys,
         damaged={file.name: file.sha256 for file in handed if file.damaged_at},
         cell_busy=await _handover_waits(services, row, handed),
+        wanted=frozenset(file.name for file in handed),
+        queued=queued,
+        overdue_before=services.clock() - LONGEST_WAIT,
     )
+
+
+async def reload_recording_evidence(
+    services: CoreServices, row: ReceivedReport, before: RecordingEvidence
+) -> RecordingEvidence:
+    """Loads the evidence again, without parsing the same manifests twice."""
+    evidence = await load_recording_evidence(services, row, before.answer, before.copies)
+    return replace(evidence, optional=before.optional)
 
 
 async def _handover_waits(
@@ -231,89 +232,17 @@ async def load_manifest_copies(
     return copies
 
 
-async def hash_segments(
-    services: CoreServices,
-    client: PeerClient,
-    row: ReceivedReport,
-    log: list[VerifiedEntry],
-    received: RecordingEvidence,
-    budget: FetchBudget,
-) -> bool:
-    """Hashes recording segments not verified recently, from our copies or else from the cell.
-
-    Returns False if nothing new was learnt.
-    """
-    copy = trusted_manifest(log, received)
-    manifest = read_manifest(copy.lines) if copy else 0
-    if isinstance(manifest, int):
-        return False
-    again = timedelta(0) if received.answer == "gone" else budget.again  # ours is the only copy
-    left = segments_to_verify(manifest, received, services.clock() - again)
-    if received.answer != "given" or received.destroyed:
-        left = [record for record in left if was_received(received, record)]
-    until = time.monotonic() + budget.seconds
-    hashes: list[tuple[str, str]] = []
-    taken, lost = 0, False
-
-    async def fetch() -> None:
-        nonlocal taken, lost
-        while left and taken < budget.bytes:
-            record = left.pop(0)
-            taken += record["bytes"]
-            digest: str | None = record["sha256"]
-            held = was_received(received, record)
-            if not held or not await committee_copies.read_replica(
-                services, row, segment_basename(record), digest or ""
-            ):
-                lost |= held
-                if held and received.answer != "given":
-                    continue
-                digest = await _hash(client, row, record)
-            if digest is None:
-                left.clear()
-            else:
-                hashes.append((record["file"], digest))
-
-    tasks = [spawn(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
-    await asyncio.wait(tasks, timeout=until - time.monotonic())
-    for task in tasks:
-        task.cancel()
-    await asyncio.gather(*tasks, return_exceptions=True)
-    await store_file_hashes(services, row, hashes)
-    return bool(hashes) or lost
-
-
-async def _hash(client: PeerClient, row: ReceivedReport, record: Record) -> str | None:
-    """The SHA-256 of the cell's copy of that file; empty if it has none, None if unreachable.
-
-    A file longer than the manifest states is not read to its end.
-    """
-    digest, size = hashlib.sha256(), 0
-    try:
-        path = evidence_path(row.session_id, segment_basename(record))
-        async with client.stream(PeerAddress(row.peer_id, row.url), path, {}) as response:
-            if response.status_code == 404:
-                return ""
-            if response.status_code != 200:
-                return None
-            async for piece in response.aiter_raw():
-                digest.update(piece)
-                size += len(piece)
-                if size > record["bytes"]:
-                    break
-    except PeerUnavailable:
-        return None
-    return digest.hexdigest()
-
-
 async def store_file_hashes(
-    services: CoreServices, row: ReceivedReport, hashes: list[tuple[str, str]]
+    services: CoreServices,
+    row: ReceivedReport,
+    hashes: list[tuple[str, str]],
+    expected: bool = False,
 ) -> None:
     now = services.clock()
 
     def write(conn: Connection) -> None:
         for name, digest in hashes:
-            queries.put_file(conn, row.peer_id, row.session_id, name, digest, now)
+            queries.put_file(conn, row.peer_id, row.session_id, name, digest, now, expected)
 
     if hashes:
         await services.database.write(write)

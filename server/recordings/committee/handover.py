@@ -4,6 +4,7 @@ The cell opens the connection, because few cells are reachable from outside.
 """
 
 import zlib
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from starlette.responses import Response
@@ -13,6 +14,8 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Model
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
+from server.documents.reports.bundle import LOG
+from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import RecordingCopy, RecordingsWanted, WantedFiles
 from server.http.call import Call
@@ -20,16 +23,19 @@ from server.http.services import Services
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import (
     last_head,
+    lines_of,
     load_manifest_copies,
+    load_recording_evidence,
     load_supplement_copy,
     refresh_manifest,
     store_file_hashes,
     store_manifest,
 )
+from server.recordings.committee.file_checks import find_optional_files, queue_files
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
-from server.recordings.queries import received, received_files
+from server.recordings.queries import file_checks, received, received_files
 from server.recordings.queries.received_files import File
 from server.recordings.retention_models import RecorderStatement
 from server.recordings.storage import committee_copies
@@ -39,14 +45,17 @@ from server.store.archive import retention
 from server.store.database import Connection
 from server.store.federation import peers, restores
 from server.store.federation.peers import ReceivedReport
+from server.verify.chain import read_log
+from server.verify.findings import Findings
 
-BATCH_SIZE = 50  # file names per response
+BATCH_SIZE = 500  # file names per response
 RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back
 
 
 async def requested_recordings(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
     session_ids = await services.database.read(received_files.sessions, peer_id, now - RETRY_DELAY)
-    return RecordingsWanted(sessions=list(session_ids))
+    to_check = await services.database.read(file_checks.sessions, peer_id)
+    return RecordingsWanted(sessions=sorted({*session_ids, *to_check}))
 
 
 async def next_files_to_transfer(
@@ -70,7 +79,14 @@ async def next_files_to_transfer(
 def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> WantedFiles:
     names = received_files.next_names(conn, peer_id, session_id, before, BATCH_SIZE)
     left = received_files.count_remaining(conn, peer_id, session_id, before)
-    return WantedFiles(files=list(names), files_left=left.files, bytes_left=left.bytes)
+    if MANIFEST in names:  # it decides which of the queued files are kept
+        return WantedFiles(files=list(names), files_left=left.files, bytes_left=left.bytes)
+    more, files, size = file_checks.next_from_cell(
+        conn, peer_id, session_id, BATCH_SIZE - len(names)
+    )
+    return WantedFiles(
+        files=[*names, *more], files_left=left.files + files, bytes_left=left.bytes + size
+    )
 
 
 async def accept_recording_file(
@@ -83,7 +99,8 @@ async def accept_recording_file(
     row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id, name)
     known = await services.database.read(received_files.get_file, *key)
     if known is None:
-        raise Conflict("recording_file_unasked")
+        await _hash_and_discard(services, row, name, data)
+        return
     if known.kept_at is not None:
         return
     if name == MANIFEST:
@@ -100,6 +117,25 @@ async def accept_recording_file(
     full = next((str(entry["file"]) for entry in records if segment_basename(entry) == name), name)
     await store_file_hashes(services, row, [(full, digest)])
     if data:
+        raise Conflict("recording_file_altered")
+
+
+async def _hash_and_discard(
+    services: Services, row: ReceivedReport, name: str, data: bytes
+) -> None:
+    """Checks a file that stays at the cell."""
+    read, key = services.database.read, (row.peer_id, row.session_id)
+    check = await read(file_checks.get, *key, name)
+    if check is None:
+        if await read(received.files, *key, f"segments/{name}"):
+            return  # we have downloaded it since we asked
+        raise Conflict("recording_file_unasked")
+    digest = await in_thread_pool(committee_copies.digest_of, data) if data else ""
+    matches = digest == check.sha256
+    await services.database.write(
+        received.put_file, *key, check.path, digest, services.clock(), expected=matches
+    )
+    if data and not matches:
         raise Conflict("recording_file_altered")
 
 
@@ -148,6 +184,11 @@ async def _want(
             received_files.mark_rejected(conn, *key, MANIFEST, now)
 
     await services.database.write(write)
+    package = await load_received_package(services, row.blob)
+    log = await in_thread_pool(read_log, lines_of(package.files.get(LOG, b"")), Findings())
+    evidence = await load_recording_evidence(services, row, "unasked")
+    optional = await find_optional_files(services, log, evidence)
+    await queue_files(services, row, log, replace(evidence, optional=optional))
 
 
 def files_to_transfer(index: RecordingIndex, everything: bool) -> list[File]:

@@ -50,7 +50,7 @@ from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recording.manifest import read_manifest, read_supplement
+from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import late_segments
 from voting.errors import VotingError
 
@@ -115,7 +115,7 @@ def _build_index(
 ) -> RecordingIndex | None:
     log = read_log(lines_of(data), Findings())
     copy = trusted_manifest(log, received) if log else None
-    manifest = read_manifest(copy.lines) if copy else 0
+    manifest = copy.parsed if copy else 0
     state = _fold_readable_log(session_id, lines_of(data))
     if isinstance(manifest, int) or state is None:
         return None
@@ -161,7 +161,7 @@ async def _fetch_segment(services: CoreServices, row: ReceivedReport, record: Re
         services, row, record, evidence_path(row.session_id, segment_basename(record))
     )
     digest = committee_copies.digest_of(data)
-    await store_file_hashes(services, row, [(record["file"], digest)])
+    await store_file_hashes(services, row, [(record["file"], digest)], digest == record["sha256"])
     if digest != record["sha256"]:
         raise Conflict("recording_file_altered")
     return data

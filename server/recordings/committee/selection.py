@@ -1,20 +1,23 @@
-"""Selects the files of a recording that the upper committee replicates. Pure.
+"""Selects the files of a recording that the upper committee keeps, and those it checks. Pure.
 
-These are all audio, every shared screen, and the camera of whoever presides or has the
+It keeps all audio, every shared screen, and the camera of whoever presides or has the
 floor while they do. The committee's body can rule that everything is transferred
 (`recording.handed_over_whole`).
 """
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from server.recordings.committee.assessment import Record
+from server.recordings.committee.assessment import SAMPLE_SIZE, Record
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session import ENDS
 from server.verify.recording.manifest import person_of
 
 RULE = "recording.handed_over_whole"
 ROOM = "room"  # the participant id of the meeting room's camera
+_KEY_BEGINNINGS = ("roll-call-started", "vote-opened")
+_KEY_ENDINGS = ("roll-call-finished", "vote-announced", "count-announced", "vote-voided")
 _FLOOR_ENDING_EVENTS = ("floor-ended", "left", "removed", "check-in-struck")
 
 
@@ -64,7 +67,14 @@ def select_segments(
         camera = 1 if record["source"] != "camera" else 2
         return 0 if record["kind"] == "audio" else camera, record["start_utc_ms"]
 
-    wanted = [row for row in segments if everything or turn(row)[0] < 2 or in_view(row, spans)]
+    own = defaultdict[str, list[SpeakerInterval]](list)
+    for span in spans:
+        own[span.person].append(span)
+    wanted = [
+        row
+        for row in segments
+        if everything or turn(row)[0] < 2 or in_view(row, own[person_of(row)])
+    ]
     return sorted(wanted, key=turn)
 
 
@@ -72,3 +82,35 @@ def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:
     begin = segment["start_utc_ms"]
     end, person = begin + segment["duration_ms"], person_of(segment)
     return any(span.person == person and span.begin < end and begin < span.end for span in spans)
+
+
+def required_files(
+    segments: Sequence[Record], log: Sequence[VerifiedEntry], rank: Callable[[bytes], str]
+) -> set[str]:
+    """Returns the paths of the files that a complete verdict has hashed.
+
+    These are the files handed over by default, all that show a roll call or a vote, and a sample
+    of the rest. `rank` draws the sample, so the cell must be unable to compute it.
+    """
+    required = {row["file"] for row in select_segments(segments, speaker_intervals(log), False)}
+    for begin, end in _roll_calls_and_votes(log):
+        required.update(
+            row["file"]
+            for row in segments
+            if begin - row["duration_ms"] <= row["start_utc_ms"] <= end
+        )
+    rest = [row for row in segments if row["file"] not in required]
+    rest.sort(key=lambda row: rank(f"{log[0].hash} {row['file']}".encode()))
+    return required | {row["file"] for row in rest[:SAMPLE_SIZE]}
+
+
+def _roll_calls_and_votes(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, int]]:
+    """Yields the beginning and end of each, in epoch ms. An unfinished one lasts to the end."""
+    since: dict[str, int] = {}
+    for entry in log:
+        at, motion = round(entry.time.timestamp() * 1000), str((entry.data or {}).get("motion"))
+        if entry.type in _KEY_BEGINNINGS:
+            since.setdefault(motion, at)
+        elif entry.type in _KEY_ENDINGS:
+            yield since.pop(motion, at), at
+    yield from ((begin, 2**53) for begin in since.values())

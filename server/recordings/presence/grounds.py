@@ -14,7 +14,7 @@ from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Ground, Outside, Presence, Tone
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
-from server.verify.recording.manifest import person_of, read_manifest
+from server.verify.recording.manifest import person_of
 
 Found = Mapping[str, Mapping[str, str]]  # the results of `sample.sum_up`
 _KNOWN = {"real": True} | dict.fromkeys(("repeated", "silence", "tone", "blank", "still"), False)
@@ -42,7 +42,7 @@ def _from_evidence(
     log: Sequence[VerifiedEntry], recording: RecordingEvidence, results: Found | None
 ) -> Outside:
     copy = trusted_manifest(log, recording)
-    manifest = read_manifest(copy.lines) if copy else 0
+    manifest = copy.parsed if copy else 0
     if isinstance(manifest, int):
         return Outside()
     if results is None and recording.destroyed:

@@ -3,23 +3,36 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, select, update
 
+from server.recordings.queries import file_checks
 from server.store.federation import verdicts
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.oversight import FollowedRow, followed
 from server.store.tables.recordings import ReceivedFileRow, received_file
 
 
 def put_file(
-    conn: Connection, peer_id: str, session_id: str, name: str, sha256: str, now: datetime
+    conn: Connection,
+    peer_id: str,
+    session_id: str,
+    name: str,
+    sha256: str,
+    now: datetime,
+    expected: bool = False,
 ) -> None:
-    """Records a received recording file, or updates its time. No `sha256` means it is missing."""
+    """Records a received recording file, or updates its time. No `sha256` means it is missing.
+
+    `expected`: it matches the manifest, so the stored verdict can be renewed later.
+    """
     key = {"peer_id": peer_id, "session_id": session_id, "name": name, "sha256": sha256}
-    known = update(received_file).filter_by(**key).values(received_at=now)
-    if not conn.execute(known).rowcount:
-        conn.execute(insert(received_file).values(**key, received_at=now))
-        verdicts.mark_stale(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
+    if not conn.execute(update(received_file).filter_by(**key).values(received_at=now)).rowcount:
+        insert_if_absent(conn, received_file, {**key, "received_at": now})
+    file_checks.finish(conn, peer_id, session_id, name.rpartition("/")[2])
+    if expected:
+        verdicts.recheck_by(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
+    else:
+        verdicts.mark_stale(conn, peer_id, session_id)
 
 
 def files(

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, and_, func, insert, or_, select, update
 
+from server.recordings.queries import file_checks
 from server.store.federation import verdicts
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.recordings import HandedFileRow, handed_file
@@ -86,7 +87,11 @@ def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
 
 def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
     """Marks a recording file as stored here, whether or not it was requested."""
-    verdicts.mark_stale(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
+    before = get_file(conn, peer_id, session_id, file.name)
+    if file_checks.finish(conn, peer_id, session_id, file.name) or before is None:
+        verdicts.recheck_by(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
+    elif before.damaged_at or not next_names(conn, peer_id, session_id, verdicts.AT_ONCE, 2)[1:]:
+        verdicts.mark_stale(conn, peer_id, session_id)  # repaired, or the last of the handover
     values = {"sha256": file.sha256, "kept_at": now, "refused_at": None, "damaged_at": None}
     if not _change(conn, peer_id, session_id, file.name, **values):
         key = {"peer_id": peer_id, "session_id": session_id}
@@ -103,10 +108,13 @@ def mark_rejected(
 def mark_lost(conn: Connection, peer_id: str, session_id: str, name: str, now: datetime) -> None:
     """Marks our copy of a recording file as missing or damaged, so that it is requested again."""
     _change(conn, peer_id, session_id, name, kept_at=None, damaged_at=now)
+    file_checks.finish(conn, peer_id, session_id, name)
+    verdicts.mark_stale(conn, peer_id, session_id)
 
 
 def forget(conn: Connection, session_id: str, kept_too: bool) -> None:
     """Deletes a destroyed recording's rows of wanted files; with `kept_too`, stored ones too."""
+    file_checks.forget(conn, session_id)
     these = handed_file.delete().where(handed_file.c.session_id == session_id)
     conn.execute(these if kept_too else these.where(handed_file.c.kept_at.is_(None)))
 

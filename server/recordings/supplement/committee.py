@@ -37,7 +37,7 @@ from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import SPEECH_LOST, Finding, Findings, Level
-from server.verify.recording.manifest import read_manifest, read_supplement
+from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
 
 MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
@@ -121,7 +121,7 @@ async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list
 
 def _recorded(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:
     copy = trusted_manifest(log, received)
-    manifest = read_manifest(copy.lines if copy else [])
+    manifest = copy.parsed if copy else 0
     return () if isinstance(manifest, int) else manifest.records
 
 

@@ -22,6 +22,7 @@ from sqlalchemy import (
 
 from server.store import comparisons
 from server.store.accounts.people import CURRENT
+from server.store.federation import verdicts
 from server.store.rows import Values, fetch_all, fetch_first, fetch_one, insert_if_absent
 from server.store.tables.meeting import agenda_item, event, event_payload, session
 from server.store.tables.oversight import followed, inbox
@@ -48,6 +49,7 @@ def change(conn: Connection, session_id: str, values: Values) -> None:
     conn.execute(update(kept).where(kept.c.session_id == session_id).values(**values))
     if "certificate" in values:
         comparisons.mark_session(conn, session_id)
+    verdicts.mark_session_stale(conn, session_id)  # it reads the key and the certificates
 
 
 def destroyed(conn: Connection, session_id: str) -> bool:

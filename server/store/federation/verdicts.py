@@ -1,7 +1,4 @@
-"""Queries for cached verdicts (results of verifying a cell's report) and their recheck times.
-
-Lists use the cache; a report's own page always verifies it again.
-"""
+"""Queries for stored verdicts (results of verifying a cell's report) and their recheck times."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass
@@ -14,14 +11,14 @@ from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select,
 from server.base.access_scope import AccessScope, Cell
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
-from server.store.rows import fetch_all, insert_if_absent
-from server.store.tables.oversight import InboxRow, followed, inbox
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
+from server.store.tables.oversight import InboxRow, VerdictSummaryRow, followed, inbox
 from server.store.tables.oversight import verdict_summary as stored
 from server.verify.answers import Answer, Answers
 
 STALE = "verdict_stale"  # the topic that wakes the job
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
-FILES_DELAY = timedelta(seconds=30)  # a recording arrives as thousands of files
+FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 IDS_PER_QUERY = 5000
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
@@ -45,11 +42,21 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
     return and_(stored.c.peer_id == peer_id, stored.c.session_id == session_id)
 
 
-def mark_stale(conn: Connection, peer_id: str, session_id: str, by: datetime = AT_ONCE) -> None:
-    """Schedules a report to be verified again. Call it in the transaction changing its evidence.
+def mark_stale(conn: Connection, peer_id: str, session_id: str) -> None:
+    """Invalidates a report's verdict. Call it in the transaction that changes its evidence."""
+    invalid = {"due_at": AT_ONCE, "revision": stored.c.revision + 1, "verdict": "", "mac": ""}
+    if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
+        changes.note(conn, STALE)
 
-    Evidence that arrives in many pieces passes a time `by`, so that one check covers them.
-    """
+
+def mark_session_stale(conn: Connection, session_id: str) -> None:
+    """Like `mark_stale`, for evidence that does not name the installation."""
+    for peer_id in conn.scalars(select(inbox.c.peer_id).filter_by(session_id=session_id)).all():
+        mark_stale(conn, peer_id, session_id)
+
+
+def recheck_by(conn: Connection, peer_id: str, session_id: str, by: datetime) -> None:
+    """Schedules a check for `by` at the latest. The stored verdict is served until then."""
     later = or_(stored.c.due_at.is_(None), stored.c.due_at > by)
     if conn.execute(
         update(stored).where(_row(peer_id, session_id), later).values(due_at=by)
@@ -111,20 +118,56 @@ def next_due(conn: Connection) -> datetime | None:
     return due
 
 
-def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> None:
-    """Sets when a report is next verified. Call it before verifying, so no change is lost."""
+def get(conn: Connection, report: InboxRow) -> VerdictSummaryRow | None:
+    query = select(stored).where(_row(report.peer_id, report.session_id))
+    return fetch_first(conn, VerdictSummaryRow, query.filter_by(version=report.number))
+
+
+def _prepare(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
+    """Gives a new or corrected report an empty row that is due. Returns the row's condition."""
     row = _row(report.peer_id, report.session_id)
     empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
-    conn.execute(update(stored).where(row, stored.c.version < report.number).values(**empty))
-    if not conn.execute(update(stored).where(row).values(due_at=due)).rowcount:
-        key = {"peer_id": report.peer_id, "session_id": report.session_id}
-        insert_if_absent(conn, stored, {**key, **empty, "due_at": due})
+    values = {**empty, "verdict": "", "mac": "", "due_at": AT_ONCE}
+    conn.execute(update(stored).where(row, stored.c.version < report.number).values(values))
+    insert_if_absent(
+        conn, stored, {"peer_id": report.peer_id, "session_id": report.session_id, **values}
+    )
+    return row
+
+
+def claim(conn: Connection, report: InboxRow, now: datetime, retry: datetime) -> bool:
+    """Takes a due report for one worker until `retry`. False if another worker has it."""
+    due = update(stored).where(_prepare(conn, report), stored.c.due_at <= now)
+    return conn.execute(due.values(due_at=retry)).rowcount == 1
+
+
+def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> int:
+    """Sets when a report is next verified, and returns the revision of its evidence.
+
+    Call it before reading the evidence, so that no change is lost.
+    """
+    row = _prepare(conn, report)
+    conn.execute(update(stored).where(row).values(due_at=due))
+    return int(conn.execute(select(stored.c.revision).where(row)).scalar_one())
 
 
 def reschedule(conn: Connection, report: InboxRow, was: datetime, due: datetime) -> None:
     """Moves a report's next verification from `was` to `due`, unless new evidence moved it."""
     row = _row(report.peer_id, report.session_id)
     conn.execute(update(stored).where(row, stored.c.due_at == was).values(due_at=due))
+    changes.note(conn, STALE)
+
+
+def put_cell_response(conn: Connection, report: InboxRow, response: str, now: datetime) -> None:
+    values = {"cell_response": response, "cell_asked_at": now}
+    conn.execute(update(stored).where(_prepare(conn, report)).values(values))
+
+
+def put_verdict(conn: Connection, report: InboxRow, revision: int, verdict: str, mac: str) -> None:
+    """Stores a whole verdict, unless its evidence has changed since that revision."""
+    unchanged = update(stored).filter_by(version=report.number, revision=revision)
+    row = _row(report.peer_id, report.session_id)
+    conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac))
 
 
 def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: datetime) -> None:
@@ -179,3 +222,9 @@ def _marks() -> Any:
         .join(followed, same)
         .where(stored.c.marks.is_not(None))
     )
+
+
+def was_unreachable(conn: Connection, peer_id: str, since: datetime) -> bool:
+    """Whether a request for a manifest has failed to reach that installation since then."""
+    query = select(stored.c.session_id).filter_by(peer_id=peer_id, cell_response="away")
+    return conn.execute(query.where(stored.c.cell_asked_at > since).limit(1)).first() is not None

@@ -118,7 +118,7 @@ class PetitionRow:
 petition = table("petition", PetitionRow)
 
 
-# Upper committee: the last verdict on each report, for lists.
+# Upper committee: the last verdict on each report.
 @dataclass(frozen=True, slots=True)
 class VerdictSummaryRow:
     peer_id: Key
@@ -130,6 +130,11 @@ class VerdictSummaryRow:
     # The first two answers, with their grounds.
     for_cell: Annotated[Any | None, Sql(type=JSON(none_as_null=True))]
     due_at: dt.datetime | None  # of the next check
+    revision: Annotated[int, Sql(default="0")]  # counts the changes of its evidence
+    verdict: str  # the whole verdict as JSON; empty once its evidence has changed
+    mac: str
+    cell_response: str  # to our last request for the recording's manifest
+    cell_asked_at: dt.datetime | None
 
 
 verdict_summary = table(

@@ -3,7 +3,7 @@
 from pyhanko.pdf_utils import generic
 
 from server.oversight.desk.indexing import Indexer
-from server.oversight.verdict.verdict import INITIAL_BUDGET, verify_received_report
+from server.oversight.verdict.stored import check_and_store
 from server.recordings.models import Verdict
 from server.store.federation import peers
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, later
@@ -46,7 +46,7 @@ async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
     row = await services.database.read(peers.received, SESSION)
     board = await officers_board(services)
     tasks = [task.signatures for task in (*board.waiting, *board.unsigned)]
-    return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
+    return await check_and_store(services, row, "", "opened"), tasks
 
 
 def sentences_at(verdict: Verdict, level: str) -> str:

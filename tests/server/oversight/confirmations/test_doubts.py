@@ -3,7 +3,7 @@
 import pytest
 
 from server.oversight.confirmations.asking import ask_members
-from server.oversight.verdict.summaries import VerdictChecker
+from server.oversight.verdict.stored import VerdictChecker
 from server.store.federation import verdicts
 from server.store.tables.oversight import inbox
 from tests.server.oversight.confirmations.members import (

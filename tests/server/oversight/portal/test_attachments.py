@@ -34,7 +34,7 @@ from tests.support.evidence import forged
 from tests.support.installations import SESSION, Pair, as_it_ran, ok, signed_post
 from tests.support.meeting import Meeting, convened
 from tests.support.recorded_report import held, recorded, without_end
-from tests.support.reported import get_verdict, sentences
+from tests.support.reported import rechecked_verdict, sentences
 from voting.signing import PrivateKey, canonical_bytes
 
 
@@ -112,14 +112,14 @@ async def test_truncated_log_and_withheld_recording_end_are_flagged(pair: Pair):
     data = pack_report(package, key.public.spki)
     assert unpack_report(data).sha256 == package.sha256
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
-    verdict = await get_verdict(committee)
+    verdict = await rechecked_verdict(committee)
     assert "không có dòng kết thúc" in sentences(verdict, "broken")
     assert "chỉ đối chiếu được với bản kê nhận lúc" in sentences(verdict, "unchecked")
 
     # Nobody withheld what a committee of the first version never asked for.
     earlier = update(followed_header).values(told_at=None)
     await committee.services.database.write(lambda conn: conn.execute(earlier).rowcount)
-    verdict = await get_verdict(committee)
+    verdict = await rechecked_verdict(committee)
     assert "chỉ đối chiếu được với bản kê nhận lúc" in sentences(verdict, "note")
 
 
@@ -128,9 +128,9 @@ async def test_verdict_recovers_when_missing_recording_file_returns(pair: Pair):
     path = pair[0].config.recording_dir / SESSION / "segments/TR_mic4-00000.webm"
     data = path.read_bytes()
     path.unlink()
-    assert "Thiếu 1 tệp" in sentences(await get_verdict(pair[1]), "broken")
+    assert "Thiếu 1 tệp" in sentences(await rechecked_verdict(pair[1]), "broken")
     path.write_bytes(data)
-    verdict = await get_verdict(pair[1])
+    verdict = await rechecked_verdict(pair[1])
     assert verdict["intact"], sentences(verdict)
 
 

@@ -29,7 +29,7 @@ from tests.support.handover import (
     worker_of,
 )
 from tests.support.installations import SESSION, Pair, ok
-from tests.support.reported import get_verdict, sentences
+from tests.support.reported import get_verdict, rechecked_verdict, sentences
 
 DAMAGED = "1/5 tệp hình, tiếng bị hỏng trong kho của máy này"
 
@@ -62,12 +62,12 @@ async def test_verdict_notes_damage_to_only_recording_copy_until_file_is_restore
     shutil.rmtree(pair[0].config.recording_dir / SESSION)
     path, true = damage(pair)
     for _ in range(2):
-        verdict = await get_verdict(pair[1])
+        verdict = await rechecked_verdict(pair[1])
         assert sentences(verdict, "broken") == ""
         assert DAMAGED in sentences(verdict, "note")
         assert "bản sao lưu" in sentences(verdict, "note")
     path.write_bytes(true)
-    assert "5 tệp hình, tiếng nguyên vẹn" in sentences(await get_verdict(pair[1]), "ok")
+    assert "5 tệp hình, tiếng nguyên vẹn" in sentences(await rechecked_verdict(pair[1]), "ok")
 
 
 async def test_recording_upload_delayed_by_other_session_is_excused_temporarily(
@@ -81,11 +81,11 @@ async def test_recording_upload_delayed_by_other_session_is_excused_temporarily(
     await reported(pair, seal=encryptor(str(x25519.Identity.generate().to_public())))
     monkeypatch.setattr(decryption_check, "RECORDING_FINISH_DELAY", timedelta(0))
     await pair[1].services.database.write(another_session)
-    verdict = await get_verdict(pair[1])
+    verdict = await rechecked_verdict(pair[1])
     assert verdict["intact"]
     assert "đang có buổi họp khác" in sentences(verdict, "note")
     monkeypatch.setattr(evidence, "LONGEST_WAIT", timedelta(0))
-    assert "chưa giao tệp nào" in sentences(await get_verdict(pair[1]), "unchecked")
+    assert "chưa giao tệp nào" in sentences(await rechecked_verdict(pair[1]), "unchecked")
 
 
 async def test_recording_files_lost_in_restore_are_not_treated_as_tampering(pair: Pair):

@@ -21,7 +21,6 @@ from server.recordings.storage import committee_copies
 from server.routes import ROUTES
 from server.store.database import Connection
 from server.store.federation import handovers, outbox
-from server.store.tables.meeting import session
 from server.store.tables.recordings import handed_file, handover
 from server.verify.command import verify
 from tests.support.handover import (
@@ -138,9 +137,7 @@ async def test_silent_members_video_stays_at_cell_until_officer_plays_it(pair: P
         refused = await officer.get(away)
         assert (refused.status_code, refused.json()["code"]) == (503, "recording_file_elsewhere")
         verdict = await get_verdict(pair[1])
-        assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
-        assert "Chưa kiểm được 1/7 tệp" in sentences(verdict, "unchecked")
-        assert "6/7 tệp hình, tiếng đã có ở đây" in sentences(verdict, "ok")
+        assert "7 tệp hình, tiếng nguyên vẹn" in sentences(verdict, "ok")  # hashed, not kept
         await pair[0].start()
         assert (await officer.get(away)).is_success
         assert stored(pair[1]) == segments(pair[0])  # what was played is kept
@@ -273,21 +270,6 @@ async def test_encrypted_recording_uploads_unchanged_and_plays_only_with_key(pai
         assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
         played = await officer.get(f"{OFFICER}/recording/TR_mic1-0.webm")
         assert played.content == b"TR_mic1 0" * 50
-
-
-async def test_recording_upload_pauses_during_sessions(pair: Pair):
-    await reported(pair)
-    line = Line()
-
-    def stage(conn: Connection, word: str) -> None:
-        conn.execute(session.update().values(stage=word))
-
-    await pair[0].services.database.write(stage, "items")
-    await worker_of(pair[0], line).send_due()
-    assert line.asked == 0
-    await pair[0].services.database.write(stage, "closed")
-    await worker_of(pair[0], line).send_due()
-    assert line.asked > 0
 
 
 async def test_damaged_recording_copy_is_refetched_on_playback(pair: Pair):

@@ -4,17 +4,14 @@ import hashlib
 import shutil
 from pathlib import Path
 
-import pytest
-
 from recording import manifest
 from server.federation.protocol.client import PeerClient
-from server.oversight.portal import api
-from server.recordings.committee.evidence import FetchBudget, ManifestCollector
+from server.recordings.committee.evidence import ManifestCollector
 from server.store.database import Connection
 from server.store.tables.recordings import received_file
 from tests.support.installations import SESSION, Pair, as_it_ran, meeting_of, ok
 from tests.support.recorded_report import Record, anew, held, without_end
-from tests.support.reported import delivered, get_verdict, sentences
+from tests.support.reported import delivered, get_verdict, rechecked_verdict, sentences
 
 
 def swapped(folder: Path) -> None:
@@ -129,19 +126,19 @@ async def test_verdict_names_each_kind_of_recording_forgery(pair: Pair, tmp_path
 
     for forge, expected in FORGERIES.items():
         forge(folder)
-        verdict = await get_verdict(pair[1])
+        verdict = await rechecked_verdict(pair[1])
         assert not verdict["intact"], forge
         for sentence in expected:
             assert sentence in sentences(verdict, "broken"), forge
         shutil.rmtree(folder)
         shutil.copytree(true, folder)
         await pair[1].services.database.write(forget)
-    verdict = await get_verdict(pair[1])
+    verdict = await rechecked_verdict(pair[1])
     assert verdict["intact"], sentences(verdict)
     assert "5 tệp hình, tiếng nguyên vẹn" in sentences(verdict, "ok")
     for forge, sentence in NAMED_LATER.items():
         forge(folder)
-        assert sentence in sentences(await get_verdict(pair[1]), "broken"), forge
+        assert sentence in sentences(await rechecked_verdict(pair[1]), "broken"), forge
         shutil.rmtree(folder)
         shutil.copytree(true, folder)
 
@@ -179,25 +176,12 @@ async def test_committee_refuses_altered_segment_and_ignores_cells_speaker_renam
 async def test_recording_of_unreachable_cell_is_unchecked_not_intact(pair: Pair):
     await held(pair)
     await pair[0].stop()
-    verdict = await get_verdict(pair[1])
+    verdict = await rechecked_verdict(pair[1])
     assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
     assert "Chưa kiểm được bản ghi âm, ghi hình" in sentences(verdict, "unchecked")
     assert not sentences(verdict, "broken")
     await pair[0].start()
-    assert (await get_verdict(pair[1]))["intact"]
-
-
-async def test_unchecked_recording_files_are_fetched_on_officer_request(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-):
-    await held(pair)
-    monkeypatch.setattr(api, "INITIAL_BUDGET", FetchBudget(seconds=8, bytes=0))
-    path = f"/api/officer/sessions/{SESSION}/verdict"
-    async with await pair[1].officer() as officer:
-        first = ok(await officer.get(path))
-        assert not first["intact"]
-        assert "Chưa kiểm được 5/5 tệp" in sentences(first, "unchecked")
-        assert ok(await officer.post(path))["intact"]
+    assert (await rechecked_verdict(pair[1]))["intact"]
 
 
 async def test_recording_files_lost_or_replaced_after_first_check_are_flagged(pair: Pair):
@@ -218,7 +202,7 @@ async def test_recording_files_lost_or_replaced_after_first_check_are_flagged(pa
         altered = "1 tệp ghi tiếng của đồng chí Đảng viên 04"
         assert altered in sentences(ok(await officer.post(f"{path}/verdict")), "broken")
         shutil.rmtree(folder)
-        assert "không còn bản ghi" in sentences(ok(await officer.get(f"{path}/verdict")), "broken")
+        assert "không còn bản ghi" in sentences(await rechecked_verdict(pair[1]), "broken")
 
 
 async def test_log_received_only_after_close_is_not_certified_intact(pair: Pair):
@@ -229,12 +213,12 @@ async def test_log_received_only_after_close_is_not_certified_intact(pair: Pair)
     m.give("p01", "finish-item", item="i1", conclusion="Kết luận viết lại sau khi bế mạc.")
     m.item("i2").voted(p01="approve", p02="approve", p03="approve").to_close()
     await delivered(pair, m, live=False)
-    verdict = await get_verdict(committee)
+    verdict = await rechecked_verdict(committee)
     assert not verdict["intact"]
     assert "chưa kiểm được có bị viết lại" in sentences(verdict, "unchecked")
     assert "trong lúc họp" not in sentences(verdict, "ok")
     # The same entries, received during the session.
     await as_it_ran(committee, m)
-    verdict = await get_verdict(committee)
+    verdict = await rechecked_verdict(committee)
     assert "viết lại" not in sentences(verdict)
     assert "nhận ngay trong lúc họp" in sentences(verdict, "ok")

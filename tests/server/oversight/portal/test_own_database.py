@@ -22,7 +22,7 @@ from tests.support.installations import (
     review,
     send_once,
 )
-from tests.support.reported import delivered
+from tests.support.reported import delivered, expire_verdicts
 from tests.support.restoring import backed_up, restored, signed_in_again
 
 DOSSIER = f"/api/officer/sessions/{SESSION}"
@@ -125,6 +125,7 @@ async def test_cells_copy_of_access_log_head_exposes_deleted_entries(pair: Pair)
             await edit(
                 committee, access_line.delete(), access_head.delete(), database_fault.delete()
             )
+            await expire_verdicts(committee)
             assert await own_grounds(officer) == {}
             await send_once(cell.services, "access_heads")
             assert await own_grounds(officer) == {"own_access": "doubt"}

@@ -8,8 +8,8 @@ from typing import Any
 import httpx
 import pytest
 
-from server.oversight.verdict import summaries
-from server.oversight.verdict.summaries import VerdictChecker
+from server.oversight.verdict import stored as stored_verdicts
+from server.oversight.verdict.stored import VerdictChecker
 from server.recordings.queries import received
 from server.store.federation import peers, verdicts
 from tests.support.correspondence import CELL, DOSSIER, reported
@@ -53,7 +53,7 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
     now = pair[1].services.clock()
     services = replace(pair[1].services, clock=lambda: now)
     read, write, job = services.database.read, services.database.write, VerdictChecker(services)
-    verify = summaries.verify_received_report
+    verify = stored_verdicts.verify_received_report
 
     async def with_a_change_meanwhile(*args: Any) -> Any:
         verdict = await verify(*args)
@@ -61,12 +61,12 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
         return verdict
 
     with monkeypatch.context() as patch:
-        patch.setattr(summaries, "verify_received_report", with_a_change_meanwhile)
+        patch.setattr(stored_verdicts, "verify_received_report", with_a_change_meanwhile)
         await job.run()
     assert await read(verdicts.next_to_check, now), "a change during the check was lost"
     await job.run()
-    assert await job.run() == now + summaries.LEAST_INTERVAL
-    await write(received.put_file, *KEY, "a.webm", "0" * 64, now)
+    assert await job.run() == now + stored_verdicts.LEAST_INTERVAL
+    await write(received.put_file, *KEY, "a.webm", "0" * 64, now, expected=True)
     assert await job.run() == now + verdicts.FILES_DELAY
 
     await services.blobs.delete((await read(peers.received, SESSION)).blob)

@@ -1,0 +1,129 @@
+"""Stores each report's verdict, serves it while it is valid, and renews it in the background."""
+
+import hashlib
+import time
+from contextlib import suppress
+from datetime import datetime, timedelta
+
+from server.base.release import VERSION
+from server.base.threads import in_thread_pool
+from server.documents.reports import queries as reports
+from server.http.web_bundle import Bundle
+from server.oversight.desk.indexing import RECEIPT_PRIORITY
+from server.oversight.verdict.own_records import check_own_records
+from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
+from server.oversight.verdict.verdict import log_of_package, verify_received_report
+from server.recordings.committee.evidence import LONGEST_WAIT
+from server.recordings.models import CheckProgress, Verdict
+from server.recordings.queries import file_checks
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.federation import verdicts as store
+from server.store.federation.peers import ReceivedReport
+from server.store.meeting import sessions
+
+RETRY_DELAY = timedelta(minutes=10)  # after a check that did not end
+LEAST_INTERVAL = timedelta(minutes=1)
+AGE_FACTOR = 3  # recheck at growing intervals, as deadlines pass and copies can be damaged
+PAUSE_FACTOR = 2  # times a check's processor time, while a session runs on this installation
+
+
+async def current_verdict(services: CoreServices, row: ReceivedReport, pages: str) -> Verdict:
+    """Returns the stored verdict, or a new one if it is invalid. `pages` is our web bundle's hash.
+
+    An old verdict is then renewed in the background.
+    """
+    await check_own_records(services, row)
+    database, now = services.database, services.clock()
+    stored, data = await database.read(store.get, row), await _package(services, row)
+    if stored is None or stored.mac != _mac(services, row, data, pages, stored.verdict):
+        return await check_and_store(services, row, pages, "opened")
+    verdict = Verdict.model_validate_json(stored.verdict)
+    if verdict.expires_at and verdict.expires_at < now:
+        return await check_and_store(services, row, pages, "opened")
+    if now - verdict.checked_at >= (ASK_INTERVAL if verdict.intact else LEAST_INTERVAL):
+        await database.write(store.recheck_by, row.peer_id, row.session_id, now)
+    return await _with_progress(services, row, verdict)
+
+
+async def check_and_store(
+    services: CoreServices, row: ReceivedReport, pages: str, trigger: Trigger
+) -> Verdict:
+    """Computes the verdict anew and stores it."""
+    data = await _package(services, row)
+    log = await in_thread_pool(log_of_package, data) if data else []
+    recording, more = await collect_recording(services, row, log, trigger)
+    now = services.clock()
+    retry = now + RETRY_DELAY
+    revision = await services.database.write(store.schedule, row, retry)
+    verdict = await verify_received_report(services, row, data, log, recording, now, pages)
+    due = now if more else now + max(LEAST_INTERVAL, AGE_FACTOR * (now - row.received_at))
+    text = verdict.model_dump_json()
+    mac = _mac(services, row, data, pages, text)
+
+    def write(conn: Connection) -> None:
+        if verdict.answers:
+            store.put(conn, row, verdict.answers, now)
+        store.put_verdict(conn, row, revision, text, mac)
+        store.reschedule(conn, row, retry, min(due, verdict.expires_at or due))
+
+    await services.database.write(write)
+    return await _with_progress(services, row, verdict)
+
+
+async def _package(services: CoreServices, row: ReceivedReport) -> bytes | None:
+    with suppress(BlobMissing):
+        return await services.blobs.get(row.blob)
+    return None
+
+
+def _mac(
+    services: CoreServices, row: ReceivedReport, data: bytes | None, pages: str, verdict: str
+) -> str:
+    """Binds a verdict to the report's bytes and this release, against edits of the database."""
+    package = hashlib.sha256(data or b"").hexdigest()
+    bound = VERSION, pages, row.session_id, row.sha256, row.state, package, verdict
+    return services.keys.mac("verdict", "\n".join(bound).encode())
+
+
+async def _with_progress(services: CoreServices, row: ReceivedReport, verdict: Verdict) -> Verdict:
+    """Brings the count of checked files up to date."""
+    if verdict.progress is None:
+        return verdict
+    since = services.clock() - LONGEST_WAIT
+    left = await services.database.read(file_checks.count, row.peer_id, row.session_id, since)
+    files = max(verdict.progress.files, left)
+    progress = CheckProgress(files=files, files_checked=files - left)
+    return verdict.model_copy(update={"progress": progress})
+
+
+class VerdictChecker:
+    """The background job that checks one received report per run. Workers may share it."""
+
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._pages: str | None = None
+
+    async def run(self) -> datetime | None:
+        services, now = self.services, self.services.clock()
+        read, write = services.database.read, services.database.write
+        due = await read(store.next_to_check, now)
+        if due is None:
+            return await read(store.next_due)
+        if await read(reports.unreported, now - RECEIPT_PRIORITY):
+            return now + timedelta(seconds=1)  # a chair on this installation waits for a receipt
+        if not await write(store.claim, due, now, now + RETRY_DELAY):
+            return now  # another worker was faster
+        row = await read(peers.received, due.session_id)
+        if row is None or row.peer_id != due.peer_id:
+            # Another installation reported that id first, and officers are shown only its report.
+            await write(store.schedule, due, None)
+            return now
+        if self._pages is None:
+            self._pages = (await in_thread_pool(Bundle.load, services.config.web_dist)).hash
+        began = time.process_time()
+        await check_and_store(services, row, self._pages, "job")
+        pause = PAUSE_FACTOR * (time.process_time() - began) if await read(sessions.running) else 0
+        return services.clock() + timedelta(seconds=pause)
