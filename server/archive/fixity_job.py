@@ -1,5 +1,6 @@
 """Periodic fixity checks of sessions and the file store, to find damage while a backup exists."""
 
+import re
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
@@ -16,8 +17,9 @@ from server.store.blob_inventory import stream_sha256
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import dispatches, peers
+from server.store.federation import dispatches, peers, verdicts
 from server.store.federation.dispatch_envelopes import has_valid_signature
+from server.store.tables.ops import StoredFileRow
 
 CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
 DAY, MAX_LISTED = timedelta(days=1), 20
@@ -26,6 +28,8 @@ BATCH_SIZE = 100  # files
 LEGACY_PREFIXES = (
     "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
 )  # fmt: skip
+# The committee's files that a verdict rests on, with their session's id.
+_EVIDENCE = re.compile(r"(?:manifest|statements|key)/([^-./]+)")
 
 
 async def run_due_fixity_checks(services: CoreServices) -> None:
@@ -44,7 +48,7 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
             check, began = SessionFixityCheck(services, session_id), services.clock()
             await check.run()
             await database.write(
-                queries.record_fixity_check,
+                _record_session_check,
                 session_id,
                 check.files,
                 _truncate_faults(check.faults),
@@ -61,6 +65,25 @@ async def run_due_fixity_checks(services: CoreServices) -> None:
         await database.write(
             queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), began
         )
+
+
+def _record_session_check(
+    conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
+) -> None:
+    """Stores the result. Damage, or its repair, invalidates the session's verdict."""
+    before = queries.get_session(conn, session_id)
+    if faults or (before and before.faults):
+        verdicts.mark_session_stale(conn, session_id)
+    queries.record_fixity_check(conn, session_id, files, faults, at)
+
+
+def _record_file_checks(
+    conn: Connection, results: list[tuple[StoredFileRow, str]], at: datetime
+) -> None:
+    for row, fault in results:
+        if fault != row.fault and (evidence := _EVIDENCE.match(row.name)):
+            verdicts.mark_session_stale(conn, evidence[1])
+    stored_files.record_fixity_checks(conn, results, at)
 
 
 def _truncate_faults(faults: list[str]) -> list[str]:
@@ -114,7 +137,7 @@ async def check_store_fixity(
         if not await goes_on():
             return None
         checked = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
-        await database.write(stored_files.record_fixity_checks, checked, services.clock())
+        await database.write(_record_file_checks, checked, services.clock())
         after = rows[-1].name
     faults = await database.read(stored_files.faults)
     for peer in await database.read(peers.peers):

@@ -13,11 +13,12 @@ from typing import BinaryIO
 from server.base.errors import Unavailable
 from server.base.scratch import scratch_file
 from server.base.threads import in_thread_pool
-from server.documents.reports.bundle import LOG, unpack_report
+from server.documents.reports.bundle import LOG, PackageUnusable, unpack_report
 from server.http.services import Services
 from server.oversight.exports.cell import EPOCH, add_ballots, add_recording
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.store.blobs import BlobMissing, translate_os_errors
+from server.store.federation import verdicts
 from server.store.federation.peers import ReceivedReport
 from server.verify.files.reports import PACKAGE, SIGNATURE
 from server.verify.recording.manifest import STATEMENTS
@@ -26,11 +27,15 @@ from voting.signing import canonical_bytes, to_base64url
 
 async def export(services: Services, row: ReceivedReport, with_recording: bool) -> BinaryIO:
     """Writes a received session's ZIP export to a scratch file, which the caller closes."""
+    # Segments are hashed as they are exported. A new verdict checks the report and the manifest.
+    key = row.peer_id, row.session_id
+    await services.database.write(verdicts.recheck_by, *key, services.clock())
     try:
         data = await services.blobs.get(row.blob)
-    except BlobMissing:
+        package = await in_thread_pool(unpack_report, data)
+    except (BlobMissing, PackageUnusable):
+        await services.database.write(verdicts.mark_stale, *key)
         raise Unavailable("report_damaged") from None
-    package = await in_thread_pool(unpack_report, data)
     statements, recorder = await load_recorder_statements(services, row.session_id)
     keys = _keys(services, data) | {"recorder": recorder}
     with (
