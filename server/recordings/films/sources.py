@@ -70,10 +70,8 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
     if row and (index := await load_recording_index(services, row)):
         handed = await read(received_files.list_files, row.peer_id, session_id)
         handed_over = {file.name for file in handed if file.kept_at}
-        state, elsewhere = (
-            index.state,
-            {index.files[name] for name in index.files.keys() - handed_over},
-        )
+        state = index.state
+        elsewhere = {played for name, played in index.files.items() if name not in handed_over}
     else:
         entries = await read(events.entries_after, session_id, 0)
         state, elsewhere = (
