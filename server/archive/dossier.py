@@ -11,7 +11,7 @@ from server.archive.bagit import Bag
 from server.archive.metadata import metadata_of, session_times
 from server.base.errors import Unavailable
 from server.base.scratch import scratch_file
-from server.base.threads import in_thread_pool
+from server.base.threads import in_thread_pool, to_thread_uninterrupted
 from server.base.times import VIETNAM, to_text, vietnam_day
 from server.documents.issuing.files import issued_files
 from server.federation.cell.reports import package_blob
@@ -182,6 +182,7 @@ async def write_dossier(source: DossierSource, with_recording: bool) -> BinaryIO
         zipfile.ZipFile(file, "w") as archive,
     ):
         await _fill(Bag(archive, f"ho-so-{source.session}"), source, with_recording)
+        await to_thread_uninterrupted(archive.close)  # lists thousands of files
     return file
 
 
@@ -210,4 +211,4 @@ async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
         "made_at": to_text(source.now),
         "absent": absent,
     }
-    bag.sign_and_finish(info, record, keys.seal, keys.rotations)
+    await to_thread_uninterrupted(bag.sign_and_finish, info, record, keys.seal, keys.rotations)

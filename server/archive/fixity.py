@@ -25,7 +25,7 @@ from server.recordings.playback.reader import RecordingReader, open_recording, v
 from server.recordings.queries import films, received_files, transcripts
 from server.recordings.storage import committee_copies, derived
 from server.recordings.storage.disk import load_manifest_index, recording_directory
-from server.recordings.storage.segments import read_supplement_list
+from server.recordings.storage.segments import read_batches, read_supplement_list
 from server.recordings.transcription import storage
 from server.session.log.events import Checkpointed
 from server.store.archive import disposals, retention
@@ -199,12 +199,10 @@ class SessionFixityCheck:
         if late := await read_supplement_list(self.services, self.session):
             parsed = await in_long_task_pool(read_supplement, late)
             self._tally(not parsed.broken_line, f"{self.session}/{supplement.NAME}")
-        for record in reader.records.values():
-            try:
-                intact = await _opens(record, await reader.as_recorded(record), reader)
-            except NotFound:
-                intact = False
-            self._tally(intact, f"{self.session}/{record['file']}")
+        async for batch in read_batches(self.services, self.session, [*reader.records.values()]):
+            checks = ((record["file"], _opens(record, data, reader)) for record, data in batch)
+            for file, intact in await in_long_task_pool(list[tuple[str, bool]], checks):
+                self._tally(intact, f"{self.session}/{file}")
         return None
 
     async def _copies(self, row: ReceivedReport) -> None:
@@ -218,7 +216,7 @@ class SessionFixityCheck:
                 data = await committee_copies.read_replica(
                     self.services, row, segment_basename(record), record["sha256"]
                 )
-                intact = data is not None and await _opens(record, data, reader)
+                intact = await in_long_task_pool(_opens, record, data, reader)
                 self._tally(intact, f"recording/{self.session}/{record['sha256']}")
 
     async def _films(self) -> None:
@@ -242,16 +240,18 @@ TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
 }
 
 
-async def _opens(record: Segment, data: bytes, reader: RecordingReader) -> bool:
+def _opens(record: Segment, data: bytes | None, reader: RecordingReader) -> bool:
     """Returns whether a segment matches its hashes and decrypts.
 
     Segments from before per-session keys are only hashed, as their key may legitimately be
     kept elsewhere.
     """
+    if data is None:
+        return False
     if "clear_sha256" not in record:
         return bool(committee_copies.digest_of(data) == record["sha256"])
     try:
-        await in_long_task_pool(verify_and_decrypt, record, data, reader.identities)
+        verify_and_decrypt(record, data, reader.identities)
     except (Conflict, NotFound):
         return False
     return True

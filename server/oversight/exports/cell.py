@@ -11,7 +11,7 @@ from typing import Any, BinaryIO
 from server.base.errors import Unavailable
 from server.base.json_lines import json_lines
 from server.base.scratch import scratch_file
-from server.base.threads import in_long_task_pool
+from server.base.threads import in_long_task_pool, to_thread_uninterrupted
 from server.base.times import to_text, vietnam_day
 from server.federation.cell.reports import package_blob
 from server.http.services import Services
@@ -81,6 +81,7 @@ async def write_export(
         await in_long_task_pool(write, archive)
         await add_ballots(archive, services, session_id)
         await add_recording(archive, services, session_id, with_recording)
+        await to_thread_uninterrupted(archive.close)  # lists thousands of files
     return file
 
 

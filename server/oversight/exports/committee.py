@@ -12,7 +12,7 @@ from typing import BinaryIO
 
 from server.base.errors import Unavailable
 from server.base.scratch import scratch_file
-from server.base.threads import in_thread_pool
+from server.base.threads import in_thread_pool, to_thread_uninterrupted
 from server.documents.reports.bundle import LOG, PackageUnusable, unpack_report
 from server.http.services import Services
 from server.oversight.exports.cell import EPOCH, add_ballots, add_recording
@@ -50,6 +50,7 @@ async def export(services: Services, row: ReceivedReport, with_recording: bool) 
         await asyncio.to_thread(_write, archive, PACKAGE, data)
         await add_ballots(archive, services, row.session_id)
         await add_recording(archive, services, row.session_id, with_recording)
+        await to_thread_uninterrupted(archive.close)  # lists thousands of files
     return file
 
 

@@ -21,6 +21,7 @@ from server.recordings.committee.evidence import (
 )
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies, segments
 from server.store.archive import retention
 from server.store.core import CoreServices
@@ -64,15 +65,27 @@ async def recording_files(
     manifest = await in_thread_pool(read_manifest, lines_of(lines))
     key = await session_keys.segment_key(services, session_id)
     pieces = (await in_thread_pool(read_supplement, late)).pieces
-    for record in () if isinstance(manifest, int) else (*manifest.segments, *pieces):
-        name, data = record["file"], await _segment(services, session_id, row, record)
-        if data is None:
-            continue
-        if key and decrypted_name(record):
+    records = [] if isinstance(manifest, int) else [*manifest.segments, *pieces]
+    batches = (
+        _copies(services, row, records)
+        if row
+        else segments.read_batches(services, session_id, records)
+    )
+    async for batch in batches:
+        for file in await asyncio.to_thread(_exported, batch, key):
+            yield file
+
+
+def _exported(
+    batch: segments.Batch, key: session_keys.SessionKey | None
+) -> list[tuple[str, bytes]]:
+    def exported(record: Record, data: bytes) -> tuple[str, bytes]:
+        if key and (name := decrypted_name(record)):
             with suppress(Conflict):  # exported as stored; the verifier reports on it
-                data = await asyncio.to_thread(verify_and_decrypt, record, data, key.identities)
-                name = decrypted_name(record)
-        yield FOLDER + name, data
+                return FOLDER + name, verify_and_decrypt(record, data, key.identities)
+        return FOLDER + record["file"], data
+
+    return [exported(record, data) for record, data in batch if data is not None]
 
 
 async def _report(services: CoreServices, session_id: str) -> ReceivedReport | None:
@@ -90,17 +103,18 @@ async def manifest_of(services: CoreServices, session_id: str) -> bytes:
         return b""
     package = await load_received_package(services, row.blob)
     log = await in_thread_pool(read_log, lines_of(package.files[LOG]), Findings())
-    copy = trusted_manifest(log, await load_recording_evidence(services, row, "unasked"))
+    evidence = await load_recording_evidence(services, row, "unasked")
+    copy = await in_thread_pool(trusted_manifest, log, evidence)
     return b"".join(line + b"\n" for line in copy.lines) if copy else b""
 
 
-async def _segment(
-    services: CoreServices, session_id: str, row: ReceivedReport | None, record: Record
-) -> bytes | None:
-    if row is not None:
-        return await committee_copies.read_replica(
-            services, row, segment_basename(record), record["sha256"]
-        )
-    with suppress(NotFound):
-        return await segments.read_raw(services, session_id, segment_basename(record))
-    return None
+async def _copies(
+    services: CoreServices, row: ReceivedReport, records: list[Record]
+) -> AsyncIterator[segments.Batch]:
+    """Reads and checks those of the segments that were handed over to this committee."""
+    files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
+    handed_over = {file.name for file in files}
+    for record in records:
+        if (name := segment_basename(record)) in handed_over:
+            data = await committee_copies.read_replica(services, row, name, record["sha256"])
+            yield [(record, data)]

@@ -2,7 +2,7 @@
 
 import asyncio
 import hashlib
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
@@ -21,7 +21,9 @@ from server.store.blobs import NAME, BlobMissing, open_blobs, translate_os_error
 from server.store.core import Blobs, CoreServices
 from server.store.federation import restores
 
-CONCURRENT_READS = 8
+CONCURRENT_READS = 8  # from the store
+BATCH = 32  # segments from the disk; a switch of threads costs more than reading one
+Batch = list[tuple[Record, bytes | None]]  # None: the segment is missing
 _cached_blob_store = lru_cache(maxsize=4)(open_blobs)
 
 
@@ -73,17 +75,45 @@ async def _read_local_or_remote(services: CoreServices, session_id: str, path: P
     raise NotFound("recording_damaged")
 
 
+async def read_batches(
+    services: CoreServices, session_id: str, records: Sequence[Record]
+) -> AsyncIterator[Batch]:
+    """Reads many segments in order, without decrypting them. Raises Conflict or Unavailable."""
+    directory = recording_directory(services, session_id)
+
+    async def elsewhere(record: Record) -> bytes | None:
+        with suppress(NotFound):
+            return await read_raw(services, session_id, record["file"].rpartition("/")[2])
+        return None
+
+    step = CONCURRENT_READS if services.config.recording_url else BATCH
+    for at in range(0, len(records), step):
+        await require_not_destroyed(services, session_id)
+        batch = await asyncio.to_thread(_read_local, directory, records[at : at + step])
+        rest = iter(await asyncio.gather(*(elsewhere(row) for row, data in batch if data is None)))
+        yield [(record, next(rest) if data is None else data) for record, data in batch]
+
+
+def _read_local(directory: Path, records: Sequence[Record]) -> Batch:
+    def read(file: str) -> bytes | None:
+        with suppress(OSError, NotFound):
+            return packs.read_file(resolve_recording_file(directory, file.rpartition("/")[2]))
+        return None
+
+    return [(record, read(record["file"])) for record in records]
+
+
 async def hash_stored_segments(
     services: CoreServices, session_id: str, records: Sequence[Record]
 ) -> dict[str, str]:
     """Returns the SHA-256 of each segment found on disk or in the store. Raises Unavailable."""
     digests: dict[str, str] = {}
-
-    async def read(file: str) -> None:
-        with suppress(NotFound):
-            data = await read_raw(services, session_id, file.rpartition("/")[2])
-            digests[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
-
-    for at in range(0, len(records), CONCURRENT_READS):
-        await asyncio.gather(*(read(row["file"]) for row in records[at : at + CONCURRENT_READS]))
+    async for batch in read_batches(services, session_id, records):
+        digests |= await asyncio.to_thread(_digests, batch)
     return digests
+
+
+def _digests(batch: Batch) -> dict[str, str]:
+    return {
+        row["file"]: hashlib.sha256(data).hexdigest() for row, data in batch if data is not None
+    }
