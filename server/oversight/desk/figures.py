@@ -10,7 +10,7 @@ from server.base.times import from_text
 from server.meeting.followup.session_summary import Roll, roll_of
 from server.oversight.desk.models import SessionFigures
 from server.session.law.scoring import score_sheet
-from server.session.log.state import Attendance, Member, State
+from server.session.log.state import Attendance, State
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
@@ -48,7 +48,7 @@ def compute_figures(state: State) -> StoredFigures:
     opened, ended = state.opened_at, state.ended_at
     assert opened is not None
     assert ended is not None
-    own = [member for member in state.members.values() if _is_expected(member)]
+    own = [member for member in state.members.values() if member.attendee.expected]
     came = {member.line.id for member in own if member.attended}
     paused = sum(((pause.end or ended) - pause.start for pause in state.recesses), timedelta())
     last_upload = max((from_text(paper.uploaded_at) for paper in state.documents), default=None)
@@ -95,12 +95,6 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
         if line.key == "tasks" and line.whole:
             figures |= {"tasks_due": line.whole, "tasks_done": line.part}
     return figures
-
-
-def _is_expected(member: Member) -> bool:
-    line = member.line
-    excused = line.exempt or line.temporary == "elsewhere" or member.barred is not None
-    return line.temporary != "here" and (member.attended or not excused)
 
 
 def _contributions(state: State) -> list[tuple[str | None, datetime]]:

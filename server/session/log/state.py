@@ -31,6 +31,7 @@ from server.session.log.events import (
 )
 from server.session.log.stages import Stage
 from server.session.log.work import Work
+from voting.attendance import Attendee
 from voting.ballot import Choice
 from voting.decision import DecisionKind, DecisionRule
 from voting.electorate import Base, Category, Exclusion, MemberStanding
@@ -150,6 +151,10 @@ class Member:
     @property
     def standing(self) -> MemberStanding:
         return standing(self.line)
+
+    @property
+    def attendee(self) -> Attendee:
+        return Attendee(self.standing, self.attended, self.barred is not None)
 
     def certificate(self, key_id: str) -> Certificate | None:
         """Returns the member's certificate for this device key, even if revoked, or None."""

@@ -205,15 +205,13 @@ def _summary(history: History, grounds: Sequence[Ground]) -> str:
     if history.terms["mode"] == ONE_ROOM:
         permit = "Họp tập trung"
     elif _permit_checked(grounds):
-        permit = "Có văn bản cho phép họp trực tuyến"
+        permit = "Được phép họp trực tuyến"
     elif history.terms["authorisation"]["number"]:
-        permit = "Có nêu văn bản cho phép, chưa đối chiếu"
+        permit = "Có nêu giấy phép"
     else:
         permit = "Họp trực tuyến"
-    counts = attendance(history)
-    return (
-        f"{permit}; {counts[0]}/{counts[1]} đồng chí có mặt, đủ tỷ lệ." if counts else f"{permit}."
-    )
+    attended, expected = attendance(history)
+    return f"{permit}; {attended}/{expected} có mặt."
 
 
 def _leading(grounds: Sequence[Ground]) -> str:

@@ -6,6 +6,8 @@ from datetime import date, datetime, timedelta
 from server.verify.answers import Ground
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import History
+from voting.attendance import Attendee, attendance_figure
+from voting.electorate import barred_from_attending
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 from voting.kinds import ONE_ROOM, held_under, least_minutes
 from voting.rules import RuleSet, rules_of_log
@@ -26,7 +28,20 @@ def session_grounds(history: History) -> Iterator[Ground]:
     yield from _ending(history, rules)
 
 
-def attendance(history: History) -> tuple[int, int] | None:
+def attendance(history: History) -> tuple[int, int]:
+    """Returns how many members attended, and how many were expected."""
+    rules = rules_of_log(history.terms["rules"])
+    return attendance_figure(
+        Attendee(
+            person.standing,
+            person.attended,
+            person.barred or barred_from_attending(person.standing, rules) is not None,
+        )
+        for person in history.roll.people.values()
+    )
+
+
+def _most_voters(history: History) -> tuple[int, int] | None:
     """Returns the peak number of voters present, at roll call or a vote, and the total eligible."""
     roll = history.first("roll-call-finished")
     if roll is None or roll.data is None:
@@ -109,10 +124,10 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
 
 
 def _quorum(history: History) -> Iterator[Ground]:
-    if (counts := attendance(history)) is None:
+    if (counts := _most_voters(history)) is None:
         return
     present, base = counts
-    share = f"{present}/{base} đồng chí được biểu quyết có mặt"
+    share = f"{present} trong {base} đồng chí được biểu quyết có mặt cùng lúc"
     if 2 * present > base:
         yield Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
     else:

@@ -55,9 +55,7 @@ def test_verdict_on_ordinary_session_is_lawful_intact_but_awaiting_witnesses(fiv
         ("good", "Nguyên vẹn"),
         ("open", "Chưa xác nhận"),
     ]
-    assert verdict.lawful.sentence == (
-        "Có nêu văn bản cho phép, chưa đối chiếu; 7/7 đồng chí có mặt, đủ tỷ lệ."
-    )
+    assert verdict.lawful.sentence == ("Có nêu giấy phép; 7/7 có mặt.")
     (vote,) = verdict.votes
     assert (vote.in_favour, vote.signed, vote.by_hand, vote.label) == (5, 5, 0, "Còn thiếu 4")
 
@@ -307,7 +305,7 @@ def test_committees_permit_check_replaces_unverified_permit_caveat(five_to_two: 
     checked = Outside(lawful=[Ground("good", "permit_ours", "Đúng văn bản của cấp trên.")])
     lawful = answers(five_to_two, checked).lawful
     assert lawful.headline == "Đúng"
-    assert lawful.sentence.startswith("Có văn bản cho phép họp trực tuyến; 7/7")
+    assert lawful.sentence.startswith("Được phép họp trực tuyến; 7/7")
     assert not any("chưa đối chiếu" in ground.sentence for ground in lawful.grounds)
 
 
