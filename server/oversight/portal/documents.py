@@ -1,4 +1,4 @@
-"""Committee handlers for a session's signed documents, resolutions and tally sheets."""
+"""Committee handlers for a session's signed documents, chapters, resolutions and tally sheets."""
 
 import base64
 from collections.abc import Sequence
@@ -34,6 +34,7 @@ from server.federation.committee.document_check import entries_of, verify_receiv
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
+from server.recordings.chapters import Chapters, chapters_of
 from server.session.log.state import State
 from server.session.view.draft_models import DraftShown, DraftTextShown
 from server.session.view.drafts import drafts_view, version_view
@@ -136,6 +137,17 @@ async def received_history(call: Call, report: InboxRow | ReceivedReport) -> Ses
         return await in_thread_pool(lambda: fold_history(entries_of(package)))
     except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
         raise Conflict("issued_no_log") from None
+
+
+async def list_chapters(call: Call) -> Chapters:
+    """Lists the roll call, agenda items, votes and incidents of a reported session."""
+    report = await dossiers.access_dossier(call)
+    package = await load_received_package(call.services, report.blob)
+    try:
+        log = await in_thread_pool(lambda: [entry.logged() for entry in entries_of(package)])
+        return Chapters(chapters=await in_thread_pool(chapters_of, report.session_id, log))
+    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+        raise Conflict("chapters_unreadable") from None
 
 
 def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> IssuedDocumentRow | None:

@@ -18,6 +18,7 @@ ROUTES = [
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}/text", Who.READER, attachments.show_reported_text, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}/pages/{page}", Who.READER, attachments.show_reported_page, rate=HEAVY_RATE),
     Route("POST", "/api/peer/issued", Who.PEER, documents.take_issued, max_body=2 * MAX_SIGNED_BYTES, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/chapters", Who.READER, documents.list_chapters, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/resolutions", Who.READER, documents.list_resolutions, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued", Who.READER, documents.list_received, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", Who.READER, documents.read_received, rate=HEAVY_RATE),

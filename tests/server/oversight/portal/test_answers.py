@@ -16,6 +16,7 @@ async def test_portal_verdict_and_offline_verifier_agree_on_presence_and_ballots
     await delivered(pair, recorded(cell_side))
     online = (await get_verdict(committee))["answers"]
     async with await committee.officer() as officer:
+        listed = await officer.get(f"/api/officer/sessions/{SESSION}/chapters")
         export = await officer.get(f"/api/officer/sessions/{SESSION}/export?recording=1")
     (tmp_path / "export.zip").write_bytes(export.content)
     offline = verify(tmp_path / "export.zip", replay_findings).answers
@@ -28,6 +29,7 @@ async def test_portal_verdict_and_offline_verifier_agree_on_presence_and_ballots
     assert presence in [ground["sentence"] for ground in online["witnesses"]["grounds"]]
     assert presence in [ground.sentence for ground in offline.witnesses.grounds]
     (vote,) = online["votes"]
+    assert vote["motion"] in [chapter["motion"] for chapter in listed.json()["chapters"]]
     assert (vote["signed"], vote["unseen"]) == (offline.votes[0].signed, offline.votes[0].unseen)
     assert (vote["signed"], vote["unseen"], vote["stands_without_doubtful"]) == (3, 2, False)
     assert online["intact"]["headline"] == "Nguyên vẹn"

@@ -1,0 +1,53 @@
+"""A session's chapters, and the attendance figure that they share with the other screens."""
+
+from dataclasses import replace
+
+from server.oversight.desk.figures import compute_figures
+from server.recordings.chapters import Chapter, chapters_of
+from tests.server.verify.answering import ALL, answers, cast, split
+from tests.support.meeting import Meeting, convened
+
+
+def chapters(meeting: Meeting) -> list[Chapter]:
+    return chapters_of(meeting.state.session, [entry.logged() for entry in meeting.entries])
+
+
+def at_vote(meeting: Meeting, *present: str) -> Meeting:
+    meeting.gather(*present).open().give("p01", "start-roll-call")
+    for person in present:
+        meeting.check_in(person)
+    return meeting.give("p01", "finish-roll-call").to_items().to_vote()
+
+
+def test_removal_and_voided_vote_are_incidents_before_the_repeated_vote() -> None:
+    meeting = at_vote(Meeting(convened(7, 0)), *ALL)
+    meeting.wait(5).give("p01", "remove", person="p07", reason="Có người ngoài")
+    cast(meeting.wait(5).open_vote(), split(3, 6))
+    meeting.give("p01", "void-vote", motion="m1", reason="Lỗi đường truyền")
+    cast(meeting.wait(5).give("p01", "repeat-vote", motion="m1"), split(5, 6), "m2")
+    meeting.give("p01", "close-vote", motion="m2").wait(5).give("p01", "announce", motion="m2")
+
+    roll, *items, removal, voided, vote = chapters(meeting)
+    assert (roll.kind, {item.kind for item in items}) == ("roll", {"item"})
+    assert (removal.kind, voided.kind) == ("incident", "incident")
+    assert removal.title == "Mời đồng chí Đảng viên 07 rời phòng họp"
+    assert (voided.figures, voided.note) == ("Lúc hủy 3/7", "“Lỗi đường truyền”")
+    assert (vote.outcome, vote.figures) == ("passed", "5/7, cần 4")
+    assert (vote.at, vote.until) == (meeting.state.motions["m2"].opened_at, meeting.state.time)
+
+
+def test_chapters_answers_and_figures_give_the_same_attendance() -> None:
+    """p06 is absent, p07 suspended, p08 a visitor, p09 probationary, p10 and p11 exempt."""
+    summons = convened(8, 1, 2)
+    roster = list(summons.roster)
+    roster[6], roster[7] = replace(roster[6], suspended=True), replace(roster[7], temporary="here")
+    eligibility = replace(summons.eligibility, cannot_meet=7, denominator=7, needed=4)
+    meeting = Meeting(replace(summons, roster=tuple(roster), eligibility=eligibility))
+    cast(at_vote(meeting, *ALL[:5], "p08", "p09", "p10").open_vote(), split(5, 5))
+    meeting.cast("p10", "approve").give("p01", "close-vote", motion="m1")
+    meeting.give("p01", "announce", motion="m1").to_agreement().give("p01", "close")
+
+    figures = compute_figures(meeting.state).figures
+    assert (figures.attended, figures.expected) == (7, 8)
+    assert chapters(meeting)[0].figures == "7/8 có mặt"
+    assert answers(meeting).lawful.sentence.endswith("; 7/8 có mặt.")
