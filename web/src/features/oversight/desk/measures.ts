@@ -38,12 +38,14 @@ const share = (
   describe: (of) => `${of[part]}/${of[whole]}`,
 });
 
+const lead = plain(t('lead'), 'lead_hours', t('unit.hours'));
+
 /** One chart each; a second measure is drawn dashed. */
 export const CHARTS: readonly (readonly [Measure, ...Measure[]])[] = [
   [share(t('attendance'), 'attended', 'expected')],
   [plain(t('minutes'), 'minutes', t('unit.minutes'))],
   [plain(t('speakers'), 'speakers')],
-  [plain(t('lead'), 'lead_hours', t('unit.hours'))],
+  [{ ...lead, describe: (of) => ((of.lead_hours ?? 0) < 0 ? t('lead.after') : lead.describe(of)) }],
   [plain(t('score'), 'score_claimed', '', 100), plain(t('reckoned'), 'score_reckoned', '', 100)],
   [share(t('tasks'), 'tasks_done', 'tasks_due')],
 ];

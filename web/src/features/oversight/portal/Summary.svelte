@@ -10,6 +10,8 @@
 
   let { session, player }: { session: SessionSummary; player?: Player | null } = $props();
   const t = texts(figures);
+  /** The other anomalies are about the whole session, so there is no moment to listen to. */
+  const AUDIBLE = ['left', 'undiscussed', 'gaps'];
 </script>
 
 {#if session.figures}
@@ -26,11 +28,11 @@
 {/if}
 {#if session.anomalies.length}
   <ul aria-label={t('anomalies')}>
-    {#each session.anomalies as { sentence, at }, i (i)}
+    {#each session.anomalies as { kind, sentence, at }, i (i)}
       <li>
         <TriangleAlert size={20} />
         <span>{sentence}</span>
-        {#if at && session.readable !== false}<Moment
+        {#if at && AUDIBLE.includes(kind) && session.readable !== false}<Moment
             {at}
             page="/ho-so/{session.session_id}"
             {player}
