@@ -159,9 +159,10 @@ def _papers(progress: Progress) -> MonthTask:
         state: TaskState = "open" if stage == "draft" else "optional"
         return _task("papers", state, "carried", f"{page}/chuan-bi/nghi-quyet")
     names = [*progress.papers, *([say("month.papers.draft")] * (progress.resolution != "none"))]
+    section = f"{page}#tai-lieu"
     if names:
-        return _task("papers", "done", "sent", page, names=_abbreviate(names))
-    return _task("papers", "optional" if changeable else "done", "none", page)
+        return _task("papers", "done", "sent", section, names=_abbreviate(names))
+    return _task("papers", "optional" if changeable else "done", "none", section)
 
 
 def _abbreviate(names: Sequence[str]) -> str:

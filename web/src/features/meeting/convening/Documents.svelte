@@ -126,9 +126,13 @@
       await del(`/api/sessions/${session.id}/documents/${document.id}`);
       onchange();
     });
+
+  function showIfLinked(section: HTMLElement) {
+    if (location.hash === '#tai-lieu') section.scrollIntoView();
+  }
 </script>
 
-<section aria-labelledby="documents-title">
+<section aria-labelledby="documents-title" {@attach showIfLinked}>
   <h2 id="documents-title">{t('draft.documents')}</h2>
   {#if session.documents.length}
     <Rows>
