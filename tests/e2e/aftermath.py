@@ -40,7 +40,7 @@ async def the_report_is_corrected(meeting: Meeting, chair: Screen, officer: Scre
     await chair.sees("Bản số 2")
     await chair.look("113-corrected")
     await officer.page.reload()
-    await officer.press(re.compile("^Văn bản"))
+    await officer.page.get_by_role("tab", name="Văn bản").click()
     await officer.sees("Các bản đã trả lại")
     await officer.sees("Mất điện, máy của chủ trì tắt.")
     await officer.look("114-versions")

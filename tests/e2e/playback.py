@@ -232,7 +232,7 @@ async def jumps_land(leader: Screen, recording: dict[str, Any], files: dict[str,
     page = leader.page
     starts = {path: file.start for path, file in files.items()}
     await page.evaluate(PRESSED)
-    for kind, button in (("item", "button.item"), ("vote", "button.vote")):
+    for kind, button in (("item", ".chapters .item button"), ("vote", ".chapters .vote button")):
         marks = [mark for mark in recording["marks"] if mark["kind"] == kind]
         await page.locator(button).last.click()
         await leader.button("Dừng").wait_for()
@@ -250,13 +250,13 @@ async def jumps_land(leader: Screen, recording: dict[str, Any], files: dict[str,
 
 async def everybody_and_one_person_are_seen(leader: Screen) -> None:
     page = leader.page
-    await leader.press("Mọi người")
+    await page.get_by_label("Cách xem").select_option(label="Mọi người")
     await leader.look("110-player-everybody")
     other = page.get_by_role("button", name=re.compile("^Xem (?!tiếp)")).first
     name = (await other.locator(".sr").inner_text()).removeprefix("Xem ").strip()
     await other.click()
     await expect(page.get_by_label("Xem ai").locator("option:checked")).to_have_text(name)
-    await leader.press("Theo người nói")
+    await page.get_by_label("Cách xem").select_option(label="Theo người nói")
     await expect(page.get_by_label("Xem ai")).to_have_count(0)
 
 

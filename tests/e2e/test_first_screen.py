@@ -1,5 +1,7 @@
 """Browser test that a dossier's page shows its verdict and reasons without scrolling."""
 
+import re
+
 import pytest
 from playwright.async_api import expect
 
@@ -17,17 +19,19 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             intact = page.get_by_role("region", name="Còn nguyên vẹn?")
 
             await page.goto("/ho-so/s1")
-            for words in ("Đúng", "Nguyên vẹn", "22/27 người dự họp", "Còn thiếu 2"):
+            for words in ("Đúng", "Nguyên vẹn", "22/27 người dự họp", "“Có người ngoài”"):
                 await expect(page.get_by_text(words, exact=True)).to_be_in_viewport()
-            await expect(step).to_have_text("Nhắc 1 đồng chí")
-            ground = intact.get_by_text("Nhật ký buổi họp liền mạch")
+            await expect(step).to_have_text("Nghe các điểm chính (3 phút)")
+            assert await page.evaluate("document.documentElement.scrollHeight") == 768
+            ground = intact.get_by_text("Nhật ký buổi họp liền mạch").last
             await expect(ground).to_be_hidden()
-            await intact.get_by_text("Căn cứ").click()
+            await intact.get_by_role("button").click()
             await expect(ground).to_be_visible()
 
             await page.goto("/ho-so/khong-toan-ven")
             for words in ("không khớp mã niêm phong", "khác phiếu trong nhật ký"):
-                await expect(intact.get_by_text(words)).to_be_in_viewport()
+                await expect(page.get_by_text(words)).to_be_in_viewport()
+            await page.get_by_role("tab", name="Biểu quyết").click()
             await expect(page.get_by_text("2 phiếu được đổi bằng khóa mới")).to_be_visible()
             await expect(step).to_have_text("Trả lại để bổ sung")
 
@@ -38,3 +42,23 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             await step.click()
             await expect(step.last).to_have_text("Xem ý kiến báo sai")
             await expect(page.get_by_text("Tôi không dự buổi này")).to_be_in_viewport()
+
+
+async def test_two_presses_play_the_key_points_in_a_row() -> None:
+    with fictional_answers() as url:
+        async with chromium() as browser, visitor(browser, url) as page:
+            await page.goto("/ho-so/s1")
+            await page.get_by_role("button", name="Nghe các điểm chính").click()
+            await page.get_by_role("button", name="Xét báo cáo của chi bộ").click()
+            position = page.get_by_label("Vị trí trong bản ghi")
+            for starts, ends_at_second in (
+                ("19:32:", 150),  # the roll call's start
+                ("19:39:", 610),  # its end
+                ("20:00:", 1870),  # the removal
+                ("20:3[12]:", 3745),  # the vote's opening
+                ("20:33:", 3850),  # its result
+            ):
+                await expect(position).to_have_attribute("aria-valuetext", re.compile(starts))
+                await expect(page.get_by_role("button", name="Dừng", exact=True)).to_be_visible()
+                await position.fill(str(ends_at_second * 1000))
+            await expect(page.get_by_role("button", name="Phát", exact=True)).to_be_visible()

@@ -36,7 +36,6 @@ SHEETS = {
     "xem-viec",
     "thu-ky-ket-thuc",
     "phieu-theo-ten",
-    "van-ban",
     "dang-vien-sua",
     "quyet-dinh",
     "bi-dinh-chi",
@@ -320,13 +319,13 @@ async def test_long_motion_on_ballot_is_never_truncated_without_indication(lette
 
 
 async def test_accepting_altered_or_unchecked_dossier_shows_warning() -> None:
-    """The primary button offers to return the dossier or to finish checking it."""
+    """The primary button offers to return the dossier or to listen, never to accept."""
     with fictional_answers() as url:
         async with chromium() as browser:
             for size in (PHONE, DESK):
                 for session, word, first in (
                     ("khong-toan-ven", "Hồ sơ: Có chỗ sai lệch", "Trả lại để bổ sung"),
-                    ("chua-kiem-het", "Hồ sơ: Chưa kiểm được hết", "Kiểm tiếp bản ghi"),
+                    ("chua-kiem-het", "Hồ sơ: Chưa kiểm được hết", "Nghe các điểm chính (3 phút)"),
                 ):
                     async with visitor(browser, url) as page:
                         await page.set_viewport_size(size)

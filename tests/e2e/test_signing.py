@@ -81,7 +81,7 @@ async def test_minutes_are_signed_then_officer_returns_report_and_chair_answers(
             await tended(site.services)
 
         officer = await opened(
-            browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}", DESKTOP
+            browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}?phan=van-ban", DESKTOP
         )
         await sees(officer, "Nội dung đúng từng byte", "officer")
         await press(officer, "Trả lại để bổ sung")
@@ -176,7 +176,9 @@ async def test_adopted_resolution_is_corrected_signed_and_shown_with_changes(pai
 
         for site in pair:
             await tended(site.services)
-        officer = await opened(browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}")
+        officer = await opened(
+            browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}?phan=van-ban"
+        )
         await officer.get_by_text("Các bản dự thảo và chỗ sửa (2)").click()
         drafts = officer.get_by_role("region", name="Nghị quyết tại hội nghị")
         await expect(drafts.locator("del")).to_contain_text("500.000 đồng")

@@ -88,8 +88,9 @@ async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]
         for question, (headline, *sentences) in expected.items():
             card = officer.page.get_by_role("region", name=question)
             await expect(card.get_by_text(headline, exact=True)).to_be_in_viewport()
+            unfolded = card.or_(officer.page.get_by_role("region", name="Điều cần xem"))
             for words in sentences:
-                await expect(card.get_by_text(words).first).to_be_visible()
+                await expect(unfolded.get_by_text(words).first).to_be_visible()
         await officer.look(f"verdict-{name}")
         assert officer.troubles + officer.complaints == []
 

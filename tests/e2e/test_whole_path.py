@@ -286,25 +286,22 @@ async def the_officer_looks(meeting: Meeting) -> None:
     await officer.sees(re.compile("[Bb]ản Nà Lúa"))
     await officer.look("14-board")
     await officer.press("Mở hồ sơ")
-    await officer.sees("BN 0001")
     await the_rest_is_fetched(officer)
     await officer.look("15-dossier")
     await expect(officer.page.get_by_text("Có chỗ sai lệch")).to_have_count(0)
-    await officer.press("Mở bản ghi")  # soon after the sign-in, which is proof enough
-    await officer.press("Xét báo cáo của chi bộ")
-    await officer.press("Nghe")  # the players jump to the first vote
+    await officer.page.locator(".chapters .vote button").first.click()
+    await officer.press("Xét báo cáo của chi bộ")  # the recent sign-in is proof enough
     await officer.page.wait_for_function(PLAYING)
     await officer.look("16-dossier-player")
+    await officer.page.get_by_role("tab", name="Việc khác").click()
+    await officer.sees("BN 0001")
     assert not officer.troubles + officer.complaints
 
 
 async def the_rest_is_fetched(officer: Screen) -> None:
-    """Has the officer verify the rest of a long recording, and waits for the verdict intact."""
-    more = officer.button("Kiểm tiếp bản ghi")
+    """Waits until the check in the background finds the recording intact."""
     answer = officer.page.get_by_role("region", name="Còn nguyên vẹn?")
     await expect(answer).to_be_visible()
-    if await more.count():
-        await more.click()
     await expect(answer.get_by_text("Nguyên vẹn", exact=True)).to_be_visible(timeout=120_000)
 
 

@@ -1,6 +1,24 @@
 /** Fictional recording, for looking at the screens without a server. Development and tests only. */
-import type { Recording } from '../src/lib/api/types.ts';
+import type { LoggedChapter, Recording } from '../src/lib/api/types.ts';
 import { at, minute } from './clock.ts';
+
+export function chapters(): { chapters: LoggedChapter[] } {
+  const rows: [LoggedChapter['kind'], string, string, string, Partial<LoggedChapter>?][] = [
+    ['roll', '19:32', '19:40', 'Điểm danh', { figures: '27/30 có mặt' }],
+    ['item', '19:42', '19:48', '2. Đảng phí'],
+    ['item', '19:48', '20:06', '3. Nước sạch'],
+    ['incident', '20:01', '20:01', 'Mời đồng chí Quý rời phòng họp', { note: '“Có người ngoài”' }],
+    ['item', '20:06', '20:36', '5. Nghị quyết tháng 12'],
+    ['vote', '20:32', '20:34', 'Nghị quyết', { outcome: 'passed', figures: '24/30, cần 16' }],
+    ['item', '20:36', '21:12', '6. Giao việc'],
+  ];
+  const blank = { outcome: '', figures: '', note: '', motion: '' } as const;
+  return {
+    chapters: rows.map(([kind, from, to, title, more]) => {
+      return { kind, at: at(`${from}:00`), until: at(`${to}:00`), title, ...blank, ...more };
+    }),
+  };
+}
 
 export function recording(): Recording {
   const speakers: [string, string, [number, number][]][] = [

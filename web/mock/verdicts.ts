@@ -83,7 +83,7 @@ const usual = (): Answers => ({
   lawful: answer(
     'good',
     'Đúng',
-    'Có văn bản cho phép họp trực tuyến; 27/30 đồng chí có mặt, đủ tỷ lệ.',
+    'Được phép họp trực tuyến; 27/30 có mặt.',
     ground('good', 'Văn bản cho phép số 12-CV/ĐU có trong sổ của cấp ủy.'),
     ground('good', '3 kết quả tính theo đúng mức cần đạt.'),
   ),

@@ -231,8 +231,6 @@ export const laterPages: readonly Page[] = [
   {
     path: '/ho-so/:id',
     load: () => import('$features/oversight/dossier/Dossier.svelte'),
-    place: 'cells',
-    guide: 'can-bo#xet-mot-ho-so',
   },
   // Last: its parameter would match the other pages under /dang-vien.
   {

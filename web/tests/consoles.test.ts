@@ -30,7 +30,6 @@ import {
   personRows,
   segmentAt,
   speakerAt,
-  ticks,
 } from '../src/features/recordings/playback/timeline';
 
 describe('the people column', () => {
@@ -325,13 +324,6 @@ describe('a recording', () => {
       [0, 10 * minute],
       [15 * minute, whole.duration_ms],
     ]);
-  });
-
-  it('marks whole clock times on its scale', () => {
-    const started = new Date('2026-12-03T12:37:00Z');
-    const found = ticks(started, 60 * minute);
-    expect(found[0]).toBe(3 * minute); // 12:40
-    expect(found.every((at) => (started.getTime() + at) % (10 * minute) === 0)).toBe(true);
   });
 
   it('closes small distances unheard and jumps over large ones', () => {

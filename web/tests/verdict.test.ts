@@ -6,7 +6,6 @@ import { concernsOf, nextStep, type Situation } from '../src/features/verify/ver
 
 const calm = {
   disputes: 0,
-  canCheck: false,
   asked: false,
   toRemind: 0,
   invitedHours: 30,
@@ -35,14 +34,14 @@ test('only a bad answer makes returning the step, and a dispute comes before it'
   expect(concernsOf(answers)).toEqual(['intact', 'witnesses']);
 });
 
-test('what is unchecked is checked once, and accepting is not proposed while it stays so', () => {
+test('accepting is not proposed while something is unchecked', () => {
   const { answers } = openVerdict();
-  expect(act({ answers, canCheck: true })).toBe('check');
   expect(act({ answers })).toBe('decide');
 });
 
 test('the cell is asked about its procedure, and never about its witnesses', () => {
   const { answers } = verdict({ lawful: doubt });
+  expect(act({ answers, unheard: 2 })).toBe('listen');
   expect(act({ answers })).toBe('ask');
   expect(act({ answers, asked: true })).toBe('decide');
   expect(act({ answers: verdict({ witnesses: doubt }).answers })).toBe('witnesses');

@@ -21,7 +21,6 @@ export const STEP_COUNT: Record<Role, number> = { chair: 8, member: 6, officer: 
 const DIALOG = 'dialog[open]';
 const BAR_BUTTON = '.bar .acts .primary';
 const ROOM_BUTTON = '.room .foot .primary';
-const DOCUMENTS = `${DIALOG}.wide`;
 
 const step = (number: number, name: StepName, button?: string): Step => ({ number, name, button });
 const shows = (selector: string) => !!findVisible(selector);
@@ -137,11 +136,11 @@ export function memberStep(view: SessionView): Step {
 export function officerStep(furthest: number): Step {
   const [open, purpose] = ['.player .closed .button', `${DIALOG} .purpose`];
   if (shows(purpose)) return step(2, 'purpose', purpose);
-  if (shows(DOCUMENTS)) return step(4, 'documents', `${DOCUMENTS} .foot .button`);
   if (shows(DIALOG)) return step(0, 'dialog');
   if (!shows('.answers .answer')) return step(0, 'loading');
   if (!shows('.viewer.open')) return step(1, 'verdict', open);
-  if (furthest < 4) return step(3, 'playback', '.button.documents');
+  if (shows('#dossier-van-ban')) return step(4, 'documents', '#dossier-tab-ban-ghi');
+  if (furthest < 4) return step(3, 'playback', '#dossier-tab-van-ban');
   return step(5, 'audited', roleLink('chair'));
 }
 

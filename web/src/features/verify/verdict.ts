@@ -6,15 +6,6 @@ export type Question = (typeof QUESTIONS)[number];
 
 export const warns = ({ tone }: Pick<Ground, 'tone'>) => tone === 'bad' || tone === 'doubt';
 
-/** Neutral notes stand on their own, so that none reads as a ground for an answer. */
-export const notesOf = (answers: Answers): Ground[] =>
-  QUESTIONS.flatMap((question) => answers[question].grounds.filter((one) => one.tone === 'info'));
-
-export const withoutNotes = (answer: Answer): Answer => ({
-  ...answer,
-  grounds: answer.grounds.filter((one) => one.tone !== 'info'),
-});
-
 /** The answers that nobody should accept unawares, worst first. Silence of members is not one. */
 export function concernsOf(answers: Answers | null): Question[] {
   if (!answers) return [];
@@ -25,8 +16,6 @@ export function concernsOf(answers: Answers | null): Question[] {
 export interface Situation {
   answers: Answers | null;
   disputes: number;
-  /** Something is unchecked, and the officer has not yet asked for the rest. */
-  canCheck: boolean;
   /** A finding has been sent to the cell. */
   asked: boolean;
   toRemind: number;
@@ -40,7 +29,7 @@ const HOURS_TO_ANSWER = 24;
 
 export type Step =
   | { act: 'wait' | 'disputes' | 'remind' | 'invited' | 'listen' | 'accept' }
-  | { act: 'return' | 'check' | 'ask' | 'witnesses' | 'decide'; about: Question };
+  | { act: 'return' | 'ask' | 'witnesses' | 'decide'; about: Question };
 
 export function nextStep(now: Situation): Step {
   // Before a return, whose note the cell reads: it must not learn of a dispute by accident.
@@ -50,12 +39,11 @@ export function nextStep(now: Situation): Step {
   const concerns = concernsOf(answers);
   const [worst] = concerns;
   if (worst && answers[worst].tone === 'bad') return { act: 'return', about: worst };
-  if (now.canCheck && concerns.includes('intact')) return { act: 'check', about: 'intact' };
+  if (now.unheard) return { act: 'listen' };
   if (worst && worst !== 'witnesses' && warns(answers[worst]) && !now.asked)
     return { act: 'ask', about: worst };
   const silent = now.toRemind && answers.witnesses.tone !== 'good';
   if (silent && now.invitedHours >= HOURS_TO_ANSWER) return { act: 'remind' };
-  if (now.unheard) return { act: 'listen' };
   if (concerns.includes('witnesses')) return { act: 'witnesses', about: 'witnesses' };
   if (worst) return { act: 'decide', about: worst };
   return { act: silent ? 'invited' : 'accept' };

@@ -94,6 +94,7 @@ export type RoomDevice = S['RoomDevice'];
 
 export type SegmentListed = S['SegmentListed'];
 export type TrackListed = S['TrackListed'];
+export type LoggedChapter = S['Chapter'];
 export type TimelineMark = S['TimelineMark'];
 export type Archived = S['Archived'];
 export type StoreChecked = S['StoreChecked'];

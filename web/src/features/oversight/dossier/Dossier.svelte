@@ -1,44 +1,42 @@
 <!-- The officer's page of one dossier: three answers, votes, playback, documents, acceptance or return. -->
 <script lang="ts">
-  import FileText from '@lucide/svelte/icons/file-text';
-  import Inbox from '@lucide/svelte/icons/inbox';
-  import { Action } from '$lib/state/action.svelte';
-  import { get, post } from '$lib/api/client';
+  import { tick } from 'svelte';
+  import { get } from '$lib/api/client';
+  import type { VoteWitnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Chip from '$lib/ui/Chip.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import DocumentView from '$lib/ui/DocumentView.svelte';
+  import Tabs from '$lib/ui/Tabs.svelte';
+  import { t as points } from '$texts/vi/chapters';
+  import { t as course } from '$texts/vi/course';
   import { access } from '$texts/vi/access';
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
-  import Retention from '$features/recordings/retention/Retention.svelte';
   import Attachments from '$features/archive/Attachments.svelte';
   import Signed from '$features/documents/issuing/Signed.svelte';
-  import Archive from '$features/archive/Archive.svelte';
   import AccessRequest from '$features/accounts/access/AccessRequest.svelte';
-  import { hourOrDay } from '../portal/board';
   import Findings from '../portal/Findings.svelte';
-  import type { Player } from '$features/recordings/playback/player.svelte';
-  import AccessLog from '$features/accounts/access/AccessLog.svelte';
-  import RecordingCopy from './RecordingCopy.svelte';
+  import Contents from '$features/recordings/playback/Contents.svelte';
+  import Films from '$features/recordings/playback/Films.svelte';
+  import { Viewing } from '$features/recordings/playback/viewing.svelte';
+  import { minutesOf } from '$features/recordings/playback/chapters';
+  import Grounds from '$features/verify/Grounds.svelte';
+  import AnswerStrip from './AnswerStrip.svelte';
+  import DossierHeader from './DossierHeader.svelte';
+  import OtherTasks from './OtherTasks.svelte';
+  import { warningsOf } from './summary';
   import { groupDocuments } from './documents';
-  import { pointsOf } from '$features/recordings/playback/points';
   import ReportDocuments from './ReportDocuments.svelte';
-  import AnswerCard from '$features/verify/AnswerCard.svelte';
-  import Checks from '$features/verify/Checks.svelte';
-  import Notes from './Notes.svelte';
   import Remind from './Remind.svelte';
   import Witnesses from '../confirmations/Witnesses.svelte';
   import Review from './Review.svelte';
   import StepBar from './StepBar.svelte';
-  import { nextStep, notesOf, QUESTIONS, withoutNotes, type Step } from '$features/verify/verdict';
+  import { nextStep, type Step } from '$features/verify/verdict';
   import Votes from './Votes.svelte';
   import TallySheets from '$features/secret_ballots/paper/TallySheets.svelte';
   import Versions from './Versions.svelte';
@@ -52,53 +50,69 @@
   let asking = $state(false);
   /** The officer has asked to see the dossier. */
   let asked = $state(false);
-  let player = $state.raw<Player | null>(null);
   let reading = $state.raw<{ url: string; name: string } | null>(null);
   let findings = $state<Findings>();
-  let listing = $state(false);
   let reviewing = $state<'accept' | 'return' | null>(null);
   let lacking = $state('');
 
-  const loaded = resource(() => {
-    void player; // opening the recording is logged, by name, on this very page
-    return get(base);
+  const TABS = ['ban-ghi', 'bieu-quyet', 'van-ban', 'nhan-xet', 'viec-khac'] as const;
+  const part = $derived(new URLSearchParams(router.search).get('phan'));
+  const tab = $derived(
+    part === 'xac-nhan' ? 'bieu-quyet' : (TABS.find((name) => name === part) ?? 'ban-ghi'),
+  );
+  function show(name: (typeof TABS)[number] | 'xac-nhan') {
+    router.go(`${router.path}?phan=${name}`, { replace: true });
+  }
+
+  const logged = resource(() => get(`${base}/chapters`));
+  const viewing = new Viewing(
+    () => base,
+    () => logged.value?.chapters ?? [],
+  );
+  const player = $derived(viewing.player);
+  /** Other requests wait for those of the first screen. */
+  const drawn = $derived(!!logged.value || !!logged.error);
+
+  const loaded = resource(() => get(base));
+  // The access log names the opening of the recording on this very page.
+  $effect(() => {
+    if (tab === 'viec-khac' && player) void loaded.reload();
   });
   const dossier = $derived(loaded.value);
   /** Others follow this cell: the officer may ask to see the dossier. */
   const others = $derived(loaded.code === 'dossier_of_others' && !asked);
   function retry() {
     asked = false;
-    void loaded.reload();
+    for (const refused of [loaded, logged, verified, witnesses]) void refused.reload();
   }
 
   const unrecorded = $derived(dossier?.report.mode === 'in_room');
   const verified = resource(() => get(`${base}/verdict`));
-  const verdict = $derived(verified.value);
-  const answers = $derived(verdict?.answers ?? null);
+  verified.poll(() => (verified.value?.progress ? 3000 : !!verified.value?.unchecked && 15_000));
+  const answers = $derived(verified.value?.answers ?? null);
+  const warnings = $derived(answers ? warningsOf(answers) : []);
   // Late speech may have arrived since the verdict was made.
   $effect(() => {
     if (player?.recording.marks.some((mark) => mark.kind === 'late')) void verified.reload();
   });
-  const checking = new Action();
-  let checkedOn = $state(false);
-  const unheard = $derived(
-    player ? pointsOf(player.recording).filter((mark) => !player?.heard.has(mark.at_ms)) : [],
+  const canListen = $derived(
+    player
+      ? player.able
+      : !unrecorded &&
+          !viewing.opening.error &&
+          !answers?.witnesses.grounds.some(({ code }) => code === 'no_recording'),
   );
-  const addendum = $derived(
-    groupDocuments(dossier?.documents ?? []).find((paper) => paper.kind === 'addendum')?.page,
-  );
-  const when = $derived(
-    dossier?.started_at
-      ? t('dossier.when', {
-          title: dossier.title,
-          day: day(dossier.started_at),
-          from: clock(dossier.started_at),
-          to: dossier.closed_at ? clock(dossier.closed_at) : '',
-        })
-      : (dossier?.title ?? ''),
-  );
+  const documents = $derived(groupDocuments(dossier?.documents ?? []));
+  const addendum = $derived(documents.find((paper) => paper.kind === 'addendum')?.page);
+  const tabs = $derived([
+    { value: 'ban-ghi', label: t(unrecorded ? 'dossier.session' : 'dossier.recording') },
+    { value: 'bieu-quyet', label: t('dossier.votes', { n: answers?.votes.length ?? '' }) },
+    { value: 'van-ban', label: t('dossier.documents', { n: documents.length }) },
+    { value: 'nhan-xet', label: t('dossier.findings'), mark: findings?.anomalies() },
+    { value: 'viec-khac', label: t('dossier.other') },
+  ] as const);
 
-  const witnesses = resource(() => get(`${base}/witnesses`)).poll(15_000);
+  const witnesses = resource(() => (drawn ? get(`${base}/witnesses`) : null)).poll(15_000);
   const disputes = $derived(witnesses.value?.open_disputes ?? 0);
   /** A member's answer that arrives while the page is open changes the third answer. */
   const heard = $derived(
@@ -112,47 +126,47 @@
   const situation = $derived({
     answers,
     disputes,
-    canCheck: !!verdict?.unchecked && !unrecorded && !checkedOn,
     asked: findings?.asked() ?? false,
     toRemind: witnesses.value?.no_reminder ? 0 : (witnesses.value?.to_remind ?? 0),
     invitedHours: (Date.now() - Date.parse(witnesses.value?.asked_at ?? '')) / 3_600_000,
-    unheard: unheard.length,
+    unheard: canListen ? viewing.unheard.length : 0,
   });
-  const step = $derived(nextStep(situation));
+  const step = $derived(nextStep(drawn ? situation : { ...situation, answers: null }));
   let witnessList = $state<HTMLElement>();
 
-  function showWitnesses() {
+  async function showWitnesses() {
+    show('xac-nhan');
+    await tick();
     witnessList?.scrollIntoView();
     witnessList?.focus({ preventScroll: true });
   }
   // Once all above it has its height.
   const toWitnesses = $derived(
-    !!answers && !!witnesses.value && router.search.includes('xac-nhan'),
+    !!answers && !!witnesses.value && part === 'xac-nhan' && !!witnessList,
   );
   $effect(() => {
-    if (toWitnesses) showWitnesses();
+    if (toWitnesses) witnessList?.scrollIntoView();
   });
 
-  /** As long as something more comes with each asking. */
-  const check = () =>
-    checking.run(async () => {
-      for (let before = ''; verified.value?.unchecked;) {
-        verified.value = await post(`${base}/verdict`);
-        const checks = JSON.stringify(verified.value.checks);
-        if (checks === before) break;
-        before = checks;
-      }
-      checkedOn = true;
-    });
+  function playVote({ motion, at }: VoteWitnesses) {
+    show('ban-ghi');
+    viewing.playFrom(
+      viewing.points.find((point) => point.motion === motion)?.from ?? Date.parse(at),
+    );
+  }
 
-  function take(act: Step['act']) {
+  async function take(act: Step['act']) {
     if (act === 'accept' || act === 'return') reviewing = act;
-    else if (act === 'check') void check();
-    else if (act === 'ask') findings?.find();
-    else if (act === 'listen') {
-      player?.listen(unheard[0]!.at_ms);
-      document.querySelector('main .player')?.scrollIntoView({ block: 'center' });
-    } else showWitnesses();
+    else if (act === 'ask') {
+      show('nhan-xet');
+      await tick();
+      findings?.find();
+    } else if (act === 'listen') {
+      show('ban-ghi');
+      viewing.playKeyPoints();
+      await tick();
+      document.querySelector('main .player')?.scrollIntoView();
+    } else await showWitnesses();
   }
 </script>
 
@@ -184,143 +198,97 @@
 {:else if !dossier}
   <main class="page" aria-busy="true"><p>{t('board.loading')}</p></main>
 {:else}
-  <WorkHeader
-    title={t('dossier.title', { cell: dossier.cell_name })}
-    detail={when}
-    back="/cap-tren"
-    backLabel={t('dossier.back')}
-  >
-    {#snippet chips()}
-      {#if dossier}
-        <Chip>
-          {#snippet icon()}<Inbox size={18} />{/snippet}
-          {t('dossier.received', {
-            time: hourOrDay(dossier.received_at, new Date()),
-            number: dossier.receipt_number,
-          })}
-        </Chip>
-      {/if}
-    {/snippet}
-    {#snippet end()}
-      {#if dossier}
-        <Button small kind="quiet" class="documents" onclick={() => (listing = true)}>
-          {#snippet icon()}<FileText size={20} />{/snippet}
-          {t('dossier.documents', { n: groupDocuments(dossier.documents).length })}
-        </Button>
-      {/if}
-    {/snippet}
-  </WorkHeader>
-  <main>
-    <section
-      class="answers"
-      aria-label={t('verdict.region')}
-      aria-busy={!answers && !verified.error}
-    >
-      {#if verified.error}
-        <div class="state">
-          <Banner urgent title={t('verdict.none', { why: verified.error })} />
-          <Button small onclick={verified.reload}>{t('dossier.retry')}</Button>
-        </div>
-      {:else if answers}
-        {#each QUESTIONS as question (question)}
-          <AnswerCard {question} answer={withoutNotes(answers[question])}>
-            {#if question === 'intact' && verdict?.unchecked && !unrecorded}
-              {#if step.act !== 'check' || dossier.state !== 'received'}
-                <Button small kind="quiet" busy={checking.busy} onclick={check}>
-                  {say('step.check')}
-                </Button>
-              {/if}
-              <ErrorText text={checking.error} />
+  <DossierHeader {dossier}>
+    <Tabs label={t('dossier.tabs')} tabs={[...tabs]} bind:value={() => tab, show} panel="dossier" />
+  </DossierHeader>
+  <main class="dossier">
+    <AnswerStrip {base} {verified} onwitnesses={showWitnesses} />
+    <div id="dossier-{tab}" role="tabpanel" aria-labelledby="dossier-tab-{tab}">
+      <Viewer
+        {viewing}
+        panelOnly={unrecorded || !(tab === 'ban-ghi' || (tab === 'nhan-xet' && player))}
+      >
+        {#snippet offer()}
+          {#if situation.unheard && (step.act !== 'listen' || dossier.state !== 'received' || dossier.read_only)}
+            <Button onclick={() => take('listen')}
+              >{points('playAll', { minutes: minutesOf(viewing.points) })}</Button
+            >
+          {/if}
+        {/snippet}
+        {#if tab === 'ban-ghi'}
+          <Contents {viewing} {unrecorded}>
+            {#if warnings.length}
+              <section class="warnings" aria-label={say('warnings')}>
+                <Grounds grounds={warnings} />
+              </section>
             {/if}
-          </AnswerCard>
-        {/each}
-      {:else}
-        <p class="state" role="status">{t('verdict.waiting')}</p>
-      {/if}
-    </section>
-    <Viewer {base} ask {unrecorded} bind:player>
-      {#snippet beside()}
-        {#if answers}
-          <Votes votes={answers.votes} />
-          <Notes notes={notesOf(answers)} />
-        {/if}
-        {#if addendum || findings?.explained() || findings?.anomalies()}
-          <div class="hints">
+            {#if unrecorded}<p class="hint meta">{course('room.unrecorded')}.</p>{/if}
             {#if addendum}
-              <Button
-                small
-                onclick={() => (reading = { url: addendum.url, name: t('after.kind.addendum') })}
-              >
-                {t('dossier.addendum')}
-              </Button>
+              <p class="hint">
+                <Button
+                  small
+                  onclick={() => (reading = { url: addendum.url, name: t('after.kind.addendum') })}
+                >
+                  {t('dossier.addendum')}
+                </Button>
+              </p>
             {/if}
             {#if findings?.explained()}
-              <Button small onclick={() => findings?.show()}>{t('dossier.explained')}</Button>
+              <p class="hint">
+                <Button small onclick={() => show('nhan-xet')}>{t('dossier.explained')}</Button>
+              </p>
             {/if}
-            {#if findings?.anomalies()}
-              <Button small onclick={() => findings?.show()}>
-                {t('dossier.anomalies', { n: findings.anomalies() })}
-              </Button>
-            {/if}
+            {#if logged.error}<div class="hint"><ErrorText text={logged.error} /></div>{/if}
+            {#if player && !player.able}<Films {base} onplay={() => viewing.pause()} />{/if}
+          </Contents>
+        {:else if tab === 'bieu-quyet'}
+          {#if answers}<Votes
+              votes={answers.votes}
+              onplay={unrecorded ? undefined : playVote}
+            />{/if}
+          <div class="witnesses" bind:this={witnessList} tabindex="-1">
+            <Witnesses
+              {id}
+              list={witnesses}
+              onchange={verified.reload}
+              reminder={step.act !== 'remind' || dossier.state !== 'received'}
+            />
+          </div>
+        {:else if tab === 'van-ban'}
+          <div class="documents">
+            <ReportDocuments
+              documents={dossier.documents}
+              onread={(document, name) => (reading = { url: document.url, name })}
+            />
+            <Versions {dossier} />
+            <TallySheets {base} />
+          </div>
+          <Attachments {base} />
+        {:else if tab === 'viec-khac'}
+          <OtherTasks {base} {dossier} {viewing} {unrecorded} />
+        {/if}
+        <!-- The bar and the review read from these two, whichever tab is shown. -->
+        {#if tab === 'van-ban' || reviewing === 'accept'}
+          <div hidden={tab !== 'van-ban'}><Signed {base} bind:lacking /></div>
+        {/if}
+        {#if drawn}
+          <div hidden={tab !== 'nhan-xet'}>
+            <Findings bind:this={findings} {base} {player} readOnly={dossier.read_only} />
           </div>
         {/if}
-        {#if verdict}<Checks {verdict} />{/if}
-      {/snippet}
-      <div class="witnesses" bind:this={witnessList} tabindex="-1">
-        <Witnesses
-          {id}
-          list={witnesses}
-          onchange={verified.reload}
-          reminder={step.act !== 'remind' || dossier.state !== 'received'}
-        />
-      </div>
-      <Findings bind:this={findings} {base} {player} readOnly={dossier.read_only} />
-    </Viewer>
-    <Signed {base} bind:lacking />
-    <Attachments {base} />
-    {#if !unrecorded}<RecordingCopy {base} recording={player?.recording ?? null} />{/if}
-    <div class="archive"><Archive {base} recording={!!player} /></div>
-    {#key dossier.state}<Retention {base} />{/key}
-    {#if dossier.access}<AccessLog title={t('access.title')} record={dossier.access} />{/if}
+      </Viewer>
+    </div>
   </main>
-  {#if !dossier.read_only}<StepBar
-      {dossier}
-      {situation}
-      {step}
-      point={player && unheard[0] ? clock(player.when(unheard[0].at_ms)) : ''}
-      busy={checking.busy}
-      onact={take}
-    >
+  {#if !dossier.read_only}
+    <StepBar {dossier} {situation} {step} {viewing} onact={take}>
       {#snippet reminder()}<Remind {id} list={witnesses} primary />{/snippet}
-    </StepBar>{/if}
-  {#if listing || reading}
-    <Dialog
-      wide
-      title={reading
-        ? reading.name
-        : t('dossier.documents', { n: groupDocuments(dossier.documents).length })}
-      onclose={() => {
-        if (reading) reading = null;
-        else listing = false;
-      }}
-    >
-      {#if reading}
-        <div class="desk"><DocumentView url={reading.url} label={reading.name} /></div>
-      {:else}
-        <ReportDocuments
-          documents={dossier.documents}
-          onread={(document, name) => (reading = { url: document.url, name })}
-        />
-        <Versions {dossier} />
-        <TallySheets {base} />
-      {/if}
+    </StepBar>
+  {/if}
+  {#if reading}
+    <Dialog wide title={reading.name} onclose={() => (reading = null)}>
+      <div class="desk"><DocumentView url={reading.url} label={reading.name} /></div>
       {#snippet foot()}
-        <Button
-          onclick={() => {
-            if (reading) reading = null;
-            else listing = false;
-          }}>{t('dossier.close')}</Button
-        >
+        <Button onclick={() => (reading = null)}>{t('dossier.close')}</Button>
       {/snippet}
     </Dialog>
   {/if}
@@ -338,35 +306,31 @@
 />
 
 <style>
-  .answers {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: 16px;
-    padding: 16px 24px 0;
+  .dossier,
+  [role='tabpanel'] {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+    min-width: 0;
   }
-  .state {
-    grid-column: 1 / -1;
-    display: grid;
-    justify-items: start;
-    align-content: start;
-    gap: 8px;
-    min-height: 160px;
+  .dossier {
+    padding: 12px 24px;
   }
   .witnesses {
     padding: 16px var(--side);
     border-top: 1px solid var(--line);
   }
-  .hints {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
+  .warnings,
+  .hint {
+    padding: 6px 16px;
+    border-bottom: 1px solid var(--line);
   }
-  .archive {
+  .warnings {
+    background: var(--warn-tint);
+  }
+  .documents {
     padding: 0 20px;
-  }
-  main {
-    flex: 1;
-    min-width: 0;
   }
   .desk {
     margin: 0 -24px;
@@ -374,10 +338,17 @@
     background: var(--sunken);
   }
   @media (max-width: 899px) {
-    .answers {
-      grid-template-columns: minmax(0, 1fr);
-      gap: 8px;
-      padding: 12px 12px 0;
+    .dossier {
+      padding: 8px;
+    }
+  }
+  /* The next step has a row of its own, under returning and accepting. */
+  @media (max-width: 599px) {
+    .dossier + :global(.bar.brief .acts > .button) {
+      flex-basis: auto;
+      min-height: 44px;
+      padding: 4px 6px;
+      font-size: 1rem;
     }
   }
 </style>

@@ -1,5 +1,6 @@
 <!-- The dossier's bottom bar: the one next step, and beside it returning and accepting. -->
 <script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
   import type { Snippet } from 'svelte';
   import type { Dossier } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -7,26 +8,37 @@
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { answers } from '$texts/vi/answers';
+  import { t as points } from '$texts/vi/chapters';
   import { desk } from '$texts/vi/desk';
+  import { minutesOf } from '$features/recordings/playback/chapters';
+  import type { Viewing } from '$features/recordings/playback/viewing.svelte';
   import type { Situation, Step } from '$features/verify/verdict';
 
   interface Props {
     dossier: Dossier;
     situation: Situation;
     step: Step;
-    /** The time of the next point to listen to. */
-    point: string;
-    busy: boolean;
+    viewing: Viewing;
     onact: (act: Step['act']) => void;
     reminder: Snippet;
   }
-  let { dossier, situation, step: next, point, busy, onact, reminder }: Props = $props();
+  let { dossier, situation, step: next, viewing, onact, reminder }: Props = $props();
   const t = texts(desk);
   const say = texts(answers);
   const waits = $derived(dossier.state === 'received');
   const act = $derived(next.act);
 
+  const listening = $derived(!!viewing.queue.length && !!viewing.player?.playing);
+  const unheard = $derived(
+    (['roll', 'vote', 'incident'] as const).flatMap((kind) => {
+      const n = viewing.unheard.filter((point) => point.kind === kind).length;
+      return n ? [points(`count.${kind}`, { n })] : [];
+    }),
+  );
+
   const title = $derived.by(() => {
+    if (act === 'listen')
+      return listening ? points('playing') : points('unheard', { n: situation.unheard });
     if ('about' in next)
       return `${say(`short.${next.about}`)}: ${situation.answers?.[next.about].headline}`;
     if (act === 'disputes') return say('disputes.open', { n: situation.disputes });
@@ -55,9 +67,8 @@
 {#if waits || act === 'disputes'}
   <NextStepBar
     brief
-    label={t('dossier.step')}
     {title}
-    detail={say(`step.${act}.line`, { n: situation.unheard })}
+    detail={act === 'listen' ? `${unheard.join(', ')}.` : say(`step.${act}.line`)}
   >
     {#snippet others()}
       {#each waits ? (['return', 'accept'] as const) : [] as other (other)}
@@ -68,18 +79,22 @@
     {/snippet}
     {#snippet step()}
       {#if act === 'remind'}{@render reminder()}
+      {:else if act === 'listen' && listening}
+        <Button kind="primary" onclick={() => viewing.pause()}>{points('pause')}</Button>
+      {:else if act === 'listen'}
+        <Button kind="primary" onclick={() => onact(act)}>
+          {#snippet icon()}<Play size={20} />{/snippet}
+          {points('playAll', { minutes: minutesOf(viewing.unheard) })}
+        </Button>
       {:else if act !== 'wait' && act !== 'decide' && act !== 'invited'}
-        <Button kind="primary" busy={busy && act === 'check'} onclick={() => onact(act)}>
-          {act === 'return' || act === 'accept'
-            ? t(`dossier.${act}`)
-            : say(`step.${act}`, { time: point })}
+        <Button kind="primary" onclick={() => onact(act)}>
+          {act === 'return' || act === 'accept' ? t(`dossier.${act}`) : say(`step.${act}`)}
         </Button>
       {/if}
     {/snippet}
   </NextStepBar>
 {:else}
   <NextStepBar
-    label={t('dossier.step')}
     title={dossier.state === 'accepted' ? t('dossier.accepted') : t('dossier.returned')}
     detail={judged}
   />

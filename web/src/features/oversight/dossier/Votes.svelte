@@ -1,13 +1,21 @@
 <!-- Where the ballots of each vote came from, and whether its result stands on confirmed ones. -->
 <script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
   import type { VoteWitnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
+  import Button from '$lib/ui/Button.svelte';
+  import { t as say } from '$texts/vi/chapters';
   import { answers } from '$texts/vi/answers';
   import SecretVote from './SecretVote.svelte';
   import ToneIcon from '$features/verify/ToneIcon.svelte';
 
-  let { votes }: { votes: readonly VoteWitnesses[] } = $props();
+  interface Props {
+    votes: readonly VoteWitnesses[];
+    /** None without a recording. */
+    onplay?: (vote: VoteWitnesses) => void;
+  }
+  let { votes, onplay }: Props = $props();
   const t = texts(answers);
   const COUNTS = ['in_favour', 'signed', 'by_hand', 'confirmed'] as const;
   const thresholds = $derived([...new Set(votes.map((one) => `${one.needed}/${one.base}`))]);
@@ -61,7 +69,15 @@
       {#each votes as vote (vote.seq)}
         <tbody>
           <tr>
-            <th scope="row"><b>{vote.title}</b>{about(vote)}</th>
+            <th scope="row"
+              ><div class="motion">
+                {#if onplay}<Button small onclick={() => onplay(vote)}>
+                    {#snippet icon()}<Play size={18} />{/snippet}
+                    {say('listen')}<span class="sr"> {vote.title}</span>
+                  </Button>{/if}
+                <p><b>{vote.title}</b>{about(vote)}</p>
+              </div></th
+            >
             {#each COUNTS as name (name)}
               {@const figure = count(vote, name)}
               <td class={['n', name, { unknown: figure === '–' }]} data-label={t(`votes.${name}`)}>
@@ -93,9 +109,6 @@
 <style>
   section {
     container-type: inline-size;
-    border: 1px solid var(--line);
-    border-radius: var(--r-card);
-    background: var(--surface);
     font-size: 1rem;
     line-height: 1.35;
   }
@@ -144,8 +157,17 @@
     padding-right: 20px;
   }
   tbody th {
-    width: 30%;
+    width: 42%;
     overflow-wrap: anywhere;
+  }
+  .motion {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+  }
+  .motion p {
+    flex: 1 1 10rem;
   }
   b {
     display: block;

@@ -7,7 +7,6 @@
   import { clockSeconds } from '$lib/i18n/format';
   import { getCredential } from '$lib/browser/passkey';
   import { resource } from '$lib/state/resource.svelte';
-  import { router } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Rows from '$lib/ui/Rows.svelte';
@@ -32,19 +31,10 @@
   const sent = resource(() => get(`${base}/dispatches`));
   sent.poll(10_000);
   let write: Write;
-  let section: HTMLElement;
 
   export const anomalies = () => figures.value?.sessions[0]?.anomalies.length ?? 0;
-  export function show() {
-    section.scrollIntoView();
-    section.focus({ preventScroll: true });
-  }
 
   const threads = $derived(sent.value?.threads ?? []);
-  const wanted = $derived(!!sent.value && router.search.includes('nhan-xet'));
-  $effect(() => {
-    if (wanted) section.scrollIntoView();
-  });
   const moment = $derived(
     player && new Date(Date.parse(player.recording.started_at) + player.at).toISOString(),
   );
@@ -83,7 +73,7 @@
   }
 </script>
 
-<section bind:this={section} aria-label={t('findings')} tabindex="-1">
+<section aria-label={t('findings')}>
   <header>
     <h2>{t('findings')}</h2>
     {#if !readOnly}
@@ -127,7 +117,6 @@
     flex-direction: column;
     gap: 12px;
     padding: 16px var(--side);
-    border-top: 1px solid var(--line);
   }
   header {
     display: flex;

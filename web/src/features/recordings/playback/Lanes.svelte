@@ -1,8 +1,6 @@
-<!-- The timeline's rows: one for each person and place, and one for incidents. -->
+<!-- The timeline's rows: one for each person and place. -->
 <script lang="ts">
-  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';
-  import { clock } from '$lib/i18n/format';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
   import { place, rowKey } from './timeline';
@@ -16,24 +14,8 @@
   const t = texts(desk);
   const recording = $derived(player.recording);
   const total = $derived(recording.duration_ms);
-  const incidents = $derived(recording.marks.filter((mark) => mark.kind === 'incident'));
 </script>
 
-{#if incidents.length}
-  <b class="name">{t('line.incidents')}</b>
-  <div class="track tall">
-    {#each incidents as mark, i (i)}
-      <button
-        class="incident"
-        style:left="{Math.min(place(mark.at_ms, mark.at_ms, total).left, 78)}%"
-        onclick={() => player.listen(mark.at_ms)}
-      >
-        <span class="sr">{clock(player.when(mark.at_ms))} {mark.label}</span>
-        <TriangleAlert size={18} /><span class="words" aria-hidden="true">{mark.label}</span>
-      </button>
-    {/each}
-  </div>
-{/if}
 {#each player.rows as row (rowKey(row))}
   {@const now = player.followed === rowKey(row)}
   <span class="name">
@@ -94,25 +76,5 @@
   .gone {
     height: 4px;
     background: var(--paper);
-  }
-  .incident {
-    position: absolute;
-    top: -3px;
-    display: inline-flex;
-    align-items: center;
-    gap: 8px;
-    min-height: 48px;
-    padding: 0 6px;
-    border: 0;
-    background: none;
-    font-size: 1rem;
-    font-weight: 600;
-    color: var(--warn);
-    white-space: nowrap;
-  }
-  @media (max-width: 799px) {
-    .words {
-      display: none;
-    }
   }
 </style>

@@ -6,45 +6,31 @@
 
   let { player }: { player: Player } = $props();
   const t = texts(desk);
-  const one = $derived(!player.everybody && player.chosen !== null);
+  const MODES = ['follow', 'one', 'everybody'] as const;
+
+  function choose(mode: string) {
+    if (mode === 'everybody') player.everybody = true;
+    else player.watch(mode === 'one' ? player.main : null);
+  }
 </script>
 
-<div role="group" aria-label={t('player.ways')}>
-  <button aria-pressed={!player.everybody && !one} onclick={() => player.watch(null)}>
-    {t('player.follow')}
-  </button>
-  <button aria-pressed={one} onclick={() => player.watch(player.main)}>{t('player.one')}</button>
-  <button aria-pressed={player.everybody} onclick={() => (player.everybody = true)}>
-    {t('player.everybody')}
-  </button>
-</div>
+<select
+  aria-label={t('player.ways')}
+  value={player.everybody ? 'everybody' : player.chosen === null ? 'follow' : 'one'}
+  onchange={(event) => choose(event.currentTarget.value)}
+>
+  {#each MODES as mode (mode)}<option value={mode}>{t(`player.${mode}`)}</option>{/each}
+</select>
 
 <style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px;
-  }
-  button {
-    min-height: 48px;
-    padding: 6px 9px;
-    border: 1.5px solid transparent;
-    border-radius: var(--r-small);
-    background: none;
-    color: var(--on-stage);
+  select {
+    display: block;
+    max-width: 100%;
+    min-height: 44px;
+    margin-left: auto;
+    border: 0;
+    background: var(--stage);
     font-size: 1rem;
     font-weight: 600;
-  }
-  button:hover {
-    background: var(--stage-2);
-  }
-  [aria-pressed='true'] {
-    border-color: var(--on-stage);
-    background: var(--stage-2);
-  }
-  @media (max-width: 599px) {
-    button {
-      padding: 6px;
-    }
   }
 </style>

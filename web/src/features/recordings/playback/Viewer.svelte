@@ -1,72 +1,47 @@
-<!-- The recording and its timeline beside what is said of it: for the officer's dossier and for the cell's leaders. -->
+<!-- The player with a panel beside it: for the officer's dossier and for the cell's leaders. -->
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { setContext, untrack, type Snippet } from 'svelte';
   import CirclePlay from '@lucide/svelte/icons/circle-play';
   import LockKeyhole from '@lucide/svelte/icons/lock-keyhole';
-  import { Action } from '$lib/state/action.svelte';
-  import { ApiError, get, needsStepUp } from '$lib/api/client';
+  import { ApiError, needsStepUp } from '$lib/api/client';
   import { checkFile } from '$lib/api/files';
   import { isOfficerUrl } from '$lib/api/routes';
-  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
   import { router } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
   import FactorPrompt from '$features/accounts/identity/FactorPrompt.svelte';
-  import Films from './Films.svelte';
-  import Transcript from '../transcription/Transcript.svelte';
   import { momentOf } from './link';
-  import { Player } from './player.svelte';
+  import type { Player } from './player.svelte';
   import Players from './Players.svelte';
-  import Points from './Points.svelte';
   import Purpose from '$features/accounts/access/Purpose.svelte';
-  import Timeline from './Timeline.svelte';
-  import { t as course } from '$texts/vi/course';
+  import { Viewing } from './viewing.svelte';
 
   interface Props {
-    /** `/api/sessions/x` or `/api/officer/sessions/x` */
-    base: SessionUrl | DossierUrl;
-    /** Opening is itself an act that is written down: wait for a press. */
-    ask?: boolean;
-    /** The session was held in one room. */
-    unrecorded?: boolean;
-    player?: Player | null;
-    /** Stands beside the player. */
-    beside: Snippet;
-    /** Is used while listening, and so stands before the long transcript. */
-    children?: Snippet;
+    viewing: Viewing;
+    /** The panel takes the whole width. The player is paused and keeps its position. */
+    panelOnly?: boolean;
+    /** Another way to open the recording. */
+    offer?: Snippet;
+    children: Snippet;
   }
-  let {
-    base,
-    ask = false,
-    unrecorded = false,
-    player = $bindable(null),
-    beside,
-    children,
-  }: Props = $props();
+  let { viewing, panelOnly = false, offer, children }: Props = $props();
   const t = texts(desk);
-  const opening = new Action({ stepUp: true });
+  setContext(Viewing, () => viewing);
+  const { player, opening } = $derived(viewing);
+  const base = $derived(viewing.base());
+  /** An officer's opening is itself an act that is written down: wait for a press. */
+  const ask = $derived(isOfficerUrl(base));
 
   /** The player's tries when a proof was asked for and not given: it is not asked for again. */
   let declined = $state(-1);
 
-  let purpose = $state<'unasked' | 'asked' | 'stated'>('unasked');
-
   const moment = $derived(momentOf(router.search));
 
   function begin() {
-    if (ask && purpose !== 'stated') purpose = 'asked';
-    else void open();
+    if (moment && (ask || moment.hear)) viewing.playFrom(moment.at);
+    else viewing.open((opened) => moment && opened.seek(moment.at - viewing.start));
   }
-
-  const open = () =>
-    opening.run(async () => {
-      const recording = await get(`${base}/recording`);
-      const from = player ? null : moment;
-      player = new Player(recording, player);
-      if (from) player.seek(from.at - Date.parse(recording.started_at));
-      if (from && (ask || from.hear)) player.listen(player.at);
-    });
 
   /** A file failed. Only its own address can say why: it was altered, or the proof has ended. */
   async function inquire(playing: Player) {
@@ -81,7 +56,7 @@
       if (!needsStepUp(error) || player !== playing || opening.awaitingStepUp) return;
       playing.interrupt();
       playing.seek(at); // what passed meanwhile was not seen
-      opening.awaitingStepUp = open;
+      opening.awaitingStepUp = viewing.load;
     }
   }
 
@@ -96,54 +71,45 @@
 
   // "Listen" spares the press that opens it; still nothing opens before the purpose is stated.
   $effect(() => {
-    if (moment?.hear && ask && !unrecorded) untrack(() => player || begin());
+    if (moment?.hear || !ask) untrack(() => panelOnly || begin());
   });
 
+  $effect(() => viewing.advance());
+
   $effect(() => {
-    void base;
-    if (!ask) untrack(() => void open()); // which reads and replaces the player
+    if (panelOnly) viewing.pause();
   });
 </script>
 
-<div class={['viewer', { open: player || !ask }]}>
-  <div class="side">
-    {#if player}<div class="points">
-        <Points {player} onreload={open} error={opening.error} />
-      </div>{/if}
-    <div class={['beside', { first: ask }]}>{@render beside()}</div>
-  </div>
-  <div class="player">
+<div class={['viewer', { open: player, split: !panelOnly }]}>
+  <div class="player" hidden={panelOnly}>
     {#if player}
       {#key player}<Players {player} {base} />{/key}
-    {:else if unrecorded}
-      <div class="closed on-stage"><p>{course('room.unrecorded')}.</p></div>
     {:else}
       <div class="closed on-stage">
         <LockKeyhole size={36} />
-        <p>{opening.error || (ask ? t('player.locked') : t('player.loading'))}</p>
+        <p role="status">{opening.error || (ask ? t('player.locked') : t('player.loading'))}</p>
         {#if ask}<p class="why">{t('player.locked.why')}</p>{/if}
         {#if (ask || opening.error) && opening.code !== 'recording_destroyed'}
           <Button busy={opening.busy} onclick={begin}>
             {#snippet icon()}<CirclePlay size={22} />{/snippet}
             {t('player.open')}
           </Button>
+          {@render offer?.()}
         {/if}
       </div>
     {/if}
   </div>
-  {#if player}<div class="line"><Timeline {player} /></div>{/if}
+  <div class="side">{@render children()}</div>
 </div>
-{@render children?.()}
-{#if player}<Films {base} onplay={() => player?.interrupt()} />{/if}
-{#if player}<Transcript {base} {player} />{/if}
-{#if purpose === 'asked' && isOfficerUrl(base)}
+{#if viewing.purpose === 'asked' && isOfficerUrl(base)}
   <Purpose
     {base}
     onstated={() => {
-      purpose = 'stated';
-      void open();
+      viewing.purpose = 'stated';
+      void viewing.load();
     }}
-    onclose={() => (purpose = 'unasked')}
+    onclose={() => (viewing.purpose = 'unasked')}
   />
 {/if}
 {#if opening.awaitingStepUp}
@@ -153,52 +119,31 @@
 <style>
   .viewer {
     display: grid;
-    grid-template-areas: 'side side player';
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: 16px;
-    padding: 16px 24px;
-  }
-  /* Who speaks is seen large, right above the timeline; what stands beside it scrolls. */
-  .open {
-    grid-template:
-      'side player' clamp(400px, 54vh, 680px) 'line line' auto / minmax(0, 1fr)
-      minmax(0, 1.05fr);
-  }
-  .side {
-    grid-area: side;
-    display: grid;
     grid-template-columns: minmax(0, 1fr);
-    align-content: start;
     gap: 12px;
   }
-  .open .side {
+  .player,
+  .side {
     position: relative;
-    margin: -4px;
-    padding: 4px;
-    overflow-y: auto;
-  }
-  .beside {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-    min-width: 0;
-  }
-  .player {
-    grid-area: player;
-    align-self: start;
-    overflow: hidden;
+    overflow: auto;
     border-radius: var(--r-card);
   }
-  .open .player {
-    align-self: stretch;
+  .side {
+    border: 1px solid var(--line);
+    background: var(--surface);
   }
-  /* With many people only their rows move; scale and pictures stay. */
-  .line {
-    grid-area: line;
-    max-height: clamp(240px, 44vh, 560px);
-    margin: 0 -24px;
-    overflow: auto;
-    border-block: 1px solid var(--line);
+  .player > :global(section.player) {
+    grid-template:
+      'pictures pictures' minmax(0, 1fr) 'item ways' 'scale scale' 'controls more' / minmax(0, 1fr)
+      auto;
+    gap: 0 4px;
+    padding-top: 12px;
+  }
+  .player :global(.buttons:not(.more)) {
+    display: contents;
+  }
+  .player :global(p.item) {
+    align-self: center;
   }
   .closed {
     display: flex;
@@ -207,8 +152,7 @@
     justify-content: center;
     gap: 12px;
     height: 100%;
-    min-height: 380px;
-    padding: 24px;
+    padding: 12px;
     background: var(--stage);
     color: var(--on-stage);
     text-align: center;
@@ -217,30 +161,25 @@
     color: var(--on-stage-2);
     font-size: 1rem;
   }
-  @media (max-width: 1099px) {
+  /* It fills the rest of the screen, and only the panel scrolls. */
+  @media (min-width: 1100px) {
     .viewer {
-      display: flex;
-      flex-direction: column;
-      padding: 12px;
+      flex: 1 0 var(--viewer-height, 24rem);
+      grid-template-rows: minmax(0, 1fr);
+      contain: size;
     }
-    .side {
-      display: contents;
+    .split {
+      grid-template-columns: minmax(0, 1.27fr) minmax(0, 1fr);
     }
-    .points,
-    .beside:not(.first) {
-      order: 1;
+  }
+  @media (max-width: 599px) {
+    .player > :global(section.player) {
+      grid-template: 'pictures' 'item' 'scale' 'controls' 'more' 'ways' / minmax(0, 1fr);
     }
-    .player {
-      align-self: stretch;
-      margin: 0 -12px;
-      border-radius: 0;
-    }
-    .closed {
-      min-height: 0;
-    }
-    .line {
-      max-height: none;
-      margin: -16px -12px 0;
+    .player :global(.controls button:last-child svg),
+    .closed > :global(svg),
+    .why {
+      display: none;
     }
   }
 </style>

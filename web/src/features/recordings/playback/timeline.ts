@@ -148,18 +148,6 @@ function beyond(recording: Recording, name: string): TimelineMark[] {
 }
 
 const MOMENT_MS = 5000;
-const STEPS_MINUTES = [1, 2, 5, 10, 15, 30, 60];
-
-/** Whole clock times for the scale, at most `most` of them. Milliseconds after the start. */
-export function ticks(startedAt: Date, durationMs: number, most = 8): number[] {
-  const step =
-    (STEPS_MINUTES.find((minutes) => durationMs / (minutes * 60_000) <= most) ?? 120) * 60_000;
-  const begin = startedAt.getTime();
-  const first = Math.ceil(begin / step) * step - begin;
-  const found: number[] = [];
-  for (let at = first; at <= durationMs; at += step) found.push(at);
-  return found;
-}
 
 /** Left edge and width in per cent of the scale. */
 export function place(

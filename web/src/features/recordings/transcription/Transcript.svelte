@@ -1,10 +1,10 @@
-<!-- The transcript under the player: the current utterance is marked, and each plays its
+<!-- The transcript beside the player: the current utterance is marked, and each plays its
      moment. -->
 <script lang="ts">
   import { isOfficerUrl } from '$lib/api/routes';
   import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
-  import Card from '$lib/ui/Card.svelte';
+  import { t as say } from '$texts/vi/chapters';
   import { transcription } from '$texts/vi/transcription';
   import type { Player } from '../playback/player.svelte';
   import Utterances from './Utterances.svelte';
@@ -24,17 +24,16 @@
   }
 </script>
 
-{#if transcript.error || (transcript.words && transcript.words.stage !== 'none')}
-  <div>
-    <Card label={t('title')}>
-      <h2>{t('title')}</h2>
-      <Utterances {transcript} {current} mends={!isOfficerUrl(base)} onplay={play} />
-    </Card>
-  </div>
-{/if}
+<section aria-label={t('title')}>
+  {#if transcript.words?.stage === 'none'}
+    <p class="second">{say('noTranscript')}</p>
+  {:else}
+    <Utterances {transcript} {current} mends={!isOfficerUrl(base)} onplay={play} />
+  {/if}
+</section>
 
 <style>
-  div {
-    margin: 16px 0;
+  section {
+    padding: 12px 16px;
   }
 </style>

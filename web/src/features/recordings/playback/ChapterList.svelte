@@ -1,0 +1,128 @@
+<!-- A session's chapters in order of time. A press plays one, if there is a recording. -->
+<script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
+  import Play from '@lucide/svelte/icons/play';
+  import { texts } from '$lib/i18n';
+  import { clock } from '$lib/i18n/format';
+  import { answers } from '$texts/vi/answers';
+  import { t } from '$texts/vi/chapters';
+  import ChapterIcon from './ChapterIcon.svelte';
+  import type { Chapter } from './chapters';
+  import type { Viewing } from './viewing.svelte';
+
+  let { viewing, unrecorded }: { viewing: Viewing; unrecorded: boolean } = $props();
+
+  function play(chapter: Chapter) {
+    viewing.playFrom(chapter.from);
+    document.querySelector('.viewer .player')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Scrolls only the list: on a phone the page must stay on the picture. */
+  function reveal(row: HTMLElement) {
+    const panel = row.closest('[role=tabpanel]');
+    if (!panel) return;
+    const top = row.offsetTop - panel.scrollTop;
+    if (top < 0 || top + row.offsetHeight > panel.clientHeight)
+      panel.scrollTop = row.offsetTop - panel.clientHeight / 3;
+  }
+</script>
+
+{#snippet words({ at, kind, title, outcome, figures, note }: Chapter)}
+  <span class="clock">{clock(at)}</span>
+  <span class="words">
+    <span class="title"><ChapterIcon {kind} />{title}</span>
+    {#if figures}
+      <span class="figures">
+        {#if outcome}<b class={outcome}>{texts(answers)(`votes.${outcome}`)}</b>{/if}
+        {figures}
+      </span>
+    {/if}
+    {#if note}<span class="note">{note}</span>{/if}
+  </span>
+{/snippet}
+
+<ol class="chapters">
+  {#each viewing.chapters as chapter, index (index)}
+    {@const current = chapter === viewing.current}
+    <li class={chapter.kind} {@attach current && reveal}>
+      {#if unrecorded}
+        <div class="row">{@render words(chapter)}</div>
+      {:else}
+        {@const heard = viewing.heard(chapter)}
+        <button class="row" aria-current={current} onclick={() => play(chapter)}>
+          {#if heard}<Check size={16} />{:else}<Play size={16} />{/if}
+          <span class="sr">{t(heard ? 'heard' : 'listen')}</span>
+          {@render words(chapter)}
+        </button>
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  .item:not(:first-child) {
+    border-top: 1px solid var(--line);
+  }
+  .row {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 8px;
+    width: 100%;
+    min-height: 44px;
+    padding: 2px 16px;
+    border: 0;
+    background: none;
+    color: var(--ink-2);
+    font-size: 1rem;
+    line-height: 1.25;
+    text-align: left;
+    outline-offset: -3px;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  [aria-current='true'] {
+    box-shadow: inset 5px 0 var(--red);
+  }
+  .clock {
+    width: 2.875rem;
+  }
+  .words {
+    flex: 1 1 10rem;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 12px;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .title {
+    flex: 1 1 auto;
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    color: var(--ink);
+  }
+  li:not(.vote) .title {
+    font-weight: 600;
+  }
+  .figures,
+  .note {
+    padding-left: 28px;
+  }
+  .passed {
+    color: var(--ok);
+  }
+  .rejected {
+    color: var(--ink);
+  }
+  .incident {
+    background: var(--warn-tint);
+  }
+  .incident .title,
+  .incident .figures {
+    color: var(--warn);
+  }
+</style>

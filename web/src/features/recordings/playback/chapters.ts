@@ -1,0 +1,70 @@
+/** A session's chapters, and the excerpts that play its key points. Times are epoch milliseconds. */
+import type { LoggedChapter, Recording, TimelineMark } from '$lib/api/types';
+import { lengthOf } from '$texts/vi/late-speech';
+import { pointsOf } from './points';
+
+export interface Excerpt {
+  from: number;
+  to: number;
+}
+
+/** It happened `at`, and is played `from` a little earlier. */
+export type Chapter = Omit<LoggedChapter, 'at' | 'until'> & Excerpt & { at: number };
+
+/** The chair puts a question, or gives a warning, before the act is logged. */
+const LEAD_MS = { roll: 0, item: 0, vote: 5000, incident: 15_000 };
+const TAIL_MS = 10_000;
+/** Of a long key point, this much of its start and of its end is played. */
+const EXCERPT_MS = 30_000;
+/** Long enough to count as heard, also at double speed. */
+const SHORTEST_MS = 8000;
+const DROPS = ['late', 'lost', 'presence'];
+
+function fromLog({ at, until, ...chapter }: LoggedChapter): Chapter {
+  const time = Date.parse(at);
+  return { ...chapter, at: time, from: time - LEAD_MS[chapter.kind], to: Date.parse(until) };
+}
+
+function fromMark(mark: TimelineMark, start: number): Chapter {
+  const [at, to] = [start + mark.at_ms, start + (mark.end_ms ?? mark.at_ms)];
+  const kind = mark.kind === 'item' || mark.kind === 'vote' ? mark.kind : 'incident';
+  const note = kind === 'item' ? '' : mark.detail;
+  const figures = mark.kind === 'late' ? lengthOf(to - at) : '';
+  return { kind, at, from: at, to, title: mark.label, note, figures, outcome: '', motion: '' };
+}
+
+/** An open recording adds the speakers' lost connections, or all chapters if none was given. */
+export function chaptersOf(logged: readonly LoggedChapter[], recording?: Recording): Chapter[] {
+  if (!recording) return logged.map(fromLog);
+  const points = pointsOf(recording).filter(({ kind }) => kind !== 'vote');
+  const marks = logged.length
+    ? points.filter(({ kind }) => DROPS.includes(kind))
+    : [...recording.marks.filter(({ kind }) => kind === 'item' || kind === 'vote'), ...points];
+  const start = Date.parse(recording.started_at);
+  const marked = marks.map((mark) => fromMark(mark, start));
+  return [...logged.map(fromLog), ...marked].sort((a, b) => a.at - b.at);
+}
+
+/** In order of time. Where two overlap, the later takes over, so that each point's start is played. */
+export function excerptsOf(points: readonly Excerpt[]): Excerpt[] {
+  const excerpts = points
+    .flatMap(({ from, to }) => {
+      const end = to + TAIL_MS;
+      if (end - from <= 2 * EXCERPT_MS) return [{ from, to: end }];
+      return [
+        { from, to: from + EXCERPT_MS },
+        { from: end - EXCERPT_MS, to: end },
+      ];
+    })
+    .sort((a, b) => a.from - b.from);
+  excerpts.forEach((excerpt, index) => {
+    const next = excerpts[index + 1];
+    if (!next || next.from >= excerpt.to) return;
+    next.to = Math.max(next.to, excerpt.to);
+    excerpt.to = Math.max(next.from, excerpt.from + SHORTEST_MS);
+  });
+  return excerpts;
+}
+
+export const minutesOf = (points: readonly Excerpt[]): number =>
+  Math.ceil(excerptsOf(points).reduce((sum, { from, to }) => sum + to - from, 0) / 60_000);

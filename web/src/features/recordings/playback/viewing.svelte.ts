@@ -1,0 +1,90 @@
+/** A page's use of one recording: opening it, and playing a chapter or the key points in a row. */
+import { get } from '$lib/api/client';
+import { isOfficerUrl, type DossierUrl, type SessionUrl } from '$lib/api/routes';
+import type { LoggedChapter } from '$lib/api/types';
+import { Action } from '$lib/state/action.svelte';
+import { chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
+import { Player } from './player.svelte';
+
+/** A position this far outside the current excerpt means that the listener has moved away. */
+const MOVED_MS = 15_000;
+
+export class Viewing {
+  player = $state.raw<Player | null>(null);
+  purpose = $state<'unasked' | 'asked' | 'stated'>('unasked');
+  /** The excerpts that are still to play, the current one first. */
+  queue = $state.raw<readonly Excerpt[]>([]);
+  readonly opening = new Action({ stepUp: true });
+  #onOpen: ((player: Player) => void) | undefined;
+
+  constructor(
+    readonly base: () => SessionUrl | DossierUrl,
+    private readonly logged: () => readonly LoggedChapter[] = () => [],
+  ) {}
+
+  chapters = $derived.by(() => chaptersOf(this.logged(), this.player?.recording));
+  points = $derived(this.chapters.filter(({ kind }) => kind !== 'item'));
+  unheard = $derived(this.points.filter((point) => !this.heard(point)));
+  start = $derived(Date.parse(this.player?.recording.started_at ?? ''));
+  #now = $derived(this.start + Math.ceil((this.player?.at ?? 0) / 500) * 500);
+  current = $derived(
+    this.points.findLast(({ from, to }) => from <= this.#now && this.#now <= to + MOVED_MS) ??
+      this.chapters.findLast(({ kind, at }) => kind === 'item' && at <= this.#now),
+  );
+  laterPoints = $derived(this.points.filter(({ from }) => from > this.#now));
+
+  heard(chapter: Chapter): boolean {
+    return this.player?.heard.has(chapter.from - this.start) ?? false;
+  }
+
+  /** Runs `then` once the recording is open. An officer first states a purpose. */
+  open(then?: (player: Player) => void) {
+    if (this.player) return then?.(this.player);
+    this.#onOpen = then;
+    if (isOfficerUrl(this.base()) && this.purpose !== 'stated') this.purpose = 'asked';
+    else void this.load();
+  }
+
+  /** Each call is written to the access log. */
+  load = () =>
+    this.opening.run(async () => {
+      this.player = new Player(await get(`${this.base()}/recording`), this.player);
+      this.#onOpen?.(this.player);
+      this.#onOpen = undefined;
+    });
+
+  playFrom(time: number) {
+    this.queue = [];
+    this.open((player) => player.listen(time - this.start));
+  }
+
+  /** Plays those not yet heard, or all of them again. */
+  playKeyPoints() {
+    this.open(() => this.#play(excerptsOf(this.unheard.length ? this.unheard : this.points)));
+  }
+
+  playLaterPoints() {
+    this.#play(excerptsOf(this.laterPoints));
+  }
+
+  /** Goes to the next excerpt when the current one has ended. Call it as the position changes. */
+  advance() {
+    const [player, excerpt] = [this.player, this.queue[0]];
+    if (!player || !excerpt) return;
+    const position = (time: number) =>
+      Math.min(Math.max(time - this.start, 0), player.recording.duration_ms);
+    const [from, to] = [position(excerpt.from), position(excerpt.to)];
+    if (player.at < from - MOVED_MS || player.at > to + MOVED_MS) this.queue = [];
+    else if (player.at >= to) this.#play(this.queue.slice(1));
+  }
+
+  pause() {
+    if (this.player?.playing) this.player.toggle();
+  }
+
+  #play(queue: readonly Excerpt[]) {
+    this.queue = queue;
+    if (queue[0]) this.player?.listen(queue[0].from - this.start);
+    else this.pause();
+  }
+}

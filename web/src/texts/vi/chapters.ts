@@ -1,0 +1,21 @@
+/** A session's chapters and key points, beside the player. */
+import { texts } from '$lib/i18n';
+
+export const t = texts({
+  contents: 'Nội dung buổi họp',
+  'tab.chapters': 'Diễn biến',
+  'tab.transcript': 'Bản máy chép',
+  'tab.people': 'Từng người',
+  listen: 'Nghe',
+  heard: 'Đã nghe',
+  reload: 'Cập nhật',
+  'count.roll': 'Điểm danh',
+  'count.vote': '{n} biểu quyết',
+  'count.incident': '{n} điểm cần lưu ý',
+  unheard: '{n} điểm chính chưa nghe',
+  playAll: 'Nghe các điểm chính ({minutes} phút)',
+  playing: 'Đang nghe các điểm chính',
+  pause: 'Tạm dừng',
+  next: 'Điểm chính tiếp',
+  noTranscript: 'Buổi họp này chưa có bản máy chép.',
+});
