@@ -19,6 +19,7 @@ from server.verify.answers import (
 )
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import (
+    FILES_SAMPLED,
     LAW_REPLAYED,
     SIGNATURE_PASSED,
     SPEECH_LOST,
@@ -51,6 +52,8 @@ _TONES: Mapping[Level, Tone] = {
 }
 _MALFORMED = (LookupError, TypeError, ValueError, AttributeError, OverflowError, VotingError)
 _UNKNOWN, _IN_PART = "Chưa kết luận được", "Chưa kiểm được hết"
+_UNCHANGED = "Không có gì bị sửa sau khi đã ghi."
+_SAMPLED = "Không thấy gì bị sửa; hình phụ kiểm theo mẫu."
 _UNREADABLE = Ground("open", "unreadable", "Không đọc được nhật ký nên chưa trả lời được.")
 _ERASED = Ground("open", "erased", "Nội dung nhật ký đã hủy nên không tính lại được.")
 _ALTERED = Ground("open", "altered", "Hồ sơ có chỗ sai lệch nên chưa dựa vào đó được.")
@@ -146,7 +149,8 @@ def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
     if tone == "good":
         lost = [ground.sentence for ground in grounds if ground.code == SPEECH_LOST]
-        sentence = " ".join(["Không có gì bị sửa sau khi đã ghi.", *lost])
+        sampled = any(ground.code == FILES_SAMPLED for ground in grounds)
+        sentence = " ".join([_SAMPLED if sampled else _UNCHANGED, *lost])
         return Answer(tone, "Nguyên vẹn", sentence, grounds)
     if tone != "open":
         headline = "Có chỗ sai lệch" if tone == "bad" else "Cần xem lại"

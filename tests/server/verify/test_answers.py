@@ -14,7 +14,7 @@ from server.session.log.events import RecessBegun
 from server.verify.answers import Answer, Ground, Outside, Presence, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
-from server.verify.findings import SIGNATURE_PASSED, SPEECH_LOST, Finding, Findings
+from server.verify.findings import FILES_SAMPLED, SIGNATURE_PASSED, SPEECH_LOST, Finding, Findings
 from server.verify.verdict.answering import answer
 from tests.releases.sessions import RELEASES
 from tests.server.session.amending import amendment
@@ -382,3 +382,9 @@ def test_intact_verdict_also_mentions_audio_missing_from_recording(five_to_two: 
     intact = answers(five_to_two, more=[lost, Finding("note", "Một ghi chú khác.")]).intact
     assert intact.headline == "Nguyên vẹn"
     assert intact.sentence == "Không có gì bị sửa sau khi đã ghi. Bản ghi thiếu 6 giây."
+
+
+def test_second_answer_says_when_only_a_sample_of_files_was_checked() -> None:
+    sampled = Finding("ok", "9/20 tệp đã kiểm.", code=FILES_SAMPLED)
+    intact = answers(Meeting(), more=[sampled]).intact
+    assert (intact.tone, intact.sentence.endswith("kiểm theo mẫu.")) == ("good", True)
