@@ -321,6 +321,8 @@ class DisputeTask(Model):
     cell_name: str
     starts_at: datetime
     count: int
+    peer_id: str = ""
+    cell_id: str = ""
 
 
 class CellTile(Model):

@@ -29,6 +29,7 @@ from server.oversight.desk import queries, sheets
 from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.index_check import check_index
 from server.oversight.desk.models import Anomaly, History, SessionSummary
+from server.oversight.portal.board import verdict_summary
 from server.session.minutes.document import percent_vi
 from server.store.accounts import assignments
 from server.store.accounts.rulings import RuleBook
@@ -102,7 +103,12 @@ def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
         raise NotFound
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today, cell)
     rows = queries.cell_summaries(conn, scope, cell)
-    return History(name=name, sessions=_summarise(conn, call, scope, rows))
+    rules = RuleBook(conn).of_cell(cell, call.actor.today)
+    return History(
+        name=name,
+        sessions=_with_reviews(conn, _summarise(conn, call, scope, rows)),
+        attendance_percent=AnomalyThresholds.from_rules(rules).attendance,
+    )
 
 
 def _period_history(conn: Connection, call: Call) -> History:
@@ -125,8 +131,24 @@ def _period_history(conn: Connection, call: Call) -> History:
 
     return History(
         name=say("desk.month" if match[2] else "desk.year", month=first, year=year),
-        sessions=list(filter(is_wanted, _summarise(conn, call, scope, rows))),
+        sessions=_with_reviews(conn, list(filter(is_wanted, _summarise(conn, call, scope, rows)))),
     )
+
+
+def _with_reviews(conn: Connection, sessions: list[SessionSummary]) -> list[SessionSummary]:
+    """Adds the review state and the stored verdict to the sessions that the officer may read."""
+    ids = [session.session_id for session in sessions if session.readable]
+    states = queries.review_states(conn, ids)
+    checked = {
+        (marks.peer_id, marks.session_id): verdict_summary(marks)
+        for marks in verdicts.marks_of(conn, ids)
+    }
+
+    def completed(session: SessionSummary) -> SessionSummary:
+        key = session.peer_id, session.session_id
+        return session.model_copy(update={"review": states.get(key), "verdict": checked.get(key)})
+
+    return list(map(completed, sessions))
 
 
 def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozenset[str] | None:

@@ -3,6 +3,8 @@
 from datetime import datetime
 
 from server.base.model import Model
+from server.federation.protocol.models import VerdictSummary
+from server.store.tables.oversight import ReviewState
 
 
 class Anomaly(Model):
@@ -38,6 +40,8 @@ class SessionSummary(Model):
     anomalies: list[Anomaly]
     readable: bool = True  # false: the officer sees only these figures, and no title
     body_name: str = ""  # if the cell is in a body below the officer's
+    review: ReviewState | None = None  # only if readable
+    verdict: VerdictSummary | None = None  # only if readable, and once it has been checked
 
 
 class History(Model):
@@ -45,3 +49,4 @@ class History(Model):
 
     name: str
     sessions: list[SessionSummary]
+    attendance_percent: int | None = None  # of one cell: attendance below this is an anomaly

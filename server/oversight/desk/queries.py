@@ -11,9 +11,10 @@ from server.base.access_scope import AccessScope, Cell
 from server.oversight.desk.tables import session_figures
 from server.session.log.stages import ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
+from server.store.federation.verdicts import IDS_PER_QUERY
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.meeting import session
-from server.store.tables.oversight import SummaryRow, followed, inbox, petition, summary
+from server.store.tables.oversight import ReviewState, SummaryRow, followed, inbox, petition, summary
 from server.store.tables.people import cell
 
 NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
@@ -115,6 +116,20 @@ def summaries_between(
             cell_filter(scope, summary, lambda key: any(b in bodies for b in scope.bodies_of(key)))
         )
     return fetch_all(conn, SummaryRow, query.limit(most))
+
+
+def review_states(
+    conn: Connection, session_ids: Sequence[str]
+) -> dict[tuple[str, str], ReviewState]:
+    """Returns the review state of each of these sessions' reports, by peer and session."""
+    query = select(*inbox.c["peer_id", "session_id", "state"])
+    return {
+        (row.peer_id, row.session_id): row.state
+        for first in range(0, len(session_ids), IDS_PER_QUERY)
+        for row in conn.execute(
+            query.where(inbox.c.session_id.in_(session_ids[first : first + IDS_PER_QUERY]))
+        )
+    }
 
 
 def _visible_sessions(scope: AccessScope) -> Any:

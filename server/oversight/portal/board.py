@@ -241,12 +241,12 @@ def _tile(
         overdue=state == "due" and stage in GATHERING and now > row.starts_at,
         corrected=row.review == "received" and bool(row.corrected),
         broken_off=stage in BROKEN_OFF and state != "idle",
-        verdict=_summary(stored) if stored else None,
+        verdict=verdict_summary(stored) if stored else None,
         dossiers=[],
     )
 
 
-def _summary(stored: StoredMarks) -> VerdictSummary:
+def verdict_summary(stored: StoredMarks) -> VerdictSummary:
     words = [{"tone": mark["tone"], "headline": mark["headline"]} for mark in stored.marks]
     return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})
 
