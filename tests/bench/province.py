@@ -117,7 +117,7 @@ async def _timed(
         "one cell": await _median(get, "cells/p0/c1/figures"),
         "one month": await _median(get, f"periods/{month}/figures"),
         "search": max([await _median(search, text) for text in SEARCHES]),
-        "commune": await _view(commune, browser, "/cap-tren", ".tile"),
+        "commune": await _view(commune, browser, "/cap-tren", "li[data-status]"),
         "province": await _view(province, browser, "/cap-tren/tong-hop", "li > .name"),
     }
 

@@ -36,9 +36,10 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             await expect(step).to_have_text("Trả lại để bổ sung")
 
             await page.goto("/cap-tren")
-            await expect(page.get_by_text("Hồ sơ: Có chỗ sai lệch")).to_have_count(2)
+            broken = page.get_by_role("tabpanel").get_by_role("link", name="Cây Gạo")
+            await expect(broken).to_contain_text("Hồ sơ: Có chỗ sai lệch")
             await expect(page.get_by_text("Họp dừng giữa chừng")).to_be_visible()
-            await expect(step).to_have_text("Xem ý kiến")
+            await expect(step).to_have_text("Xem ý kiến báo sai")
             await step.click()
             await expect(step.last).to_have_text("Xem ý kiến báo sai")
             await expect(page.get_by_text("Tôi không dự buổi này")).to_be_in_viewport()

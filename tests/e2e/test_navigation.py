@@ -13,6 +13,7 @@ pytestmark = pytest.mark.browser
 
 LEADER = ["Tháng này", "Buổi họp", "Đảng viên", "Văn bản", "Công việc"]
 MEMBER = ["Tháng này", "Buổi họp", "Văn bản", "Công việc"]
+OFFICER = ["Tháng này", "Chi bộ", "Báo cáo"]
 OLD_ADDRESSES = {
     "/phien/da-trieu-tap/chuan-bi": "/phien/da-trieu-tap",
     "/phien/da-trieu-tap/sau-hop": "/phien/da-trieu-tap",
@@ -54,7 +55,7 @@ async def test_navigation_links_depend_on_selected_role_and_cell(page: Page) -> 
 
     await page.set_viewport_size(DESKTOP)
     await from_menu(page, "Cán bộ cấp trên")
-    await expect(places(page).first).to_have_text("Các chi bộ")
+    await expect(places(page)).to_have_text(OFFICER)
     menu = page.get_by_role("button", name="Tài khoản và")
     await menu.press("Enter")
     await page.keyboard.press("Tab")
@@ -63,7 +64,7 @@ async def test_navigation_links_depend_on_selected_role_and_cell(page: Page) -> 
     await expect(menu).to_be_focused()
     await from_menu(page, "Tài khoản")
     await expect(page).to_have_url("/tai-khoan")
-    await expect(places(page).first).to_have_text("Các chi bộ")
+    await expect(places(page)).to_have_text(OFFICER)
 
 
 async def test_session_url_shows_current_stage_and_old_urls_redirect(page: Page) -> None:

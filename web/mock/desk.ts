@@ -13,9 +13,12 @@ const session = { session_id: 's1', cell_name: name, title: 'Sinh hoạt thườ
 
 export const history = (length = 5): History => ({
   name,
+  attendance_percent: 85,
   sessions: Array.from({ length }, (_, n) => ({
     ...session,
     session_id: `s${n}`,
+    review: 'accepted',
+    verdict: null,
     readable: true,
     body_name: '',
     peer_id: 'peer1',
@@ -77,6 +80,7 @@ export const threads = (): Threads => ({
 });
 
 export const answers = {
+  '/api/officer/periods/2026-12/figures': () => history(0),
   '/api/officer/periods/2026/figures': history,
   '/api/officer/cells/peer1/c1/figures': history,
   '/api/officer/cells/peer1/c1/dispatches': threads,

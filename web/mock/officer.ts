@@ -23,7 +23,14 @@ export function board(): CellBoard {
     committee: 'Đảng ủy xã Mường Tha',
     unsigned: [],
     disputes: [
-      { session_id: 'bao-sai', cell_name: 'Hang Đá', starts_at: at('19:30:00'), count: 1 },
+      {
+        session_id: 'bao-sai',
+        peer_id: 'peer1',
+        cell_id: 'c20',
+        cell_name: 'Hang Đá',
+        starts_at: at('19:30:00'),
+        count: 1,
+      },
     ],
     month: '12/2026',
     updated_at: at('20:31:00'),

@@ -11,6 +11,7 @@ const importing = () => import('$features/accounts/people/Import.svelte');
 const admin = () => import('$features/ops/Admin.svelte');
 const bodies = () => import('$features/accounts/bodies/Bodies.svelte');
 const moved = () => import('./frame/Moved.svelte');
+const movedRegister = () => import('$features/oversight/register/Moved.svelte');
 const notices = () => import('$features/notebook/notices/Notices.svelte');
 const overview = () => import('$features/oversight/monthly_summaries/Overview.svelte');
 const summary = { place: 'summary', guide: 'can-bo#bao-cao-thang' } as const;
@@ -135,28 +136,30 @@ export const laterPages: readonly Page[] = [
   {
     path: '/cap-tren/so-lieu',
     load: () => import('$features/oversight/desk/Period.svelte'),
-    place: 'figures',
+    place: 'summary',
   },
+  { path: '/cap-tren/so-dang-ky', load: movedRegister, place: 'cells' },
+  { path: '/cap-tren/so-dang-ky/:peer/:cell', load: movedRegister, place: 'cells' },
   {
-    path: '/cap-tren/so-dang-ky',
+    path: '/cap-tren/chi-bo',
     load: () => import('$features/oversight/register/Cells.svelte'),
-    place: 'register',
-  },
-  {
-    path: '/cap-tren/so-dang-ky/:peer/:cell',
-    load: () => import('$features/oversight/register/Register.svelte'),
-    place: 'register',
-    guide: 'can-bo#dang-ky-may-cua-dang-vien',
+    place: 'cells',
   },
   {
     path: '/cap-tren/chi-bo/:peer/:cell',
-    load: () => import('$features/oversight/desk/CellHistory.svelte'),
+    load: () => import('$features/oversight/desk/Cell.svelte'),
     place: 'cells',
+    guide: 'can-bo#dang-ky-may-cua-dang-vien',
+  },
+  {
+    path: '/cap-tren/hop-thu',
+    load: () => import('$features/oversight/inbox/Inbox.svelte'),
+    place: 'inbox',
   },
   {
     path: '/cap-tren',
     load: () => import('$features/oversight/portal/Board.svelte'),
-    place: 'cells',
+    place: 'board',
   },
   { path: '/cap-tren/tong-hop', load: overview, ...summary },
   { path: '/cap-tren/tong-hop/:body', load: overview, ...summary },
@@ -173,7 +176,7 @@ export const laterPages: readonly Page[] = [
   {
     path: '/cap-tren/lich',
     load: () => import('$features/meeting/followup/Calendars.svelte'),
-    place: 'calendar',
+    place: 'board',
   },
   { path: '/huong-dan', load: guide, open: true },
   { path: '/huong-dan/:page', load: guide, open: true },
@@ -203,7 +206,7 @@ export const laterPages: readonly Page[] = [
   {
     path: '/cap-tren/y-kien',
     load: () => import('$features/notebook/opinions/OfficerOpinions.svelte'),
-    place: 'opinions',
+    place: 'inbox',
     guide: 'can-bo#thong-bao-va-y-kien',
   },
   {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { board, dossier, rules } from '../mock/officer';
+import { dossier, rules } from '../mock/officer';
 import { recording } from '../mock/recording';
 import { discussionView } from '../mock/sequence';
 import { baseView } from '../mock/session';
@@ -19,7 +19,6 @@ import {
   total,
   usualAgenda,
 } from '../src/features/session/agenda';
-import { countOf, search } from '../src/features/oversight/portal/board';
 import { groupDocuments } from '../src/features/oversight/dossier/documents';
 import { pointsOf, stillHeard } from '../src/features/recordings/playback/points';
 import { sectionOf } from '../src/features/meeting/secretary/notes';
@@ -231,20 +230,6 @@ describe('the agenda of a draft', () => {
       lines,
     });
     expect(body.items[0]).toMatchObject({ motion: null, decision: 'ordinary' });
-  });
-});
-
-describe('the board', () => {
-  it('finds a cell without marks', () => {
-    expect(search(board().tiles, 'na lua').map((tile) => tile.name)).toEqual(['Nà Lúa']);
-    expect(search(board().tiles, 'doi che')).toHaveLength(1);
-  });
-
-  it('counts a cell that has reported, also while its next session is late to begin', () => {
-    const [tile] = board().tiles;
-    const one = { ...tile!, state: 'due' as const, overdue: true, has_reported: true };
-    const counts = ['reported', 'overdue', 'due'] as const;
-    expect(counts.map((state) => countOf({ ...board(), tiles: [one] }, state))).toEqual([1, 1, 0]);
   });
 });
 

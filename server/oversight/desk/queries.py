@@ -14,7 +14,14 @@ from server.store.accounts.scopes import cell_filter, figures_filter
 from server.store.federation.verdicts import IDS_PER_QUERY
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.meeting import session
-from server.store.tables.oversight import ReviewState, SummaryRow, followed, inbox, petition, summary
+from server.store.tables.oversight import (
+    ReviewState,
+    SummaryRow,
+    followed,
+    inbox,
+    petition,
+    summary,
+)
 from server.store.tables.people import cell
 
 NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")

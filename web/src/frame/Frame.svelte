@@ -9,6 +9,7 @@
   import { self } from '$lib/state/me.svelte';
   import { Remembered } from '$lib/state/remembered.svelte';
   import { router, type Page } from '$lib/browser/router.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { frame } from '$texts/vi/frame';
   import { ui } from '$texts/vi/ui';
   import AccountMenu from './AccountMenu.svelte';
@@ -27,6 +28,7 @@
     if (role) last.value = role.key === cell.id ? '' : role.key;
   });
   const guide = $derived(`/huong-dan/${page.guide ?? role?.guide ?? 'dang-vien'}`);
+  const officer = $derived(role?.kind === 'officer');
   const searches = $derived(
     !!role && !role.places.includes('accounts') && router.path !== '/tim-kiem',
   );
@@ -58,16 +60,24 @@
       {#if role}<Places places={role.places} current={place} />{/if}
     {:else}
       <p>
-        {#if width >= 15 * rem}<b>{t('greeting', { name: givenName(self.me.name) })}</b>{/if}
+        {#if width >= (officer ? 26 : 15) * rem}<b
+            >{t('greeting', { name: givenName(self.me.name) })}</b
+          >{/if}
         <span class="meta">{role?.where}</span>
       </p>
     {/if}
     <div class="tools">
       {#if searches && width >= 80 * rem}
-        <SearchBox people={!!role?.places.includes('members')} />
+        <SearchBox
+          finds={officer ? 'cells' : role?.places.includes('members') ? 'people' : 'papers'}
+        />
       {:else if searches}
         <a class="tool" href="/tim-kiem" aria-label={t('search')}><Search size={24} /></a>
       {/if}
+      {#if officer}<Lazy
+          of={() => import('$features/oversight/inbox/InboxLink.svelte')}
+          given={{ compact: !laptop, current: place === 'inbox' }}
+        />{/if}
       {#if laptop}
         <a class="tool" href={guide} aria-label={t('guide')} title={t('guide')}
           ><Help size={24} /></a

@@ -2,7 +2,6 @@
 <script lang="ts">
   import Book from '@lucide/svelte/icons/book-open';
   import Calendar from '@lucide/svelte/icons/calendar';
-  import Chart from '@lucide/svelte/icons/chart-column';
   import FileText from '@lucide/svelte/icons/file-text';
   import House from '@lucide/svelte/icons/house';
   import Link from '@lucide/svelte/icons/link';
@@ -29,12 +28,9 @@
     members: Users,
     documents: FileText,
     tasks: ListChecks,
-    cells: House,
-    opinions: Users,
-    calendar: Calendar,
-    figures: Chart,
+    board: House,
+    cells: Users,
     summary: FileText,
-    register: Book,
     accounts: Users,
     bodies: Network,
     followers: ListChecks,

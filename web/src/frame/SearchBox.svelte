@@ -5,8 +5,8 @@
   import { go } from '$lib/browser/router.svelte';
   import { frame } from '$texts/vi/frame';
 
-  /** The reader finds members too. */
-  let { people }: { people: boolean } = $props();
+  /** What the reader finds besides papers. */
+  let { finds }: { finds: 'people' | 'cells' | 'papers' } = $props();
   const t = texts(frame);
   let words = $state('');
 
@@ -25,7 +25,7 @@
   <input
     type="search"
     aria-label={t('search')}
-    placeholder={t(people ? 'search.people' : 'search.papers')}
+    placeholder={t(`search.${finds}`)}
     bind:value={words}
   />
 </form>

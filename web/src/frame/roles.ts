@@ -3,7 +3,7 @@ import type { Me } from '$lib/api/types';
 import { cellsOf } from '$lib/state/cell.svelte';
 import type { Place } from '$lib/browser/router.svelte';
 
-export type Listed = Exclude<Place, 'any'>;
+export type Listed = Exclude<Place, 'any' | 'inbox'>;
 
 export const ADDRESSES: Record<Listed, string> = {
   month: '/',
@@ -11,12 +11,9 @@ export const ADDRESSES: Record<Listed, string> = {
   members: '/dang-vien',
   documents: '/van-ban',
   tasks: '/cong-viec',
-  cells: '/cap-tren',
-  calendar: '/cap-tren/lich',
-  figures: '/cap-tren/so-lieu',
+  board: '/cap-tren',
+  cells: '/cap-tren/chi-bo',
   summary: '/cap-tren/tong-hop',
-  register: '/cap-tren/so-dang-ky',
-  opinions: '/cap-tren/y-kien',
   accounts: '/quan-tri',
   bodies: '/quan-tri/cap-uy',
   followers: '/quan-tri/theo-doi',
@@ -41,10 +38,7 @@ const KINDS = {
   member: { places: ['month', 'sessions', 'documents', 'tasks'], guide: 'dang-vien' },
   secretary: LEADER,
   deputy: LEADER,
-  officer: {
-    places: ['cells', 'calendar', 'figures', 'summary', 'register', 'opinions'],
-    guide: 'can-bo',
-  },
+  officer: { places: ['board', 'cells', 'summary'], guide: 'can-bo' },
   administrator: {
     places: ['accounts', 'bodies', 'peers', 'rules', 'audit', 'server'],
     guide: 'su-co',
@@ -87,7 +81,8 @@ export function rolesOf(me: Me | null, installation = ''): Role[] {
 
 /** The role that a page is shown in: one that has its place, and of those the first preferred. */
 export function roleAt(roles: Role[], place: Place, preferred: string[]): Role | undefined {
-  const having = roles.filter((role) => role.places.some((one) => one === place));
+  const listed = place === 'inbox' ? 'board' : place;
+  const having = roles.filter((role) => role.places.some((one) => one === listed));
   const among = having.length ? having : roles;
   return preferred.flatMap((key) => among.filter((role) => role.key === key))[0] ?? among[0];
 }

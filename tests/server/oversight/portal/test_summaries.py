@@ -32,6 +32,8 @@ async def test_board_and_csv_show_same_verdict_as_dossier(pair: Pair, reported: 
         assert (await officer.get(f"{CELL}/figures.csv")).text.count("Chưa kiểm tra") == 3
         await VerdictChecker(services).run()
         stored = (await task_of(officer))["verdict"]["answers"]
+        (listed,) = ok(await officer.get(f"{CELL}/figures"))["sessions"]
+        assert (listed["review"], listed["verdict"]["answers"]) == ("received", stored)
         text = (await officer.get(f"{CELL}/figures.csv")).content.decode("utf-8-sig")
         (row,) = csv.DictReader(text.splitlines())
         answers = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]

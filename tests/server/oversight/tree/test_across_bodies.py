@@ -149,6 +149,7 @@ async def test_statistics_list_session_under_committee_its_cell_then_belonged_to
     async def listed(body: str) -> dict[str, str]:
         paths = (f"/api/officer/periods/{y}/figures?body={province.body(body)}" for y in years)
         rows = [row for path in paths for row in (await above.ok("GET", path))["sessions"]]
+        assert {row["review"] for row in rows if not row["readable"]} == {None}
         return {x["session_id"]: x["body_name"] for x in rows if x["cell_id"] == "cell-moved"}
 
     assert await listed("east") == {"session-before": "Đảng ủy east"}

@@ -7,7 +7,7 @@
   import { go, router } from '$lib/browser/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
@@ -73,18 +73,22 @@
   const found = $derived(alarms.value?.alarms ?? []);
 </script>
 
-<svelte:head><title>{t('title')}</title></svelte:head>
-
-<WorkHeader title={t('title')} detail={self.installation?.name ?? ''} />
-<Notices />
-<main>
-  <Tabs
-    label={t('sections')}
-    panel="part"
-    bind:value={() => part, open}
-    tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
-  />
-  <div class="panel" role="tabpanel" id="part-{part}" aria-labelledby="part-tab-{part}">
+<WorkPage title={t(`tab.${part}`)} detail={self.installation?.name}>
+  <Notices />
+  {#if tabs.length > 1}
+    <Tabs
+      label={t('sections')}
+      panel="part"
+      bind:value={() => part, open}
+      tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
+    />
+  {/if}
+  <div
+    class="panel"
+    role={tabs.length > 1 ? 'tabpanel' : 'group'}
+    id="part-{part}"
+    aria-labelledby="page-title"
+  >
     <h2 class="sr">{t(`tab.${part}`)}</h2>
     <ErrorText text={alarms.error} />
     {#if part === 'health'}
@@ -98,24 +102,12 @@
     {/if}
     <Shown />
   </div>
-</main>
+</WorkPage>
 
 <style>
-  main {
-    flex: 1;
-    min-width: 0;
-  }
   .panel {
     display: flex;
     flex-direction: column;
     gap: 16px;
-    max-width: 1080px;
-    margin: 0 auto;
-    padding: 20px 24px 40px;
-  }
-  @media (max-width: 599px) {
-    .panel {
-      padding: 16px var(--side) 32px;
-    }
   }
 </style>

@@ -12,6 +12,8 @@
   import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { search } from '$texts/vi/search';
+  import { self } from '$lib/state/me.svelte';
+  import CellLinks from '$features/oversight/register/CellLinks.svelte';
   import People from './People.svelte';
   import SpeechSearch from '$features/recordings/transcription/SpeechSearch.svelte';
 
@@ -37,6 +39,7 @@
   let asked = $state('');
   let askedKind: Kind = 'all';
   let hits = $state.raw<SearchHit[]>([]);
+  let cells = $state(0);
   let people = $state(0);
   let more = $state(false);
 
@@ -75,10 +78,11 @@
     <p class="meta">{t('recorded')}</p>
   </form>
   <ErrorText text={action.error} />
+  {#if asked && self.has('officer')}<CellLinks text={asked} oncount={(n) => (cells = n)} />{/if}
   {#if asked && cell.leads}<People text={asked} bind:count={people} />{/if}
   <p role="status">
     {#if hits.length}{t(more ? 'some' : 'found', { n: hits.length })}
-    {:else if asked && !people}{t('none', { text: asked })}{/if}
+    {:else if asked && !people && !cells}{t('none', { text: asked })}{/if}
   </p>
   {#if hits.length}
     <Rows>

@@ -6,7 +6,7 @@ type Params = Record<string, string>;
 /** A place of the navigation (frame/roles.ts). `any`: framed, with no place marked. */
 export type Place =
   | ('month' | 'sessions' | 'members' | 'documents' | 'tasks')
-  | ('cells' | 'calendar' | 'figures' | 'register' | 'opinions' | 'summary')
+  | ('board' | 'cells' | 'summary' | 'inbox')
   | ('accounts' | 'bodies' | 'followers' | 'peers' | 'rules' | 'audit' | 'server')
   | 'any';
 
@@ -78,6 +78,12 @@ class Router {
   #read() {
     this.path = location.pathname;
     this.search = location.search;
+  }
+
+  /** Changes the query, such as for a tab, without scrolling or a step in the history. */
+  refine(search: string) {
+    history.replaceState(history.state, '', search);
+    this.#read();
   }
 
   go(to: string, how: { replace?: boolean } = {}) {

@@ -1,22 +1,24 @@
-<!-- A titled list in which each whole row is a link. -->
+<!-- A list in which each whole row is a link. -->
 <script lang="ts" generics="T">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
   import Card from './Card.svelte';
 
   interface Props {
-    title: string;
+    title?: string;
+    /** Several rows stand side by side where there is room. */
+    columns?: boolean;
     rows: T[];
     href: (row: T) => string;
     children: Snippet<[T]>;
   }
-  let { title, rows, href, children }: Props = $props();
+  let { title, columns = false, rows, href, children }: Props = $props();
 </script>
 
-<h2>{title}</h2>
+{#if title}<h2>{title}</h2>{/if}
 <Card rows>
-  <ul>
-    {#each rows as row (href(row))}
+  <ul class={{ columns }}>
+    {#each rows as row, i (i)}
       <li>
         <a href={href(row)}><span>{@render children(row)}</span><ChevronRight size={20} /></a>
       </li>
@@ -28,8 +30,14 @@
   h2 {
     margin-bottom: -8px;
   }
-  li + li {
-    border-top: 1px solid var(--line);
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    box-shadow: 1px 1px var(--line);
   }
   a {
     display: flex;

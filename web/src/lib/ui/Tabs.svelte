@@ -1,8 +1,10 @@
-<!-- A tab list, for columns that do not fit. Arrow keys move, as in every tab list. -->
+<!-- A tab list. Arrow keys move, as in every tab list. -->
 <script lang="ts" generics="V extends string">
+  import './sub-tabs.css';
+
   interface Props {
     label: string;
-    tabs: { value: V; label: string; mark?: number }[];
+    tabs: { value: V; label: string; count?: number; mark?: number }[];
     value: V;
     /** The shown panel's id is `<panel>-<value>`. */
     panel: string;
@@ -25,7 +27,7 @@
 </script>
 
 <div
-  class={['tabs', { many: tabs.length > 3 }]}
+  class="sub-tabs"
   role="tablist"
   tabindex="-1"
   aria-label={label}
@@ -41,52 +43,20 @@
       tabindex={tab.value === value ? 0 : -1}
       onclick={() => (value = tab.value)}
     >
-      {tab.label}{#if tab.mark}<b>{tab.mark}</b>{/if}
+      {tab.label}
+      {#if tab.count !== undefined}<span>{tab.count}</span>{/if}
+      {#if tab.mark}<b>{tab.mark}</b>{/if}
     </button>
   {/each}
 </div>
 
 <style>
-  .tabs {
-    display: flex;
-    overflow-x: auto;
-    background: var(--surface);
-    border-bottom: 1px solid var(--line);
-  }
-  /* Of so many, a phone would hide some altogether. */
-  .many {
-    flex-wrap: wrap;
-  }
-  button {
-    flex: 1 0 auto;
-    display: inline-flex;
-    align-items: center;
-    justify-content: center;
-    gap: 8px;
-    min-height: 52px;
-    padding: 6px 12px;
-    border: 0;
-    border-bottom: 4px solid transparent;
-    background: none;
-    font-size: 1.0625rem;
-    font-weight: 500;
-    color: var(--ink-2);
-  }
-  button[aria-selected='true'] {
-    border-bottom-color: var(--ink);
-    font-weight: 700;
-    color: var(--ink);
-  }
-  @media (max-width: 599px) {
-    button {
-      padding: 6px 8px;
-      gap: 6px;
-    }
-  }
-  button:focus-visible {
-    outline-offset: -4px;
+  span {
+    color: var(--ink-3);
+    font-weight: 400;
   }
   b {
+    text-align: center;
     min-width: 24px;
     padding: 0 6px;
     border-radius: var(--r-chip);

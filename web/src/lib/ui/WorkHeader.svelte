@@ -13,11 +13,22 @@
     backLabel?: string;
     /** As wide as a `.page`. */
     narrow?: boolean;
+    afterTitle?: Snippet;
     chips?: Snippet;
     end?: Snippet;
     children?: Snippet;
   }
-  let { title, detail, back, backLabel, narrow = false, chips, end, children }: Props = $props();
+  let {
+    title,
+    detail,
+    back,
+    backLabel,
+    narrow = false,
+    afterTitle,
+    chips,
+    end,
+    children,
+  }: Props = $props();
 </script>
 
 <section class={{ narrow }} aria-labelledby="page-title">
@@ -26,6 +37,7 @@
   {/if}
   <div class="what">
     <h1 id="page-title">{title}</h1>
+    {@render afterTitle?.()}
     {#if detail}<p class="second">{detail}</p>{/if}
   </div>
   {#if chips}<div class="chips">{@render chips()}</div>{/if}
@@ -47,6 +59,9 @@
     max-width: 1366px;
     margin: 0 auto;
     padding: 12px var(--side) 8px;
+  }
+  .chips {
+    gap: 8px;
   }
   .narrow {
     max-width: 560px;
@@ -85,7 +100,11 @@
   }
   @media (min-width: 900px) {
     section:not(.narrow) {
+      min-height: 68px;
       padding-inline: 24px;
+    }
+    section:not(.narrow) h1 {
+      font-size: 1.75rem;
     }
   }
 </style>

@@ -1,8 +1,6 @@
 /** The desk beyond this month: figures of sessions, and what stands out. */
 export const figures = {
   title: 'Số liệu các chi bộ',
-  history: 'Các buổi họp đã báo cáo',
-  'history.short': 'Lịch sử',
   month: 'Tháng',
   'month.n': 'Tháng {n}',
   'month.all': 'Cả năm',

@@ -115,8 +115,6 @@ export const t = texts({
   'summary.record': 'Tải bản kê có niêm phong',
   'task.due': 'Đến hạn ký báo cáo tháng {month}',
   'task.correction': 'Số liệu đã đổi sau khi ký báo cáo tháng {month}',
-  'task.waiting': '{n} việc chuyển đến, chờ xử lý.',
-  'task.see': 'Xem',
   'task.open': 'Soạn',
 
   number: 'Số văn bản',

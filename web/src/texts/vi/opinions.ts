@@ -42,10 +42,9 @@ export const opinions = {
 
   'officer.who':
     'Chỉ cán bộ theo dõi chi bộ đọc được; mỗi lần mở đều ghi vào nhật ký truy cập. Không chuyển tên người gửi cho chi bộ.',
-  'officer.title': 'Ý kiến và thông báo',
   'officer.task': 'Ý kiến của đảng viên, gửi ngày {day}',
   'officer.open': 'Đọc',
   'way.device': 'Gửi từ máy đã đăng ký.',
-  'way.doubted_device': 'Gửi từ máy chưa chắc là của đồng chí này; xem ở Danh sách đăng ký.',
+  'way.doubted_device': 'Gửi từ máy chưa chắc là của đồng chí này; xem ở trang của chi bộ.',
   'way.verified_contact': 'Gửi qua liên kết tới số điện thoại hoặc e-mail mà cán bộ đã ghi.',
 } as const;

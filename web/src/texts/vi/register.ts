@@ -1,9 +1,10 @@
 /** The committee's register of its cells, their members and their permits. */
 export const register = {
   title: 'Danh sách đăng ký',
+  cells: 'Chi bộ',
   none: 'Chưa có chi bộ nào do đồng chí theo dõi.',
   when: '{time}, {day}',
-  changed: 'Thay đổi gần nhất: {day}',
+  changed: 'Danh sách cập nhật ngày {day}',
   unsent: 'Chưa gửi danh sách',
   'unsent.why': 'Danh sách tự đến khi máy chủ của chi bộ được nâng cấp và có mạng.',
   namesake: 'Trùng tên với chi bộ khác.',

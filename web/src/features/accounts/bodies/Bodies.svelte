@@ -5,7 +5,7 @@
   import { self } from '$lib/state/me.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import { bodies } from '$texts/vi/bodies';
   import BodyList from './BodyList.svelte';
   import { addressOf } from './changes';
@@ -37,15 +37,12 @@
   }
 </script>
 
-<svelte:head><title>{body?.name ?? t('title')}</title></svelte:head>
-
-<WorkHeader
+<WorkPage
   title={body?.name ?? t('title')}
   {detail}
   back={parent && addressOf(parent.id)}
   backLabel={parent?.name}
-/>
-<main>
+>
   {#if !parent && self.installation?.kind === 'committee'}<Unmatched />{/if}
   <Loaded of={tree}>
     {#snippet children()}
@@ -58,17 +55,4 @@
       {/if}
     {/snippet}
   </Loaded>
-</main>
-
-<style>
-  main {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    gap: 16px;
-    width: 100%;
-    max-width: 1080px;
-    margin: 0 auto;
-    padding: 16px var(--side) 32px;
-  }
-</style>
+</WorkPage>

@@ -101,7 +101,7 @@
     ongive={(cell) => (roles = cell)}
   />
 {/if}
-<div>
+<div class="line">
   <Button small onclick={() => show('new')}>
     {#snippet icon()}<Plus size={20} />{/snippet}
     {t('cells.add')}
@@ -197,3 +197,12 @@
     }}
   />
 {/if}
+
+<style>
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+</style>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { resource } from '$lib/state/resource.svelte';
-  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/calendar';
   import Duties from './Duties.svelte';
@@ -10,25 +10,28 @@
   const calendars = resource(() => get('/api/officer/calendars'));
 </script>
 
-<svelte:head><title>{t('title')}</title></svelte:head>
-<WorkHeader title={t('title')} />
-<main>
+<WorkPage title={t('title')} back="/cap-tren">
   <Loaded of={calendars}>
     {#snippet children({ cells })}
       <p class="second">{t(cells.length ? 'only' : 'cells.none')}</p>
-      {#each cells as cell (`${cell.peer_id}/${cell.cell_id}`)}
-        <Duties title={cell.name} duties={cell.duties} />
-      {/each}
+      <div class="cells">
+        {#each cells as cell (`${cell.peer_id}/${cell.cell_id}`)}
+          <section><Duties title={cell.name} duties={cell.duties} /></section>
+        {/each}
+      </div>
     {/snippet}
   </Loaded>
-</main>
+</WorkPage>
 
 <style>
-  main {
+  .cells {
     display: grid;
-    gap: 14px;
-    width: min(100%, 960px);
-    margin: 0 auto;
-    padding: 20px var(--side) 40px;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 30rem), 1fr));
+    gap: 20px;
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
   }
 </style>

@@ -1,11 +1,10 @@
 <!-- For an officer: the opinions of members of their cells. Opening one is logged. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
-  import { get, post } from '$lib/api/client';
+  import { post } from '$lib/api/client';
   import type { components } from '$lib/api/schema';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
-  import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -13,6 +12,8 @@
   import Rows from '$lib/ui/Rows.svelte';
   import { opinions as words } from '$texts/vi/opinions';
   import BetweenCommittees from '$features/oversight/exchange/BetweenCommittees.svelte';
+  import { useInbox } from '$features/oversight/inbox/inbox.svelte';
+  import InboxPage from '$features/oversight/inbox/InboxPage.svelte';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import CommitteeNotices from '../notices/CommitteeNotices.svelte';
   import AnswerDialog from './AnswerDialog.svelte';
@@ -21,7 +22,7 @@
 
   type Task = components['schemas']['OpinionTask'];
   const t = texts(words);
-  const tasks = resource(() => get('/api/officer/opinions')).poll(60_000);
+  const tasks = useInbox().opinions;
   const action = new Action({ stepUp: true });
   let shown = $state.raw<{ task: Task; opinion: components['schemas']['OpenedOpinion'] } | null>(
     null,
@@ -37,7 +38,7 @@
     );
   const close = () => (shown = null);
 
-  // The board's task list names the one to open.
+  // The inbox names the one to open.
   let wanted = new URLSearchParams(location.search).get('mo');
   $effect(() => {
     const task = tasks.value?.opinions.find((one) => one.id === wanted);
@@ -52,8 +53,6 @@
     await tasks.reload();
   }
 </script>
-
-<svelte:head><title>{t('officer.title')}</title></svelte:head>
 
 {#snippet rows(list: Task[])}
   <Rows>
@@ -71,8 +70,7 @@
   </Rows>
 {/snippet}
 
-<main class="page wide">
-  <h1>{t('officer.title')}</h1>
+<InboxPage>
   <BetweenCommittees />
   <div class="both">
     <section>
@@ -93,7 +91,7 @@
     </section>
     <section><CommitteeNotices /></section>
   </div>
-</main>
+</InboxPage>
 {#if shown && !action.awaitingStepUp}
   {@const { task, opinion } = shown}
   {#if opinion.answered_at}

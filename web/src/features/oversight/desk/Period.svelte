@@ -9,8 +9,9 @@
   import { figures } from '$texts/vi/figures';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { countCells } from '../dispatches/addressees';
-  import OfficerPage from '../portal/OfficerPage.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import Summaries from '../portal/Summaries.svelte';
+  import ReportSections from './ReportSections.svelte';
 
   const t = texts(figures);
   const FIRST_YEAR = 2022; // of any rules
@@ -51,7 +52,8 @@
   ).map((value) => ({ value, label: value }));
 </script>
 
-<OfficerPage title={t('title')} detail={found.value?.name}>
+<WorkPage title={t('title')} detail={found.value?.name}>
+  <ReportSections {period} figures />
   <div>
     <Select label={t('month')} options={months} bind:value={() => month, (to) => show(year, to)} />
     <Select label={t('year')} options={years} bind:value={() => year, (to) => show(to, month)} />
@@ -76,7 +78,7 @@
       />
     {/snippet}
   </Loaded>
-</OfficerPage>
+</WorkPage>
 
 <style>
   div {

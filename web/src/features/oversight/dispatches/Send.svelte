@@ -1,6 +1,7 @@
 <!-- The dialog that sends a notice, a document or an authorisation: `to` one cell, or to those
      chosen. -->
 <script lang="ts">
+  import SendIcon from '@lucide/svelte/icons/send';
   import { Action } from '$lib/state/action.svelte';
   import { ApiError, get, post } from '$lib/api/client';
   import { upload } from '$lib/api/files';
@@ -80,7 +81,10 @@
   }
 </script>
 
-<Button small onclick={open}>{t('send')}</Button>
+<Button small kind="quiet" onclick={open}>
+  {#snippet icon()}<SendIcon size={18} />{/snippet}
+  {t('send')}</Button
+>
 {#if step === 'sent'}<span role="status">{t('send.done')}</span>{/if}
 {#if step === 'open' && !action.awaitingStepUp}
   <FormDialog

@@ -1,17 +1,16 @@
 <!-- For an officer: petitions passed up to them, and what the higher committee has sent down.
      A committee with no other above or below it sees nothing here. -->
 <script lang="ts">
-  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import { resource } from '$lib/state/resource.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { exchange } from '$texts/vi/exchange';
+  import { useInbox } from '../inbox/inbox.svelte';
   import Received from './Received.svelte';
   import Referrals from './Referrals.svelte';
   import WaitingFirst from './WaitingFirst.svelte';
 
   const t = texts(exchange);
-  const known = resource(() => get('/api/officer/exchange')).poll(30_000);
+  const known = useInbox().exchange;
 </script>
 
 <ErrorText text={known.error} />

@@ -4,7 +4,7 @@
   import { resource } from '$lib/state/resource.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/monthly';
-  import OfficerPage from '../portal/OfficerPage.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import Cells from './Cells.svelte';
   import { bodyPage, labelOf, monthAtHand, monthUrl, written } from './month';
 
@@ -13,7 +13,7 @@
   const found = resource(() => get(`${monthUrl(body, month)}/figures/${figure}`), { clear: true });
 </script>
 
-<OfficerPage
+<WorkPage
   title={labelOf(figure)}
   detail={t('month', { month: written(month) })}
   back={bodyPage(body, month)}
@@ -27,4 +27,4 @@
       {/if}
     {/snippet}
   </Loaded>
-</OfficerPage>
+</WorkPage>

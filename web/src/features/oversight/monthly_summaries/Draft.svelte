@@ -4,7 +4,7 @@
   import { resource } from '$lib/state/resource.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/monthly';
-  import OfficerPage from '../portal/OfficerPage.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import DraftForm from './DraftForm.svelte';
   import { bodyPage, monthAtHand, monthUrl, written } from './month';
 
@@ -13,7 +13,7 @@
   const found = resource(() => get(`${monthUrl(body, month)}/draft`), { clear: true });
 </script>
 
-<OfficerPage
+<WorkPage
   title={t('summary', { month: written(month) })}
   detail={found.value?.body_name}
   back={bodyPage(body, month)}
@@ -21,4 +21,4 @@
   <Loaded of={found}>
     {#snippet children(first)}<DraftForm {body} {month} {first} />{/snippet}
   </Loaded>
-</OfficerPage>
+</WorkPage>

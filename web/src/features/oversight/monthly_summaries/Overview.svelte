@@ -10,8 +10,9 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import Sections from '$lib/ui/Sections.svelte';
   import { t } from '$texts/vi/monthly';
-  import { exchangeTasks } from '../exchange/tasks';
-  import OfficerPage from '../portal/OfficerPage.svelte';
+  import ReportSections from '../desk/ReportSections.svelte';
+  import { useInbox } from '../inbox/inbox.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
   import Bodies from './Bodies.svelte';
   import Cells from './Cells.svelte';
   import Figures from './Figures.svelte';
@@ -26,11 +27,7 @@
   const found = resource(() => (id ? get(monthUrl(id, month)) : null), { clear: true });
   found.poll(() => !!found.value?.summaries.some((one) => one.delivery === 'waiting') && 5000);
   const mine = $derived(!!found.value?.own);
-  const due = resource(() => (mine ? get('/api/officer/due-summaries') : null), { clear: true });
-  /** An officer with bodies below begins here, and has little other reason to open the board. */
-  const first = $derived(mine && !!found.value?.bodies.length);
-  const between = resource(() => (first ? get('/api/officer/exchange') : null), { clear: true });
-  const passed = $derived(exchangeTasks(between.value));
+  const due = useInbox().summaries;
   const sections = $derived(
     (own.value?.bodies ?? []).map((one) => ({
       href: bodyPage(one.id, month),
@@ -40,7 +37,8 @@
   );
 </script>
 
-<OfficerPage title={found.value?.name ?? t('title')}>
+<WorkPage title={found.value?.name ?? t('title')}>
+  <ReportSections period={month} />
   <ErrorText text={own.error} />
   <Sections label={t('title')} {sections} />
   {#if found.value?.above.length}
@@ -73,12 +71,6 @@
       {#snippet action()}<Button small href={task.href}>{t('task.open')}</Button>{/snippet}
     </Banner>
   {/each}
-  {#if passed.length}
-    <Banner title={t('task.waiting', { n: passed.length })}>
-      {passed[0]?.detail}{passed.length > 1 ? '…' : '.'}
-      {#snippet action()}<Button small href="/cap-tren/y-kien">{t('task.see')}</Button>{/snippet}
-    </Banner>
-  {/if}
   <Loaded of={found}>
     {#snippet children(shown)}
       {#if shown.merged.length}
@@ -109,7 +101,7 @@
       {/if}
     {/snippet}
   </Loaded>
-</OfficerPage>
+</WorkPage>
 
 <style>
   header,

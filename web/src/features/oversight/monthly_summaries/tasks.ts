@@ -9,5 +9,4 @@ export const dueTasks = (found: components['schemas']['DueSummaries'] | null) =>
     name,
     words: t(correction ? 'task.correction' : 'task.due', { month: written(month) }),
     href: draftPage(id, month),
-    act: t('task.open'),
   }));

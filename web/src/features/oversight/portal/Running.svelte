@@ -1,97 +1,63 @@
-<!-- The sessions in progress: attendance, agenda item, recording. -->
+<!-- A session in progress: attendance, agenda item, recording. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
-  import { Action } from '$lib/state/action.svelte';
-  import { post } from '$lib/api/client';
   import type { CellTile } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import Button from '$lib/ui/Button.svelte';
-  import ErrorText from '$lib/ui/ErrorText.svelte';
-  import { guest } from '$texts/vi/guest';
   import { desk } from '$texts/vi/desk';
   import { stages } from '$texts/vi/stages';
-  import { closed, shortName } from './board';
 
-  let { tiles }: { tiles: CellTile[] } = $props();
+  let { tile }: { tile: CellTile } = $props();
 
   const t = texts(desk);
-  const running = $derived(tiles.filter((tile) => tile.state === 'in_session' && !closed(tile)));
-  const action = new Action();
-  const visit = ({ session_id }: CellTile) =>
-    action.run(async () => {
-      if (!session_id) return;
-      location.assign((await post('/api/officer/visits', { session_id })).url);
-    });
 </script>
 
-<h2>{t('board.running')}</h2>
-<ErrorText text={action.error} />
-{#if running.length}
-  <ul class="running">
-    {#each running as tile (tile.peer_id + tile.cell_id)}
-      <li class="on-stage">
-        <p class="top">
-          <b>{shortName(tile.name)}</b>
-          <span class="rec">
-            {#if tile.recorder === 'recording'}
-              <i></i>{t('board.recording')}
-            {:else if tile.recorder}
-              <TriangleAlert size={18} />{t('board.not_recording')}
-            {/if}
-          </span>
-        </p>
-        {#if tile.stage && !(tile.item && tile.stage === 'items')}<p class="item">
-            {texts(stages)(tile.stage)}
-          </p>{/if}
-        {#if tile.item}<p class="item">{tile.item}</p>{/if}
-        <p class="facts">
-          <span>
-            <Users size={20} />
-            {tile.present === null
-              ? t('board.silent')
-              : t('board.present', { present: tile.present, base: tile.base ?? 0 })}
-          </span>
-          {#if tile.needed !== null && tile.present !== null}
-            <span>{t('board.needed', { n: tile.needed })}</span>
-            <span>
-              {#if tile.present >= tile.needed}
-                <Check size={20} />{t('board.enough')}
-              {:else}
-                <TriangleAlert size={18} />{t('board.short', {
-                  n: tile.needed - tile.present,
-                })}
-              {/if}
-            </span>
-          {/if}
-        </p>
-        {#if tile.secret_vote}
-          <p class="result"><b>{t(`board.secret.${tile.secret_vote}`)}</b></p>
+<div class="running on-stage">
+  <p class="top">
+    <b>{t('board.running')}</b>
+    <span class="rec">
+      {#if tile.recorder === 'recording'}
+        <i></i>{t('board.recording')}
+      {:else if tile.recorder}
+        <TriangleAlert size={18} />{t('board.not_recording')}
+      {/if}
+    </span>
+  </p>
+  {#if tile.stage && !(tile.item && tile.stage === 'items')}<p class="item">
+      {texts(stages)(tile.stage)}
+    </p>{/if}
+  {#if tile.item}<p class="item">{tile.item}</p>{/if}
+  <p class="facts">
+    <span>
+      <Users size={20} />
+      {tile.present === null
+        ? t('board.silent')
+        : t('board.present', { present: tile.present, base: tile.base ?? 0 })}
+    </span>
+    {#if tile.needed !== null && tile.present !== null}
+      <span>{t('board.needed', { n: tile.needed })}</span>
+      <span>
+        {#if tile.present >= tile.needed}
+          <Check size={20} />{t('board.enough')}
+        {:else}
+          <TriangleAlert size={18} />{t('board.short', {
+            n: tile.needed - tile.present,
+          })}
         {/if}
-        {#each tile.results as [motion, arithmetic], i (i)}
-          <p class="item result">{motion} <b>{arithmetic}</b></p>
-        {/each}
-        {#if tile.followed && tile.recorder === 'recording'}<p class="result">
-            <Button small onclick={() => visit(tile)}>{texts(guest)('visit')}</Button>
-          </p>{/if}
-      </li>
-    {/each}
-  </ul>
-{:else}
-  <p class="second">{t('board.running.none')}</p>
-{/if}
+      </span>
+    {/if}
+  </p>
+  {#if tile.secret_vote}
+    <p class="result"><b>{t(`board.secret.${tile.secret_vote}`)}</b></p>
+  {/if}
+  {#each tile.results as [motion, arithmetic], i (i)}
+    <p class="item result">{motion} <b>{arithmetic}</b></p>
+  {/each}
+</div>
 
 <style>
-  h2 {
-    font-size: 1.125rem;
-  }
   .running {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-  }
-  .running li {
     padding: 10px 16px;
     border-radius: var(--r-control);
     background: var(--stage);

@@ -57,3 +57,13 @@ export class BoardFeed {
     };
   }
 }
+
+/** The live board, for as long as the component that is being created lives. */
+export function followBoard(): BoardFeed {
+  const feed = new BoardFeed();
+  $effect(() => {
+    feed.start();
+    return () => feed.stop();
+  });
+  return feed;
+}

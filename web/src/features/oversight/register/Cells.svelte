@@ -1,49 +1,20 @@
-<!-- The cells whose register the officer may read. -->
+<!-- The place "Chi bộ": the cells whose register the officer may read. -->
 <script lang="ts">
-  import { get } from '$lib/api/client';
-  import { day } from '$lib/i18n/format';
-  import { resource } from '$lib/state/resource.svelte';
-  import Chip from '$lib/ui/Chip.svelte';
-  import Loaded from '$lib/ui/Loaded.svelte';
-  import Rows from '$lib/ui/Rows.svelte';
-  import { cellPath } from '../desk/measures';
-  import OfficerPage from '../portal/OfficerPage.svelte';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import WorkPage from '$lib/ui/WorkPage.svelte';
+  import { desk } from '$texts/vi/desk';
+  import CellLinks from './CellLinks.svelte';
   import { t } from './register';
 
-  const found = resource(() => get('/api/officer/register'));
+  const say = texts(desk);
+  let text = $state('');
 </script>
 
-<OfficerPage title={t('title')}>
-  <Loaded of={found}>
-    {#snippet children({ cells })}
-      {#if cells.length}
-        <Rows>
-          {#each cells as cell (cellPath(cell))}
-            <li>
-              <div>
-                <a href="/cap-tren/so-dang-ky/{cellPath(cell)}">{cell.name}</a>
-                {#if cell.key}
-                  <p class="second">{t('origin', { server: cell.server, key: cell.key })}</p>
-                {/if}
-              </div>
-              {#if cell.changed_at}
-                <p class="second">{t('changed', { day: day(cell.changed_at) })}</p>
-              {:else}
-                <Chip>{t('unsent')}</Chip>
-              {/if}
-            </li>
-          {/each}
-        </Rows>
-      {:else}
-        <p class="second">{t('none')}</p>
-      {/if}
-    {/snippet}
-  </Loaded>
-</OfficerPage>
-
-<style>
-  a {
-    padding: 12px 0;
-    font-weight: 600;
-  }
-</style>
+<WorkPage title={t('cells')}>
+  {#snippet chips()}<Button small kind="quiet" href="/quy-dinh">{say('board.rules')}</Button
+    >{/snippet}
+  <Field type="search" label={say('board.search')} bind:value={text} />
+  <CellLinks {text} empty={text ? say('board.search.none', { text }) : t('none')} />
+</WorkPage>

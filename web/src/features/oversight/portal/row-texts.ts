@@ -1,0 +1,43 @@
+/** The words for a row of the board. */
+import { texts } from '$lib/i18n';
+import { clock } from '$lib/i18n/format';
+import { desk } from '$texts/vi/desk';
+import { t } from '$texts/vi/officer';
+import { shortDay } from './board';
+import type { Row } from './rows';
+
+const say = texts(desk);
+
+export function statusText({ status, tile, starts_at }: Row): string {
+  const hours = tile?.hours_late ?? 0;
+  if (hours >= 48) return t('late.days', { n: Math.floor(hours / 24) });
+  if (hours) return t('late.hours', { n: hours });
+  return t(`status.${status}`) + (status === 'due' && starts_at ? `, ${clock(starts_at)}` : '');
+}
+
+/** One line on why the row is urgent. */
+export function reasonText({ status, starts_at, disputes = 0, tile }: Row): string {
+  if (!starts_at) return '';
+  const values = { day: shortDay(starts_at), time: clock(starts_at), n: disputes };
+  switch (status) {
+    case 'in_session':
+      return tile?.item || t('line.in_session', values);
+    case 'disputed':
+    case 'late':
+    case 'overdue':
+    case 'received':
+      return t(`line.${status}`, values);
+    default:
+      return [t('line.accepted', values), ...remarks({ tile })].join('. ');
+  }
+}
+
+/** What the columns do not say. */
+export const remarks = ({ tile, othersPending }: Pick<Row, 'tile' | 'othersPending'>): string[] =>
+  [
+    tile?.broken_off && say('board.broken_off'),
+    tile?.signatures && say(`board.signatures.${tile.signatures}`),
+    tile?.corrected && t('corrected'),
+    tile?.installation && say('board.installation', { name: tile.installation }),
+    othersPending && t('others', { n: othersPending }),
+  ].flatMap((remark) => remark || []);

@@ -1,0 +1,171 @@
+/** Joins the live board and the reported sessions into table rows, and ranks them by urgency. */
+import type { CellBoard, CellTile, SessionSummary } from '$lib/api/types';
+import { day } from '$lib/i18n/format';
+import { cellPath } from '../desk/measures';
+import { cellPage } from './board';
+
+/** The most urgent first. `reported`: the officer may not see how the report was reviewed. */
+const STATUSES = [
+  'disputed',
+  'late',
+  'in_session',
+  'overdue',
+  'received',
+  'returned',
+  'idle',
+  'unreported',
+  'due',
+  'reported',
+  'accepted',
+] as const;
+export type Status = (typeof STATUSES)[number];
+
+/** A session, or a cell that has none. */
+export interface Row {
+  key: string;
+  peer_id: string;
+  cell_id: string;
+  name: string;
+  session_id: string | null;
+  starts_at: string | null;
+  status: Status;
+  verdict?: CellTile['verdict'];
+  tile?: CellTile;
+  summary?: SessionSummary;
+  disputes?: number;
+  /** In a row that stands for its cell: how many other dossiers await review. */
+  othersPending?: number;
+}
+
+type Source = Pick<Row, 'peer_id' | 'cell_id' | 'session_id' | 'starts_at'>;
+
+function rowOf(source: Source, name: string, status: Status): Row {
+  const { peer_id, cell_id, session_id, starts_at } = source;
+  return {
+    key: `${cellPath(source)}/${session_id}`,
+    peer_id,
+    cell_id,
+    session_id,
+    starts_at,
+    name,
+    status,
+  };
+}
+
+/** Others follow the cell, and this officer is told only its state. */
+export const isRestricted = (tile?: CellTile): boolean => !!tile && !tile.followed && !tile.title;
+
+function tileRow(tile: CellTile): Row {
+  let status: Status = tile.overdue ? 'overdue' : tile.state;
+  if (status === 'reported' && !isRestricted(tile))
+    status = tile.to_review ? 'received' : 'accepted';
+  return { ...rowOf(tile, tile.name, status), tile };
+}
+
+const summaryRow = (summary: SessionSummary): Row => ({
+  ...rowOf(summary, summary.cell_name, summary.review ?? 'reported'),
+  summary,
+});
+
+/** A row for each session. The board is live, so its word replaces that of `sessions`. */
+export function sessionRows(board: CellBoard | null, sessions: SessionSummary[]): Row[] {
+  const tiles = board ? [...board.unsigned, ...board.waiting, ...board.tiles] : [];
+  const disputed = (board?.disputes ?? []).map((dispute) => ({
+    ...rowOf(dispute, dispute.cell_name, 'disputed'),
+    disputes: dispute.count,
+  }));
+  const rows = new Map<string, Row>();
+  for (const row of [...sessions.map(summaryRow), ...tiles.map(tileRow), ...disputed])
+    rows.set(row.key, { ...rows.get(row.key), ...row });
+  return [...rows.values()].map((row) => ({
+    ...row,
+    verdict: row.tile?.verdict ?? row.summary?.verdict,
+  }));
+}
+
+const isIn = (row: Row, month: string) => !!row.starts_at && day(row.starts_at).endsWith(month);
+const isPending = (row: Row) => row.status === 'disputed' || row.status === 'received';
+const isUnsigned = (row: Row) => row.status === 'accepted' && !!row.tile?.signatures;
+export const hasDossier = (row: Row): boolean =>
+  isPending(row) || ['returned', 'reported', 'accepted'].includes(row.status);
+
+export const FILTERS = {
+  pending: isPending,
+  missing: (row: Row) => !hasDossier(row),
+  returned: (row: Row) => row.status === 'returned',
+  accepted: (row: Row) => row.status === 'accepted',
+};
+
+function rank(row: Row): number {
+  // A cell that has reported is shown with its report, and not with its next session.
+  if (row.status === 'due' && row.tile?.has_reported) return STATUSES.length;
+  return STATUSES.indexOf(isUnsigned(row) ? 'unreported' : row.status);
+}
+
+function concern({ verdict, tile }: Row): number {
+  const tones = verdict?.answers.map((answer) => answer.tone) ?? [];
+  return tones.includes('bad') ? 2 : +(tones.includes('doubt') || !!tile?.broken_off);
+}
+
+export const newestFirst = (a: Row, b: Row): number =>
+  Date.parse(b.starts_at ?? '') - Date.parse(a.starts_at ?? '') || 0;
+
+export const byUrgency = (a: Row, b: Row): number =>
+  +isRestricted(a.tile) - +isRestricted(b.tile) ||
+  rank(a) - rank(b) ||
+  concern(b) - concern(a) ||
+  (hasDossier(a) ? newestFirst(a, b) : newestFirst(b, a));
+
+/**
+ * A month (`12/2026`), urgent first: all its sessions, and the one that stands for each cell.
+ * The current month's sessions include earlier ones that still wait for somebody.
+ */
+export function monthRows(board: CellBoard, summaries: SessionSummary[], month: string) {
+  let sessions = sessionRows(board, summaries).sort(byUrgency);
+  if (month !== board.month) {
+    sessions = sessions.filter((row) => isIn(row, month));
+    const listed = new Set(sessions.map(cellPath));
+    const silent = board.tiles
+      .filter((tile) => tile.followed && !listed.has(cellPath(tile)))
+      .map((tile) =>
+        rowOf({ ...tile, session_id: null, starts_at: null }, tile.name, 'unreported'),
+      );
+    sessions = [...sessions, ...silent].sort(byUrgency);
+  }
+  const cells = new Map<string, Row>();
+  for (const row of sessions) {
+    const earlier = ['received', 'accepted'].includes(row.status) && !isIn(row, month);
+    const onBoard = !earlier || (row.tile && board.tiles.includes(row.tile));
+    if (onBoard && !cells.has(cellPath(row))) cells.set(cellPath(row), { ...row });
+  }
+  for (const row of sessions.filter(isPending)) {
+    const shown = cells.get(cellPath(row));
+    if (shown && shown.key !== row.key) shown.othersPending = (shown.othersPending ?? 0) + 1;
+  }
+  const reported = sessions.filter(
+    (row) =>
+      (hasDossier(row) && isIn(row, month)) || (month === board.month && row.tile?.has_reported),
+  );
+  return { sessions, cells: [...cells.values()], reported: new Set(reported.map(cellPath)).size };
+}
+
+const needsAttention = (row: Row) =>
+  !isRestricted(row.tile) && (rank(row) <= STATUSES.indexOf('received') || isUnsigned(row));
+
+/** At most three of the sorted rows. Each urgent status gets a card before any gets a second. */
+export function cardRows(sorted: Row[]): Row[] {
+  const urgent = sorted.filter(needsAttention);
+  const firsts = urgent.filter((row, i) => row.status !== urgent[i - 1]?.status);
+  return [...new Set([...firsts, ...urgent])].slice(0, 3).sort(byUrgency);
+}
+
+/** What to do next: a dossier, which the officer can finish alone, goes before a late report. */
+export const nextRow = (sorted: Row[]): Row | undefined =>
+  sorted.find(isPending) ??
+  sorted.find((row) => needsAttention(row) && (row.status === 'late' || isUnsigned(row)));
+
+/** Where a press on the row leads: its dossier, or else its cell if the officer may open that. */
+export function rowPage(row: Row): string | undefined {
+  if (hasDossier(row)) return `/ho-so/${row.session_id}${row.disputes ? '?phan=xac-nhan' : ''}`;
+  return row.cell_id && row.tile?.followed !== false ? cellPage(row) : undefined;
+}

@@ -1,0 +1,83 @@
+// @vitest-environment happy-dom
+/** The rows, cards and next step of the officer's month, and a cell's twelve months. */
+import { expect, test } from 'vitest';
+import { history } from '../mock/desk';
+import { board } from '../mock/officer';
+import { lastTwelveMonths } from '../src/features/oversight/desk/year';
+import {
+  cardRows,
+  FILTERS,
+  monthRows,
+  nextRow,
+  rowPage,
+} from '../src/features/oversight/portal/rows';
+import type { CellTile } from '../src/lib/api/types';
+
+const MONTH = '12/2026';
+const tile = (changes: Partial<CellTile>): CellTile => ({
+  ...board().tiles[1]!,
+  starts_at: '2026-12-20T12:00:00Z',
+  ...changes,
+});
+const boardOf = (tiles: CellTile[], waiting: CellTile[] = []) => ({
+  ...board(),
+  disputes: [],
+  tiles,
+  waiting,
+});
+
+test('sixty cells get one row each, urgent first, under three cards of different kinds', () => {
+  const { cells, sessions } = monthRows(board(), [], MONTH);
+  expect(cells.map((row) => row.name).sort()).toEqual(
+    board()
+      .tiles.map(({ name }) => name)
+      .sort(),
+  );
+  expect([...new Set(cells.map((row) => row.status))].join(' ')).toBe(
+    'disputed late in_session received returned due accepted',
+  );
+  expect(cardRows(sessions).map((row) => row.status)).toEqual(['disputed', 'late', 'in_session']);
+  expect(rowPage(nextRow(sessions)!)).toBe('/ho-so/bao-sai?phan=xac-nhan');
+});
+
+test('a cell counts as reported, also while its next session is late to begin', () => {
+  const overdue = tile({ state: 'due', overdue: true, has_reported: true });
+  expect(monthRows(boardOf([overdue]), [], MONTH)).toMatchObject({
+    reported: 1,
+    cells: [{ status: 'overdue' }],
+  });
+});
+
+test("a cell's row opens this month's dossier although its next session is convened", () => {
+  const due = tile({ state: 'due', has_reported: true });
+  const { cells } = monthRows(boardOf([due]), history(1).sessions, MONTH);
+  expect(cells.map(rowPage)).toEqual(['/ho-so/s0']);
+});
+
+test('an earlier dossier awaits review without hiding that the cell has not met', () => {
+  const idle = tile({ state: 'idle', session_id: null, starts_at: null });
+  const earlier = tile({ state: 'reported', to_review: true, starts_at: '2026-11-30T16:59:00Z' });
+  const month = monthRows(boardOf([idle], [earlier]), [], MONTH);
+  expect(month).toMatchObject({ reported: 0, cells: [{ status: 'idle', othersPending: 1 }] });
+  expect(month.sessions.filter(FILTERS.pending).map(rowPage)).toEqual(['/ho-so/s1']);
+  expect(monthRows(boardOf([idle], [earlier]), [], '11/2026').reported).toBe(1);
+  expect(monthRows(boardOf([idle], [earlier]), [], '10/2026').cells).toMatchObject([
+    { status: 'unreported' },
+  ]);
+});
+
+test("another officer's cell gets no card, and its report is not called accepted", () => {
+  const others = (['late', 'reported'] as const).map((state) =>
+    tile({ state, cell_id: state, followed: false, title: '' }),
+  );
+  const { sessions } = monthRows(boardOf(others), [], MONTH);
+  expect(sessions.map((row) => row.status)).toEqual(['late', 'reported']);
+  expect([cardRows(sessions), nextRow(sessions)]).toEqual([[], undefined]);
+});
+
+test('a month is missing only after the first report and before the current month', () => {
+  const [august, , october, november] = history(5).sessions;
+  const year = lastTwelveMonths([august!, october!, november!], '2026-12');
+  expect(year.filter(({ missing }) => missing).map(({ month }) => month)).toEqual(['2026-09']);
+  expect(year[7]).toMatchObject({ month: '2026-08', attendance: 75, score: 94 });
+});
