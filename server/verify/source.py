@@ -2,10 +2,11 @@
 
 import hashlib
 import json
+import os
 import zipfile
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -33,9 +34,19 @@ class FolderSource:
         self.path = path.resolve()
 
     def names(self) -> list[str]:
-        return sorted(
-            p.relative_to(self.path).as_posix() for p in self.path.rglob("*") if p.is_file()
-        )
+        """Lists the files at any depth. `Path.rglob` is too slow for a recording's thousands."""
+        files, folders = [], [""]
+        for folder in folders:
+            with (
+                suppress(FileNotFoundError, NotADirectoryError, PermissionError),
+                os.scandir(self.path / folder) as entries,
+            ):
+                for entry in entries:
+                    if entry.is_dir(follow_symlinks=False):
+                        folders.append(f"{folder}{entry.name}/")
+                    elif (Path(entry) if entry.is_symlink() else entry).is_file():
+                        files.append(folder + entry.name)
+        return sorted(files)
 
     def read(self, name: str) -> bytes:
         return (self.path / name).read_bytes()

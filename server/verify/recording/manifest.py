@@ -88,7 +88,7 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
             record = json.loads(raw)
             linked = (record["seq"], record["prev"]) == (number, prev)
             if record["type"] == "segment":
-                linked = linked and shape_mismatch(record, {"file": str, "sha256": str}) is None
+                linked = linked and type(record["file"]) is type(record["sha256"]) is str
         except (ValueError, KeyError, TypeError, RecursionError):
             return number + 1
         if not linked:
