@@ -67,6 +67,10 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         for text in ("Thông qua Nghị quyết tháng 12", "Đồng chí không tán thành", "3/5 tán thành"):
             await own.sees(text)
         await own.look("confirm-device")
+        await own.page.set_viewport_size({"width": 360, "height": 400})  # less than the statement
+        for answer in ("Đúng như vậy", "Có chỗ không đúng"):
+            await expect(own.button(answer)).to_be_in_viewport(ratio=1)
+        await own.page.set_viewport_size(PHONE)
         assert (await listed(client))[4]["answer"] is None
         await own.press("Đúng như vậy")
         await own.sees("Đã xác nhận")

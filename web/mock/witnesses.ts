@@ -9,6 +9,8 @@ const vote = (time: string): MemberStatement['votes'][number] => ({
   outcome: 'passed',
   in_favour: null,
   base: null,
+  adopted: null,
+  people: null,
 });
 
 const statement = (name: string): MemberStatement => ({

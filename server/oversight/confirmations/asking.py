@@ -107,6 +107,8 @@ def _ask(
         if old is None and not person and known and before and before.with_register:
             continue  # joined the cell between the report and its correction
         stated, member_id = statement.model_dump(mode="json"), member_ids.get(person_id)
+        if old and old.statement == statement.without_details().model_dump(mode="json"):
+            stated = old.statement  # an earlier release asked, and its answers still count
         if old and (old.statement, old.member_id) == (stated, member_id):
             continue
         new = ConfirmationRow(

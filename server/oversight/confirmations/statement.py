@@ -1,13 +1,19 @@
 """Builds the statement of attendance and votes that a member is asked to confirm. Pure."""
 
 from datetime import datetime
+from operator import not_
 from typing import Literal
+
+from pydantic import Field
 
 from server.base.model import Model
 from server.base.times import to_text
-from server.base.user_text import one_line, shorten
+from server.base.user_text import one_line, paragraphs, shorten
+from server.session.log.decided import adopted_texts
+from server.session.log.resolution import MAX_CHARACTERS, PartKind, labels
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
 from server.verify.verdict.vote_witnesses import choice_is_shown
+from voting.paper import PaperResult
 from voting.signing import statement_hash
 from voting.tally import Tally
 
@@ -21,6 +27,34 @@ OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "secret"
 CHOICES = ("approve", "disapprove", "abstain")
 
 
+class StatedPart(Model):
+    kind: PartKind
+    label: str
+    text: str
+
+
+class StatedTask(Model):
+    name: str  # empty if the task names no member
+    text: str
+    due: str | None  # ISO date
+
+
+class StatedText(Model):
+    """The whole text of an adopted resolution."""
+
+    title: str
+    parts: tuple[StatedPart, ...]
+    tasks: tuple[StatedTask, ...]
+
+
+class StatedPerson(Model):
+    """The announced result for one name in an election or a classification."""
+
+    name: str
+    result: str  # a value of `voting.paper.Verdict`
+    votes: int | None  # only in an election
+
+
 class StatedVote(Model):
     at: str
     title: str  # empty where it is not shown
@@ -28,6 +62,9 @@ class StatedVote(Model):
     outcome: Literal["passed", "rejected", "void", "unfinished"]
     in_favour: int | None  # None where it is not shown, and for a slip with several names
     base: int | None
+    # Omitted when empty, so that a statement from a release without them keeps its hash.
+    adopted: StatedText | None = Field(default=None, exclude_if=not_)
+    people: tuple[StatedPerson, ...] | None = Field(default=None, exclude_if=not_)
 
 
 class MemberStatement(Model):
@@ -49,12 +86,18 @@ class MemberStatement(Model):
     def digest(self) -> str:
         return statement_hash(self.model_dump(mode="json"))
 
+    def without_details(self) -> "MemberStatement":
+        """Returns a copy without adopted texts and results by name."""
+        hidden = {"adopted": None, "people": None}
+        votes = tuple(vote.model_copy(update=hidden) for vote in self.votes)
+        return self.model_copy(update={"votes": votes})
+
     def for_link(self) -> "MemberStatement":
-        """Returns a copy without motion titles, choices or counts, which could reveal a vote."""
+        """Returns a copy without subjects, choices or counts, which could reveal a vote."""
         hidden = {"title": "", "in_favour": None, "base": None}
         votes = tuple(
             vote.model_copy(update=hidden | {"own": "voted" if vote.own in CHOICES else vote.own})
-            for vote in self.votes
+            for vote in self.without_details().votes
         )
         return self.model_copy(update={"votes": votes})
 
@@ -138,6 +181,7 @@ def _vote(state: State, motion: Motion, person: str) -> StatedVote:
             in_favour = result.approve
         elif result.slip.form == "question":
             in_favour = result.sheet.marks[0][0]
+    detailed = motion.stage is MotionStage.ANNOUNCED and "state_secret" not in contents
     return StatedVote.model_validate(
         {
             "at": to_text(motion.opened_at),
@@ -146,7 +190,42 @@ def _vote(state: State, motion: Motion, person: str) -> StatedVote:
             "outcome": outcome,
             "in_favour": in_favour,
             "base": None if result is None or in_favour is None else result.base,
+            "adopted": _adopted(state, motion) if detailed else None,
+            "people": _people(state, motion) if detailed else None,
         }
+    )
+
+
+def _adopted(state: State, motion: Motion) -> StatedText | None:
+    text = next((row.text for row in adopted_texts(state) if row.motion == motion.id), None)
+    if text is None or text.characters > MAX_CHARACTERS:  # no lawful log has a longer one
+        return None
+    numbers = labels(text.parts)
+    return StatedText(
+        title=one_line(text.title),
+        parts=tuple(
+            StatedPart(kind=part.kind, label=numbers[part.id], text=paragraphs(part.text))
+            for part in text.parts
+        ),
+        tasks=tuple(
+            StatedTask(name=_short(state.name(task.person)), text=one_line(task.text), due=task.due)
+            for task in text.tasks
+        ),
+    )
+
+
+def _people(state: State, motion: Motion) -> tuple[StatedPerson, ...] | None:
+    result = motion.result
+    if not isinstance(result, PaperResult) or not result.slip.names:
+        return None
+    rows = zip(result.slip.names, result.verdicts, result.sheet.marks, strict=False)
+    return tuple(
+        StatedPerson(
+            name=_short(state.name(person)),
+            result=verdict.value,
+            votes=marks[0] if result.slip.form == "election" else None,
+        )
+        for person, verdict, marks in rows
     )
 
 

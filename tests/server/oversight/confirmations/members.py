@@ -12,7 +12,9 @@ from server.base.times import VIETNAM
 from server.federation.queries import register
 from server.oversight.confirmations.asking import ask_members
 from server.oversight.enrolment.devices import signed_statement
+from server.session.law.drafts import circulate
 from server.store.database import Connection
+from tests.support.drafting import TEXT, adopt
 from tests.support.installations import SESSION, Installation, meeting_of, ok
 from tests.support.meeting import Meeting
 from tests.support.post_office import PostOffice
@@ -29,6 +31,13 @@ def held(cell_side: Installation) -> Meeting:
     m.wait(31 * 60)  # a shorter session is a doubt
     m.to_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự").wait(2)
     return m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
+
+
+def held_with_resolution(cell_side: Installation) -> Meeting:
+    """Returns a closed session that adopted `TEXT`, without its dated task."""
+    m = meeting_of(cell_side)
+    m.append(circulate(m.state, "p01", "i2", replace(TEXT, tasks=TEXT.tasks[1:])), "p01")
+    return adopt(m.gather().open().roll_call().to_items().to_vote()).to_close()
 
 
 async def registered(committee: Installation, count: int = 7, **contacts: str) -> None:

@@ -22,6 +22,7 @@ from tests.server.oversight.confirmations.members import (
     answer_text,
     by_link,
     held,
+    held_with_resolution,
     listed,
     mailed,
     opened,
@@ -214,3 +215,30 @@ async def test_cells_former_committee_sees_witnesses_read_only_without_phone_num
         assert await shown() == ({"0900000111"}, False)
         await committee.services.database.write(move)
         assert await shown() == ({""}, True)
+
+
+async def test_statement_stored_without_adopted_text_keeps_its_hash_and_confirmation(
+    pair: Pair, office: PostOffice
+) -> None:
+    committee, write = pair[1], pair[1].services.database.write
+    await delivered(pair, held_with_resolution(pair[0]))
+    await registered(committee)
+    await mailed(committee, office)
+    released_fields = {"at", "title", "own", "outcome", "in_favour", "base"}
+
+    def store_as_released(conn: Connection) -> None:
+        for row in confirmations_queries.of_session(conn, SESSION):
+            votes = [{key: vote[key] for key in released_fields} for vote in row.statement["votes"]]
+            confirmations_queries.put(
+                conn, replace(row, statement=row.statement | {"votes": votes})
+            )
+
+    async with await committee.officer() as officer, visitor(committee) as http:
+        phone = await Phone(http, 1).enrolled(officer)
+        assert "adopted" in (await phone.waiting())["statement"]["votes"][0]
+        await write(store_as_released)
+        assert (await phone.waiting())["statement"]["votes"][0].keys() == released_fields
+        ok(await phone.answers("confirmed"))
+        await write(confirmations_queries.put_round, SESSION, {"receipt_number": 0})  # read again
+        assert await mailed(committee, office) == {}
+        assert (await listed(officer))[1]["answer"] == "confirmed"

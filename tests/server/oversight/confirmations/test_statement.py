@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.oversight.confirmations.statement import statement_of
+from tests.support.drafting import LABOUR, LEVY, adopt, at_draft, edited
 from tests.support.hall import classified, hall
 from tests.support.meeting import AGENDA, at_vote
 
@@ -67,3 +68,26 @@ def test_statement_does_not_truncate_long_motion() -> None:
     m = at_vote(items=(AGENDA[0], replace(AGENDA[1], motion=text), AGENDA[2]))
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     assert statement_of(m.state, "p02").votes[0].title == text
+
+
+def test_signed_statement_holds_the_adopted_text_and_a_link_hides_it() -> None:
+    def statement_with(point: str):
+        m = at_draft()
+        adopt(m.give("p01", "edit-draft", **edited(m, "levy", point)))
+        return statement_of(m.give("p01", "abandon", reason="Mất điện cả bản").state, "p02")
+
+    statement, other = statement_with(LABOUR), statement_with(f"{LEVY} Nộp ngay.")
+    adopted = statement.votes[0].adopted
+    assert (adopted.parts[1].label, adopted.parts[1].text) == ("2.", LABOUR)
+    assert (adopted.tasks[0].name, adopted.tasks[0].due) == ("Đảng viên 04", "2026-12-20")
+    assert statement.digest != other.digest
+    assert statement.for_link().digest == other.for_link().digest
+
+
+def test_statement_names_the_winners_and_a_link_hides_them() -> None:
+    m = hall("elect_committee", 7).propose("secretary", "p03", "p04").board()
+    m.on_paper([2], [5])
+    statement = statement_of(m.give("p01", "abandon", reason="Mất điện cả bản").state, "p02")
+    shown = [(row.name, row.result, row.votes) for row in statement.votes[-1].people]
+    assert shown == [("Đảng viên 03", "not_elected", 2), ("Đảng viên 04", "elected", 5)]
+    assert statement.for_link().votes[-1].people is None

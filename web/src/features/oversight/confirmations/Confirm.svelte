@@ -70,6 +70,7 @@
 <CommitteePage
   committee={opened.value?.committee ?? self.installation?.name ?? ''}
   member={asked?.statement.name}
+  pinned={Boolean(asked) && !answer && !disputing}
 >
   <Loaded of={opened}>
     {#snippet children({ enrolled })}
@@ -88,6 +89,13 @@
           {#if asked.statement.votes.length}<p class="note">{t('bare')}</p>{/if}
           <LeaveApp />
         {/if}
+        {#if !answer}<p class="note">{t('direct')}</p>{/if}
+        {#if all.length > 1}
+          <h2>{t('others')}</h2>
+          {#each all.filter((one) => one !== asked) as one (one.id)}
+            <Button kind="quiet" small wide onclick={() => show(one)}>{label(one)}</Button>
+          {/each}
+        {/if}
       {/if}
     {/snippet}
   </Loaded>
@@ -101,7 +109,6 @@
       >
       <Button wide onclick={() => show(asked)}>{t('back')}</Button>
     {:else if asked}
-      {#if !answer}<p class="note">{t('direct')}</p>{/if}
       {#if locked}
         <Button
           kind="primary"
@@ -122,12 +129,6 @@
       <Button wide onclick={() => show(asked, true)}
         >{t(answer === 'disputed' ? 'more' : 'no')}</Button
       >
-      {#if all.length > 1}
-        <h2>{t('others')}</h2>
-        {#each all.filter((one) => one !== asked) as one (one.id)}
-          <Button kind="quiet" small wide onclick={() => show(one)}>{label(one)}</Button>
-        {/each}
-      {/if}
     {/if}
     {#if opened.value && !disputing && (!asked || answer)}<Button
         kind="quiet"

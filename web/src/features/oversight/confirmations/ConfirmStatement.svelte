@@ -4,6 +4,7 @@
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { confirm } from '$texts/vi/confirm';
+  import ConfirmDecision from './ConfirmDecision.svelte';
 
   /** `page`: its first lines are the page's heading. */
   let { statement, page = false }: { statement: MemberStatement; page?: boolean } = $props();
@@ -35,9 +36,10 @@
   <ul>
     {#each statement.votes as vote, index (index)}
       <li>
-        <p>{vote.title || t('untitled', { time: clock(vote.at) })}</p>
+        <p>{vote.adopted?.title || vote.title || t('untitled', { time: clock(vote.at) })}</p>
         <b>{t(`own.${vote.own}`)}</b>
-        <p>{result(vote)}</p>
+        {#if !vote.people}<p>{result(vote)}</p>{/if}
+        <ConfirmDecision {vote} />
       </li>
     {/each}
   </ul>

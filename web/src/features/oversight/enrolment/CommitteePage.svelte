@@ -11,8 +11,10 @@
     children: Snippet;
     /** The buttons, at the foot of the screen. */
     foot?: Snippet;
+    /** The buttons stay in sight while the page scrolls. */
+    pinned?: boolean;
   }
-  let { committee, member = '', children, foot }: Props = $props();
+  let { committee, member = '', children, foot, pinned = false }: Props = $props();
   const t = texts(enrol);
 </script>
 
@@ -27,7 +29,7 @@
 </header>
 <main>
   {@render children()}
-  {#if foot}<div class="foot">{@render foot()}</div>{/if}
+  {#if foot}<div class={['foot', { pinned }]}>{@render foot()}</div>{/if}
 </main>
 
 <style>
@@ -72,6 +74,19 @@
     flex-direction: column;
     gap: 10px;
     margin-top: auto;
+  }
+  .pinned {
+    position: sticky;
+    bottom: 0;
+    margin: auto -20px calc(-16px - var(--safe-bottom));
+    padding: 10px 20px calc(10px + var(--safe-bottom));
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  @media (max-height: 32em) and (orientation: landscape) {
+    .pinned {
+      flex-direction: row;
+    }
   }
   @media (min-width: 700px) {
     .foot {
