@@ -102,7 +102,7 @@ SCREENS = {
     "dang-vien-sua": ("/dang-vien", "Sửa Lường Thị Sen"),
     "quy-dinh-chung": ("/quy-dinh",),
     "quy-dinh": ("/quan-tri/quy-dinh",),
-    "quyet-dinh": ("/quan-tri/quy-dinh", "Ghi quyết định Thời gian mỗi lượt"),
+    "quyet-dinh": ("/quan-tri/quy-dinh", "Mặc định kỹ thuật", "Ghi quyết định Thời gian mỗi lượt"),
     "can-bo": ("/quan-tri?phan=staff",),
     "nhap-to-chuc": ("/quan-tri?phan=list",),
     "moi-dang-nhap": ("/quan-tri?phan=invitations",),

@@ -188,6 +188,7 @@ async def test_administrator_records_and_withdraws_ruling_that_overrides_default
 ) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     await van.go_to("Quy định")
+    await van.press("Mặc định kỹ thuật")
     await van.page.get_by_label("Tìm quy định").fill("mỗi lượt phát biểu")
     row = van.page.get_by_role("listitem")
     await expect(row).to_contain_text("Mặc định của phần mềm")

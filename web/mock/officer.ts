@@ -167,12 +167,34 @@ export function rules(): RulesInForce {
     body_name: '',
     binding: false,
     limit: null,
+    technical: false,
+    unconfirmed: Boolean(more.open_to) && !more.technical,
     ...more,
   });
   const own = { body_name: '', binding: false, inherited: false, yields: false, coming: false };
   return {
     version: '2026-07',
     can_bind: false,
+    questions: [
+      {
+        key: 'online.secret_ballot_allowed',
+        topic: 'Biểu quyết',
+        text: 'Có được bỏ phiếu kín trên máy?',
+        choices: [
+          { value: 'true', words: 'có' },
+          { value: 'false', words: 'không' },
+        ],
+      },
+      {
+        key: 'quorum.attendance_floor',
+        topic: 'Biểu quyết',
+        text: 'Có đặt thêm tỷ lệ dự họp tối thiểu?',
+        choices: [
+          { value: '', words: 'không đặt' },
+          { value: '2/3', words: '2/3' },
+        ],
+      },
+    ],
     rules: [
       rule({
         key: 'decision.ordinary.threshold',
@@ -217,6 +239,7 @@ export function rules(): RulesInForce {
       }),
       rule({
         key: 'floor.seconds',
+        technical: true,
         value: '600',
         words: '600 giây',
         source: '12-QĐ/ĐU ngày 05/12/2026, Đảng ủy xã Mường Tha',

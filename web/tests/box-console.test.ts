@@ -141,6 +141,8 @@ test('a rule is found by the key that the manual gives, and a search without a m
   shown.push(mount(RulesPart, { target: document.body }));
   await settle();
   await requests[0]!.answer(rules());
+  button('Mọi quy định')!.click();
+  await settle();
   async function search(words: string) {
     const field = document.querySelector('input')!;
     field.value = words;
@@ -156,22 +158,25 @@ test('a rule is found by the key that the manual gives, and a search without a m
   expect(text()).toContain('Không có quy định nào khớp “trồng lúa”.');
 });
 
+const labelled = (words: string) =>
+  [...document.querySelectorAll('label')].find((one) => one.textContent?.includes(words))!
+    .control as HTMLInputElement;
+async function fill(words: string, value: string) {
+  labelled(words).value = value;
+  for (const type of ['input', 'change'])
+    labelled(words).dispatchEvent(new Event(type, { bubbles: true }));
+  await settle();
+}
+
 test('one form sends the method and the lifted kinds with one document', async () => {
   const requests = stubServer();
   shown.push(mount(RulesPart, { target: document.body }));
   await settle();
   await requests[0]!.answer(rules());
+  button('Mọi quy định')!.click();
+  await settle();
   button('Có được bỏ phiếu kín')!.click();
   await settle();
-  const labelled = (words: string) =>
-    [...document.querySelectorAll('label')].find((one) => one.textContent?.includes(words))!
-      .control as HTMLInputElement;
-  async function fill(words: string, value: string) {
-    labelled(words).value = value;
-    for (const type of ['input', 'change'])
-      labelled(words).dispatchEvent(new Event(type, { bubbles: true }));
-    await settle();
-  }
   await fill('Bỏ phiếu kín trên máy', 'true');
   expect(text()).toContain('chưa được chuyên gia mật mã thẩm định');
   labelled('Bầu cử').click();
@@ -187,6 +192,32 @@ test('one form sends the method and the lifted kinds with one document', async (
       { key: 'online.secret_ballot_allowed', value: 'true' },
       { key: 'online.paper_only', value: '' },
       { key: 'online.barred_contents', value: 'congress,discipline,personnel' },
+    ],
+  });
+});
+
+test('the questions go under one document, with no other rule and no unreadable first day', async () => {
+  const requests = stubServer();
+  shown.push(mount(RulesPart, { target: document.body }));
+  await settle();
+  await requests[0]!.answer(rules());
+  labelled('có').click();
+  await fill('Số văn bản', '47-QĐ/ĐU');
+  await fill('Cơ quan ban hành', 'Đảng ủy xã');
+  await fill('Ngày ban hành', '18/12/2026');
+  expect(text()).toContain('Giữ 1 câu trả lời, đổi 1');
+  expect(text()).toContain('chưa được chuyên gia mật mã thẩm định');
+  for (const since of ['32/01/2027', '01/01/2027']) {
+    await fill('Áp dụng từ ngày', since);
+    button('Xác nhận cả 2 câu')!.click();
+    await settle();
+  }
+  expect(requests[1]?.body).toMatchObject({
+    number: '47-QĐ/ĐU',
+    effective_from: '2027-01-01',
+    settings: [
+      { key: 'online.secret_ballot_allowed', value: 'true' },
+      { key: 'quorum.attendance_floor', value: '' },
     ],
   });
 });
@@ -211,7 +242,7 @@ test('withdrawing the method also withdraws what its document lifted', async () 
   shown.push(mount(RulesPart, { target: document.body }));
   await settle();
   await requests[0]!.answer(ruled);
-  for (const words of ['Có được bỏ phiếu kín', 'Ghi nhầm, rút lại']) {
+  for (const words of ['Mọi quy định', 'Có được bỏ phiếu kín', 'Ghi nhầm, rút lại']) {
     button(words)!.click();
     await settle();
   }

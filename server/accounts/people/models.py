@@ -236,12 +236,24 @@ class RuleListed(Model):
     body_name: str = ""  # whose ruling gives the value
     binding: bool = False  # whether that ruling binds lower bodies
     limit: RuleLimit | None = None
+    technical: bool = False  # a default of the software, which needs no confirmation
+    unconfirmed: bool = False  # a legal rule with neither a documented source nor a ruling
+
+
+class RuleQuestion(Model):
+    """A legal rule as a plain question, with the answers on offer."""
+
+    key: str
+    topic: str
+    text: str
+    choices: list[RuleChoice]
 
 
 class RulesInForce(Model):
     version: str
     rules: list[RuleListed]
     can_bind: bool = False  # whether there is anybody below to bind
+    questions: tuple[RuleQuestion, ...] = ()
 
 
 class RuleSetting(Model):

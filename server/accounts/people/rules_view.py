@@ -1,7 +1,7 @@
 """Lists the procedural rules in force on a day, with their sources and local decisions."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
@@ -9,9 +9,11 @@ from server.accounts.people.models import (
     RuleChoice,
     RuleLimit,
     RuleListed,
+    RuleQuestion,
     RulesInForce,
     RulingListed,
 )
+from server.accounts.people.rule_questions import QUESTIONS, TECHNICAL, USUAL_ANSWERS
 from server.base.texts import UnknownText, say
 from server.store.accounts.rulings import Level, RuleBook, resolve_levels
 from server.store.bodies.tree import tree_on
@@ -52,6 +54,8 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
             body_name=names[holding.level] if holding else "",
             binding=bool(holding and holding.ruling.binding),
             limit=_limit(limit.ruling, names[limit.level]) if limit else None,
+            technical=rule.key in TECHNICAL,
+            unconfirmed=rule.to_be_confirmed and rule.key not in TECHNICAL,
         )
 
     below = tree.children(own) or any(
@@ -60,8 +64,29 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
     )
     rules = [listed(rule) for rule in resolved.rules.entries]
     return RulesInForce(
-        version=resolved.rules.version, rules=rules, can_bind=bool(below) or own != tree.root
+        version=resolved.rules.version,
+        rules=rules,
+        can_bind=bool(below) or own != tree.root,
+        questions=tuple(_questions(rules)),
     )
+
+
+def _questions(rules: Sequence[RuleListed]) -> Iterator[RuleQuestion]:
+    open_rules = {rule.key: rule for rule in rules if rule.open_to}
+    for topic, keys in QUESTIONS.items():
+        for rule in (open_rules[key] for key in keys if key in open_rules):
+            usual = [_choice(rule.key, value) for value in USUAL_ANSWERS.get(rule.key, ())]
+            current = RuleChoice(value=rule.value, words=rule.words)
+            yield RuleQuestion(
+                key=rule.key,
+                topic=say(f"rule_topic.{topic}"),
+                text=say(f"rule_question.{rule.key}"),
+                choices=rule.choices or list(dict.fromkeys([*usual, current])),
+            )
+
+
+def _choice(key: str, value: RuleValue) -> RuleChoice:
+    return RuleChoice(value=serialise_value(value), words=format_value(key, value))
 
 
 def _limit(ruling: Ruling, body_name: str) -> RuleLimit:
@@ -120,10 +145,7 @@ def _open_to(rule: Rule) -> dict[str, Any]:
             kind = "points"
         case _:
             kind = "share"
-    options = [
-        RuleChoice(value=serialise_value(value), words=format_value(rule.key, value))
-        for value in choices
-    ]
+    options = [_choice(rule.key, value) for value in choices]
     return {"open_to": kind, "unit": unit, "choices": options}
 
 

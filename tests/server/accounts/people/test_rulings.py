@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from server.accounts.people.rule_questions import TECHNICAL
 from server.base.errors import NotFound, Refused
 from server.store.accounts import accounts
 from server.store.caller import Principal
@@ -151,3 +152,22 @@ async def test_ruling_can_confirm_current_value_of_every_adjustable_rule(
     after = (await desk("GET", "/api/rules")).rules
     assert [(r.key, r.value) for r in after] == [(r.key, r.value) for r in rules]
     assert {r.confidence for r in after} == {"decided", "seen", "reported"}
+
+
+async def test_one_document_confirms_the_questions_and_no_other_rule(desk: Desk, people: list[Any]):
+    before = await desk("GET", "/api/rules")
+    answers = {question.key: question.choices[-1].value for question in before.questions}
+    assert len(answers) == 12
+    settings = [{"key": key, "value": value} for key, value in answers.items()]
+    body = {"settings": settings, "effective_from": "2026-11-02", **DOCUMENT}
+    after = await desk("POST", RULINGS, body)
+    assert {rule.key: rule.value for rule in after.rules if rule.source == CITED} == answers
+    marked = {rule.key for rule in after.rules if rule.unconfirmed}
+    assert marked == {rule.key for rule in before.rules if rule.unconfirmed} - answers.keys()
+    assert {"decision.discipline.ballot", "archive.record_years"} <= marked
+
+
+async def test_technical_defaults_are_never_marked_unconfirmed(desk: Desk, people: list[Any]):
+    technical = [rule for rule in (await desk("GET", "/api/rules")).rules if rule.technical]
+    assert {rule.key for rule in technical} == TECHNICAL
+    assert {(rule.confidence, rule.unconfirmed) for rule in technical} == {("default", False)}

@@ -116,7 +116,7 @@ export const admin = {
   'rules.version': 'Bộ quy định {version}',
   'rules.filter': 'Tìm quy định',
   'rules.not_found': 'Không có quy định nào khớp “{text}”.',
-  'rules.to_confirm': 'Cần cán bộ tổ chức xác nhận: {n} quy định',
+  'rules.unconfirmed': 'Chưa xác nhận.',
   'rules.since': 'Từ {day}',
   'rules.source': 'Nguồn: {source}',
   'rules.by': 'Theo {source}',

@@ -1,5 +1,4 @@
-<!-- The rules in force, each with its source and how sure we are; the unsure ones first. An
-     administrator writes down what a body decided about them. -->
+<!-- The rules page: the legal questions, all legal rules with their sources, or the technical defaults. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -18,9 +17,10 @@
   import { admin } from '$texts/vi/admin';
   import { t as inTree } from '$texts/vi/rulings';
   import { matchesText } from '$lib/i18n/search';
-  import { isConfirmed } from './thresholds.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import RulingDialog, { type Paper } from './RulingDialog.svelte';
+  import type { Paper } from './questions';
+  import RuleQuestions from './RuleQuestions.svelte';
+  import RulingDialog from './RulingDialog.svelte';
   import { loadRules } from './ruling-routes';
   import { BAR_RULES, METHOD_RULE } from './secret-ruling';
 
@@ -32,20 +32,35 @@
   const bodies = $derived(tree.value?.bodies ?? []);
   let bodyId = $derived(bodies[0]?.id ?? '');
   const rules = resource(() => (choosing && !bodyId ? null : loadRules(bodyId)), { clear: true });
+  const VIEWS = ['questions', 'legal', 'technical'] as const;
+  const views = $derived(VIEWS.slice(readonly ? 1 : 0));
+  let view = $derived(views[0]!);
+  const answersByBody = $state<Record<string, Record<string, string>>>({});
   let wanted = $state('');
   let deciding = $state.raw<RuleListed | null>(null);
   let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
   const all = $derived(rules.value?.rules ?? []);
+  const titleOf = (name: typeof view) =>
+    inTree(`view.${name}`, {
+      n: (name === 'legal'
+        ? all.filter((rule) => rule.unconfirmed)
+        : (rules.value?.questions ?? [])
+      ).length,
+    });
   const bars = $derived(
     deciding?.key === METHOD_RULE ? all.filter((one) => BAR_RULES.includes(one.key)) : [],
   );
   /** Four rules make one kind of decision and share its note: which of the four this is. */
   const aspect = (rule: RuleListed) =>
     lookUp(admin, `rules.of.${/^decision\..*\.(\w+)$/.exec(rule.key)?.[1]}`) ?? '';
+  /** A fixed technical limit has nothing to decide, unless a ruling on it is to be withdrawn. */
+  const canRuleOn = ({ open_to, technical, rulings }: RuleListed) =>
+    !readonly && open_to && !(technical && open_to === 'confirmation' && !rulings.length);
   const shown = $derived(
     all
+      .filter((rule) => wanted.trim() || rule.technical === (view === 'technical'))
       .filter((one) => matchesText(`${one.note} ${one.words} ${one.source} ${one.key}`, wanted))
-      .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b))),
+      .toSorted((a, b) => Number(b.unconfirmed) - Number(a.unconfirmed)),
   );
 </script>
 
@@ -53,60 +68,82 @@
 {#if bodies.length > 1}<BodyPicker label={inTree('body')} {bodies} bind:value={bodyId} />{/if}
 <Loaded of={rules}>
   {#snippet children(value)}
-    <p>
-      <b>{t('rules.version', { version: value.version })}</b>.
-      {t('rules.to_confirm', { n: value.rules.filter((rule) => !isConfirmed(rule)).length })}.
-    </p>
-    <Field label={t('rules.filter')} type="search" bind:value={wanted} />
-    {#if !shown.length}
-      <p class="second" role="status">{t('rules.not_found', { text: wanted.trim() })}</p>
-    {/if}
-    <Rows>
-      {#each shown as rule (rule.key)}
-        <li>
-          <div>
-            <b>{rule.note}</b>
-            <span class="meta">
-              {t(rule.confidence === 'decided' ? 'rules.by' : 'rules.source', {
-                source: rule.source,
-              })}. {t('rules.since', { day: day(rule.effective_from) })}.
-              {#if rule.body_name}
-                {inTree(rule.binding ? 'from.binding' : 'from', { body: rule.body_name })}
-              {:else if rule.binding}
-                {inTree('binding')}
-              {/if}
-            </span>
-            {#each rule.rulings as ruling (ruling.id)}
-              {#if ruling.yields || ruling.coming}
-                <span class="meta">
-                  {#if ruling.yields}<b>{inTree('yields')}</b>{/if}
-                  {t('ruling.line', {
-                    value: ruling.words,
-                    day: day(ruling.effective_from),
-                    source: ruling.source,
-                  })}
-                </span>
-              {/if}
-            {/each}
-          </div>
-          <span class="value">
-            {#if aspect(rule)}<span class="meta">{aspect(rule)}</span>{/if}
-            {rule.words}
-          </span>
-          <Chip kind={isConfirmed(rule) ? 'quiet' : 'warn'}>
-            {#snippet icon()}{#if isConfirmed(rule)}<Check size={18} />{:else}<TriangleAlert
-                  size={18}
-                />{/if}{/snippet}
-            {lookUp(admin, `confidence.${rule.confidence}`)}
-          </Chip>
-          {#if rule.open_to && !readonly}
-            <Button small kind="quiet" onclick={() => (deciding = rule)}>
-              {t('ruling.title')}<span class="sr"> {rule.note} {aspect(rule)}</span>
-            </Button>
-          {/if}
-        </li>
+    <div class="views">
+      <h2>{titleOf(view)}</h2>
+      {#each views.filter((other) => other !== view) as other (other)}
+        <Button small kind="quiet" onclick={() => ([view, wanted] = [other, ''])}
+          >{titleOf(other)}</Button
+        >
       {/each}
-    </Rows>
+    </div>
+    {#if view === 'questions'}
+      <RuleQuestions
+        {bodyId}
+        rules={value}
+        bind:answers={
+          () => answersByBody[bodyId] ?? {}, (answers) => (answersByBody[bodyId] = answers)
+        }
+        bind:paper
+        onruled={(answer) => (rules.value = answer)}
+      />
+    {:else}
+      <p>
+        {view === 'technical'
+          ? inTree('technical')
+          : t('rules.version', { version: value.version })}
+      </p>
+      <Field label={t('rules.filter')} type="search" bind:value={wanted} />
+      {#if !shown.length}
+        <p class="second" role="status">{t('rules.not_found', { text: wanted.trim() })}</p>
+      {/if}
+      <Rows>
+        {#each shown as rule (rule.key)}
+          <li>
+            <div>
+              <b>{rule.note}</b>
+              <span class="meta">
+                {#if rule.unconfirmed}{t('rules.unconfirmed')}{/if}
+                {t(rule.confidence === 'decided' ? 'rules.by' : 'rules.source', {
+                  source: rule.source,
+                })}. {t('rules.since', { day: day(rule.effective_from) })}.
+                {#if rule.body_name}
+                  {inTree(rule.binding ? 'from.binding' : 'from', { body: rule.body_name })}
+                {:else if rule.binding}
+                  {inTree('binding')}
+                {/if}
+              </span>
+              {#each rule.rulings as ruling (ruling.id)}
+                {#if ruling.yields || ruling.coming}
+                  <span class="meta">
+                    {#if ruling.yields}<b>{inTree('yields')}</b>{/if}
+                    {t('ruling.line', {
+                      value: ruling.words,
+                      day: day(ruling.effective_from),
+                      source: ruling.source,
+                    })}
+                  </span>
+                {/if}
+              {/each}
+            </div>
+            <span class="value">
+              {#if aspect(rule)}<span class="meta">{aspect(rule)}</span>{/if}
+              {rule.words}
+            </span>
+            <Chip kind={rule.unconfirmed ? 'warn' : 'quiet'}>
+              {#snippet icon()}{#if rule.unconfirmed}<TriangleAlert size={18} />{:else}<Check
+                    size={18}
+                  />{/if}{/snippet}
+              {lookUp(admin, `confidence.${rule.confidence}`)}
+            </Chip>
+            {#if canRuleOn(rule)}
+              <Button small kind="quiet" onclick={() => (deciding = rule)}>
+                {t('ruling.title')}<span class="sr"> {rule.note} {aspect(rule)}</span>
+              </Button>
+            {/if}
+          </li>
+        {/each}
+      </Rows>
+    {/if}
   {/snippet}
 </Loaded>
 {#if deciding}
@@ -117,7 +154,7 @@
     rule={deciding}
     {bars}
     unsure={all.filter(
-      (one) => !isConfirmed(one) && one.open_to && one !== deciding && !bars.includes(one),
+      (one) => one.unconfirmed && one.open_to && one !== deciding && !bars.includes(one),
     )}
     {aspect}
     bind:paper
@@ -130,6 +167,16 @@
 {/if}
 
 <style>
+  .views {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+  }
+  h2 {
+    margin-right: auto;
+    font-size: 1.625rem;
+  }
   .value {
     display: grid;
     max-width: 280px;

@@ -1,14 +1,4 @@
 <!-- The dialog that records a ruling on one rule, or withdraws one recorded by mistake. -->
-<script lang="ts" module>
-  /** The document a decision rests on, as it is typed; one often decides on several rules. */
-  export interface Paper {
-    issuer: string;
-    number: string;
-    date: string;
-    since: string;
-  }
-</script>
-
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
@@ -20,11 +10,11 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
-  import DateField from '$lib/ui/DateField.svelte';
   import { admin } from '$texts/vi/admin';
   import { t as inTree } from '$texts/vi/rulings';
-  import { dayInWords } from '$lib/ui/date-input';
   import StepUp from '../identity/StepUp.svelte';
+  import PaperFields from './PaperFields.svelte';
+  import { citation, type Paper } from './questions';
   import { enterRuling, withdrawRuling } from './ruling-routes';
   import { barSettings, liftedBy } from './secret-ruling';
   import SecretRuling from './SecretRuling.svelte';
@@ -76,11 +66,11 @@
   let mistaken = $state.raw<RulingListed | null>(null);
   let reason = $state('');
   let tried = $state(false);
-  const missing = (text: string) => (tried && !text.trim() ? t('ruling.missing') : '');
 
   async function decide() {
     tried = true;
-    if (![paper.issuer, paper.number, paper.date].every((text) => text.trim())) return;
+    const cited = citation(paper);
+    if (!cited) return;
     const decided = rule.open_to === 'several' ? ticked.join(',') : value.trim();
     const confirmed = unsure.filter(({ key }) => also.includes(key));
     const body: RulingBody = {
@@ -89,10 +79,7 @@
         ...barSettings(bars, lifted, binding),
         ...confirmed.map(({ key, value }) => ({ key, value })),
       ],
-      effective_from: paper.since || paper.date,
-      issuer: paper.issuer,
-      number: paper.number,
-      date: paper.date,
+      ...cited,
       ...(binding && { binding }),
     };
     onruled(await enterRuling(bodyId, body));
@@ -196,33 +183,7 @@
     {:else}
       <Checkboxes label={t('ruling.choice')} options={choices} bind:chosen={ticked} />
     {/if}
-    <div class="paper">
-      <Field
-        label={t('ruling.document')}
-        hint={t('ruling.document.hint')}
-        bind:value={paper.number}
-        maxlength={160}
-        error={missing(paper.number)}
-      />
-      <Field
-        label={t('ruling.issuer')}
-        hint={t('ruling.issuer.hint')}
-        bind:value={paper.issuer}
-        maxlength={160}
-        error={missing(paper.issuer)}
-      />
-      <DateField
-        label={t('ruling.date')}
-        hint={dayInWords(paper.date)}
-        bind:value={paper.date}
-        error={missing(paper.date)}
-      />
-      <DateField
-        label={t('ruling.since')}
-        hint={dayInWords(paper.since) || t('ruling.since.hint')}
-        bind:value={paper.since}
-      />
-    </div>
+    <PaperFields bind:paper {tried} />
     {#if canBind}
       <div>
         <Checkboxes
@@ -257,12 +218,6 @@
     padding: 10px 0;
     font-weight: 600;
     cursor: pointer;
-  }
-  .paper {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
-    align-items: end;
-    gap: 16px;
   }
   .ruled {
     display: flex;

@@ -1,6 +1,6 @@
 /** The kinds of decision and their thresholds, from the rules in force. */
 import { get } from '$lib/api/client';
-import type { RuleListed, RulesInForce } from '$lib/api/types';
+import type { RulesInForce } from '$lib/api/types';
 import { Resource } from '$lib/state/resource.svelte';
 
 interface Decision {
@@ -12,10 +12,6 @@ interface Decision {
   /** Nobody has shown the rule's own words yet: an officer must confirm it. */
   uncertain: boolean;
 }
-
-/** Its words were read or reported, or a body has decided on it. */
-export const isConfirmed = (rule: RuleListed) =>
-  ['decided', 'seen', 'reported'].includes(rule.confidence);
 
 export function decisionsOf(rules: RulesInForce): Decision[] {
   const found = new Map<string, Decision>();
@@ -33,7 +29,7 @@ export function decisionsOf(rules: RulesInForce): Decision[] {
     if (match[2] === 'threshold') {
       decision.threshold = rule.value;
       decision.note = rule.note;
-      decision.uncertain = !isConfirmed(rule);
+      decision.uncertain = rule.unconfirmed;
     } else decision.secret = rule.value !== 'open';
     found.set(kind, decision);
   }

@@ -1,0 +1,164 @@
+<!-- The legal questions that one document answers. It confirms no other rule. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { RulesInForce } from '$lib/api/types';
+  import { Action } from '$lib/state/action.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import NextStepBar from '$lib/ui/NextStepBar.svelte';
+  import Printed from '$lib/ui/Printed.svelte';
+  import { t } from '$texts/vi/rulings';
+  import StepUp from '../identity/StepUp.svelte';
+  import PaperFields from './PaperFields.svelte';
+  import { answerInWords, citation, questionsOf, type Paper, type Question } from './questions';
+  import RuleQuestion from './RuleQuestion.svelte';
+  import { enterRuling } from './ruling-routes';
+  import { METHOD_RULE } from './secret-ruling';
+  import SecretLimits from './SecretLimits.svelte';
+
+  interface Props {
+    bodyId: string;
+    rules: RulesInForce;
+    /** The answers that were chosen and not yet recorded, by rule. */
+    answers: Record<string, string>;
+    paper: Paper;
+    onruled: (rules: RulesInForce) => void;
+  }
+  let { bodyId, rules, answers = $bindable(), paper = $bindable(), onruled }: Props = $props();
+  const action = new Action({ stepUp: true });
+  const questions = $derived(questionsOf(rules));
+  const topics = $derived(new Set(questions.map((question) => question.topic)));
+  const answerTo = ({ key, rule }: Question) => answers[key] ?? rule.value;
+  const changed = $derived(questions.filter((row) => answerTo(row) !== row.rule.value).length);
+  let binding = $state(true);
+  let tried = $state(false);
+  let recorded = $state('');
+  let documentCard: HTMLElement;
+
+  async function confirm() {
+    const cited = citation(paper);
+    tried = true;
+    if (cited) {
+      const settings = questions.map((row) => ({ key: row.key, value: answerTo(row) }));
+      const ruling = { ...cited, settings, binding: binding && rules.can_bind };
+      await action.run(async () => {
+        onruled(await enterRuling(bodyId, ruling));
+        [answers, recorded, tried] = [{}, cited.number, false];
+        paper = { issuer: cited.issuer, number: '', date: '', since: '' };
+      });
+    }
+    await tick();
+    if (tried) documentCard.scrollIntoView({ block: 'center' });
+  }
+</script>
+
+<div class="topics">
+  {#each topics as topic (topic)}
+    <section>
+      <h3>{topic}</h3>
+      <ol>
+        {#each questions as question, index (question.key)}
+          {#if question.topic === topic}
+            <RuleQuestion
+              {question}
+              number={index + 1}
+              value={answerTo(question)}
+              onanswer={(value: string) => (answers = { ...answers, [question.key]: value })}
+            />
+          {/if}
+        {/each}
+      </ol>
+    </section>
+  {/each}
+</div>
+{#if answers[METHOD_RULE] === 'true'}<SecretLimits />{/if}
+<section class="document" bind:this={documentCard}>
+  <div>
+    <h3>{t('questions.document', { n: questions.length })}</h3>
+    {#if rules.can_bind}
+      <label><input type="checkbox" bind:checked={binding} />{t('below.binding')}</label>
+    {/if}
+    <ErrorText text={action.error} />
+  </div>
+  <PaperFields bind:paper {tried} compact />
+</section>
+<NextStepBar
+  brief={!recorded}
+  title={recorded && !changed
+    ? t('questions.recorded', { number: recorded })
+    : t('questions.summary', { kept: questions.length - changed, changed })}
+  detail={t('questions.scope')}
+>
+  {#snippet others()}<Button onclick={() => print()}>{t('questions.print')}</Button>{/snippet}
+  {#snippet step()}
+    <Button kind="primary" busy={action.busy} onclick={confirm}>
+      {t('questions.confirm', { n: questions.length })}
+    </Button>
+  {/snippet}
+</NextStepBar>
+{#if action.awaitingStepUp}<StepUp {action} />{/if}
+<Printed>
+  <p>{paper.issuer}</p>
+  <h2>{t('questions.draft')}</h2>
+  {#each questions as question, index (question.key)}
+    <p>{index + 1}. {question.text} <b>{answerInWords(question, answerTo(question))}</b></p>
+  {/each}
+  {#if binding && rules.can_bind}<p>{t('binding')}</p>{/if}
+  {#if questions.some((row) => row.key === METHOD_RULE && answerTo(row) === 'true')}
+    <SecretLimits />
+  {/if}
+</Printed>
+
+<style>
+  .topics {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(28rem, 100%), 1fr));
+    gap: 12px;
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-card);
+    background: var(--surface);
+  }
+  h3 {
+    font-size: 1.0625rem;
+  }
+  .topics h3 {
+    padding: 8px 14px;
+  }
+  ol {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    margin: 0;
+    padding: 0;
+  }
+  .document {
+    flex-flow: row wrap;
+    align-items: center;
+    gap: 4px 16px;
+    padding: 6px 14px 8px;
+  }
+  .document > div {
+    flex: 1 1 20rem;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 48px;
+    font-size: 1rem;
+  }
+  input {
+    flex: none;
+    width: 24px;
+    height: 24px;
+    accent-color: var(--ink);
+  }
+  p {
+    margin: 8pt 0;
+  }
+</style>
