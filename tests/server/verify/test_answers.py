@@ -386,5 +386,5 @@ def test_intact_verdict_also_mentions_audio_missing_from_recording(five_to_two: 
 
 def test_second_answer_says_when_only_a_sample_of_files_was_checked() -> None:
     sampled = Finding("ok", "9/20 tệp đã kiểm.", code=FILES_SAMPLED)
-    intact = answers(Meeting(), more=[sampled]).intact
+    intact = answers(Meeting(convened()), more=[sampled]).intact
     assert (intact.tone, intact.sentence.endswith("kiểm theo mẫu.")) == ("good", True)
