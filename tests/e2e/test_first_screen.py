@@ -61,5 +61,7 @@ async def test_two_presses_play_the_key_points_in_a_row() -> None:
             ):
                 await expect(position).to_have_attribute("aria-valuetext", re.compile(starts))
                 await expect(page.get_by_role("button", name="Dừng", exact=True)).to_be_visible()
+                await page.get_by_role("button", name="Tạm dừng").click()
+                await page.get_by_role("button", name="Nghe các điểm chính").click()
                 await position.fill(str(ends_at_second * 1000))
             await expect(page.get_by_role("button", name="Phát", exact=True)).to_be_visible()

@@ -99,6 +99,10 @@
     align-items: center;
     gap: 8px;
   }
+  /* The sentence of an unfinished check would repeat the progress with older numbers. */
+  :global(.tone-open) .progress + :global(.sentence) {
+    display: none;
+  }
   progress {
     flex: 1;
     width: 0;

@@ -75,6 +75,10 @@
     margin-left: -10px;
   }
   .incident {
+    z-index: 1;
+    display: flex;
+    background: var(--stage);
+    pointer-events: none;
     color: var(--gold);
   }
   input {

@@ -176,6 +176,9 @@
     .player > :global(section.player) {
       grid-template: 'pictures' 'item' 'scale' 'controls' 'more' 'ways' / minmax(0, 1fr);
     }
+    .player :global(.buttons .controls button) {
+      padding-inline: 5px;
+    }
     .player :global(.controls button:last-child svg),
     .closed > :global(svg),
     .why {

@@ -58,9 +58,10 @@ export class Viewing {
     this.open((player) => player.listen(time - this.start));
   }
 
-  /** Plays those not yet heard, or all of them again. */
+  /** Resumes after a pause, or plays those not yet heard. */
   playKeyPoints() {
-    this.open(() => this.#play(excerptsOf(this.unheard.length ? this.unheard : this.points)));
+    if (!this.queue.length) this.open(() => this.#play(excerptsOf(this.unheard)));
+    else if (!this.player?.playing) this.player?.toggle();
   }
 
   playLaterPoints() {
