@@ -66,16 +66,16 @@ def build_board(
     deadline_days: int,
     now: datetime,
     marks: Iterable[StoredMarks] = (),
-    placed: Iterable[tuple[tuple[str, str], str]] = (),
+    listed: Iterable[tuple[tuple[str, str], str]] = (),
 ) -> CellBoard:
-    """Builds the committee's dashboard. Cells in `placed` get a tile even if they never met."""
+    """Builds the committee's dashboard. Cells in `listed` get a tile even if they never met."""
     verdicts = {(mark.peer_id, mark.session_id): mark for mark in marks}
     tiles: dict[tuple[str, str], CellTile] = {}
     waiting: list[CellTile] = []
     unsigned: list[CellTile] = []
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
-    names = dict(placed)
+    names = dict(listed)
     month = month_start(now)
     for row in sessions:
         key = (row.peer_id, row.cell_id)

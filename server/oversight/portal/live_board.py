@@ -63,9 +63,8 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         sessions = store.all_followed(conn, month_start(now), scope)
         marks = verdicts.marks_on_board(conn, month_start(now), scope)
         listed = assignments.listed_cells(conn, scope).items()
-        placed = [(cell, name) for cell, name in listed if cell in scope.placements.placed]
         title = _own_bodies_name(tree_on(conn, today), scope, services.config.name)
-        whole = build_board(title, _installations(conn, scope), sessions, days, now, marks, placed)
+        whole = build_board(title, _installations(conn, scope), sessions, days, now, marks, listed)
         own = OwnRules(conn)
         boxes = committee_boxes.uncounted(conn)
         tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]

@@ -14,6 +14,7 @@ from server.http.services import Services
 from server.meeting.convening.views import session_list_item
 from server.store.caller import Principal
 from server.store.database import Connection
+from server.store.federation import dispatches
 from server.store.federation import peers as store
 from server.store.meeting import convening
 from server.store.tables.accounts import account
@@ -181,3 +182,11 @@ async def test_officer_routes_require_officer_role(pair: Pair):
         assert {(await nobody.get(path)).status_code for path in paths} == {401}
     async with await committee.officer() as officer:
         assert (await officer.get("/api/officer/sessions/unknown")).status_code == 404
+
+
+async def test_board_lists_each_cell_of_an_installation_before_its_first_session(pair: Pair):
+    names = {"cell1": "Chi bộ bản Một", "cell2": "Chi bộ bản Hai"}
+    await pair[1].services.database.write(dispatches.put_cells, "installation1", names)
+    async with await pair[1].officer() as officer:
+        tiles = ok(await officer.get("/api/officer/board"))["tiles"]
+    assert {tile["cell_id"]: tile["name"] for tile in tiles} == names
