@@ -107,6 +107,7 @@ export function verdict(other: Partial<Answers> = {}): Verdict {
   const { tone, grounds } = answers.intact;
   return {
     intact: tone === 'good',
+    progress: null,
     unsigned: false,
     erased: false,
     unchecked: grounds.filter((one) => one.tone === 'open').length,
