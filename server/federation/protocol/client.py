@@ -12,6 +12,8 @@ from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import lru_cache
+from pathlib import Path
 from typing import Any, TypeVar
 
 import httpx
@@ -86,9 +88,16 @@ class PeerRefused(Exception):
         return self.code in ("not_found", "method_not_allowed")
 
 
+@lru_cache(maxsize=1)
+def _tls_context(_authorities_file: str | None, _changed: int) -> ssl.SSLContext:
+    """Loads the trusted authorities. Cached, because that costs more than a request."""
+    return ssl.create_default_context()
+
+
 def peer_http_client() -> httpx.AsyncClient:
     """Creates the HTTP client for peers, which ignores the machine's proxies and .netrc."""
-    trust = ssl.create_default_context()
+    file = ssl.get_default_verify_paths().cafile
+    trust = _tls_context(file, Path(file).stat().st_mtime_ns if file else 0)
     return httpx.AsyncClient(timeout=TIMEOUT, limits=LIMITS, trust_env=False, verify=trust)
 
 

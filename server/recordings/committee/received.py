@@ -1,10 +1,13 @@
 """The committee's cached index of a received recording, and access to its verified segments."""
 
+import asyncio
 import json
 from collections import OrderedDict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from urllib.parse import quote
+from weakref import WeakValueDictionary
 
 import structlog
 
@@ -58,7 +61,7 @@ CACHE_SIZE = 8  # recordings whose manifest is in memory
 log = structlog.get_logger()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class RecordingIndex:
     state: State
     timeline: Timeline
@@ -68,12 +71,12 @@ class RecordingIndex:
     shown: Sequence[SpeakerInterval]
     whole: bool  # the copy reaches the end that the recorder reported
 
-    @property
+    @cached_property
     def files(self) -> Mapping[str, str]:
         """The segments' playback names, keyed by the file names used for transfer."""
         return {segment_basename(record): name for name, record in self.records.items()}
 
-    @property
+    @cached_property
     def encrypted(self) -> bool:
         return any(str(record["file"]).endswith(".age") for record in self.records.values())
 
@@ -81,9 +84,8 @@ class RecordingIndex:
         return select_segments(list(self.records.values()), self.shown, everything)
 
 
-_index_cache: OrderedDict[tuple[str, ...], RecordingIndex] = (
-    OrderedDict()
-)  # a player asks for many files
+_index_cache = OrderedDict[tuple[str, ...], RecordingIndex]()  # the least recently used first
+_index_locks = WeakValueDictionary[tuple[str, ...], asyncio.Lock]()
 
 
 async def load_recording_index(
@@ -94,7 +96,10 @@ async def load_recording_index(
     end, _ = await last_head(services, row)
     late = await supplement_digests(services, row)
     key = (row.session_id, row.sha256, end, *late, *(copy.sha256 for copy in rows))
-    if key not in _index_cache:
+    async with _index_locks.setdefault(key, asyncio.Lock()):  # a player's requests are concurrent
+        if key in _index_cache:
+            _index_cache.move_to_end(key)
+            return _index_cache[key]
         package = await load_received_package(services, row.blob)
         copies = await load_manifest_copies(services, row.session_id, list(rows))
         received = RecordingEvidence("given", copies, last_head=end)
@@ -107,7 +112,7 @@ async def load_recording_index(
         _index_cache[key] = index
         while len(_index_cache) > CACHE_SIZE:
             _index_cache.popitem(last=False)
-    return _index_cache[key]
+        return index
 
 
 def _build_index(

@@ -130,7 +130,10 @@ async def decryption_identities(services: CoreServices, session_id: str) -> list
 
     Some segments were encrypted to a key shared by all sessions.
     """
-    key = await segment_key(services, session_id)
+    return with_shared_identities(services, await segment_key(services, session_id))
+
+
+def with_shared_identities(services: CoreServices, key: SessionKey | None) -> list[str]:
     return [*(key.identities if key else ()), *age_key.identities(services)]
 
 

@@ -1,5 +1,6 @@
 """Serves the cell's recordings: timeline, segments, raw evidence and thumbnail."""
 
+import re
 from collections.abc import Container
 
 from starlette.datastructures import Headers
@@ -18,10 +19,11 @@ from server.recordings.decoding import thumbnail
 from server.recordings.models import Recording
 from server.recordings.playback.reader import RecordingReader, is_encrypted, open_recording
 from server.recordings.storage.segments import read_raw
-from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
+from server.recordings.timeline import THUMBNAIL, recording_of
 
 # Neither a proxy nor the disk of a borrowed computer may cache a session's media.
 _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
+_SEGMENT_NAME = re.compile(r"(.+)-(0|[1-9][0-9]{0,17})\.webm")  # as `segment_name` writes it
 
 
 async def build_recording(services: Services, session_id: str, base: str = "") -> Recording:
@@ -34,7 +36,7 @@ async def build_recording(services: Services, session_id: str, base: str = "") -
     await _require_key(services, reader)
     state = await services.session.state(session_id)
     base = base or f"/api/sessions/{session_id}/recording"
-    return recording_of(state, reader.timeline, base)
+    return await in_thread_pool(recording_of, state, reader.timeline, base)
 
 
 async def open_recording_file(services: Services, session_id: str, file: str) -> Response:
@@ -42,10 +44,12 @@ async def open_recording_file(services: Services, session_id: str, file: str) ->
     reader = await open_recording(services, session_id)
     if file == THUMBNAIL:
         return await thumbnail_of(reader, reader.records)
-    for (track, index), record in reader.records.items():
-        if segment_name(track, index) == file:
-            return media_response(await reader.read_plaintext(track, index), record["kind"])
-    raise NotFound()
+    name = _SEGMENT_NAME.fullmatch(file)
+    record = reader.records.get((name[1], int(name[2]))) if name else None
+    if record is None:
+        raise NotFound()
+    data = await reader.read_plaintext(record["track"], record["index"])
+    return media_response(data, record["kind"])
 
 
 def media_response(data: bytes, kind: str) -> Response:

@@ -88,7 +88,7 @@ async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
         async with (
             PeerClient(services.keys, services.clock) as client,
             asyncio.timeout(PROBE_TIMEOUT),
-            client.stream(to, path, {}),
+            client.stream(to, path, {"range": "bytes=0-0"}),
         ):
             return True
     except (PeerUnavailable, TimeoutError):
@@ -199,16 +199,13 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
 
 async def _decrypt_locally(services: Services, row: ReceivedReport, record: Record) -> bytes | None:
     """Returns a media segment decrypted, or None if no local key can decrypt it."""
-    if is_encrypted(record) and not await session_keys.has_key(services, row.session_id):
+    key = await session_keys.segment_key(services, row.session_id)
+    if is_encrypted(record) and not (key or await session_keys.has_key(services, row.session_id)):
         return None
     data = await received.load_verified_segment(services, row, record)
+    identities = session_keys.with_shared_identities(services, key)
     with suppress(Conflict):
-        return await in_thread_pool(
-            playable_file,
-            record,
-            data,
-            await session_keys.decryption_identities(services, row.session_id),
-        )
+        return await asyncio.to_thread(playable_file, record, data, identities)
     return None
 
 

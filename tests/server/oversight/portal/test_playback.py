@@ -1,5 +1,6 @@
 """Officers play the cell's recording through their own installation."""
 
+import asyncio
 import hashlib
 from datetime import UTC, datetime
 
@@ -9,10 +10,13 @@ from sqlalchemy import func
 from server.accounts.access.audit_models import AccessRecord
 from server.accounts.access.tables import access_line
 from server.federation.protocol.client import PeerAddress, PeerClient, parse_response
+from server.oversight.verdict.stored import VerdictChecker
+from server.recordings.committee import received
 from server.recordings.models import Recording, SegmentListed, TrackListed
 from server.recordings.playback.committee import rebase_urls
 from server.routes import ROUTES
 from server.store.database import Connection
+from server.store.federation import peers, verdicts
 from server.store.tables.accounts import sign_in
 from tests.server.oversight.portal.playable import recorded
 from tests.support.installations import SESSION, Pair, ok, review
@@ -36,6 +40,36 @@ async def test_officer_gets_recording_files_whole_and_by_range(pair: Pair, recor
         assert (part.status_code, part.content) == (206, file.content[10:20])
         assert part.headers["content-range"] == f"bytes 10-19/{len(file.content)}"
         assert (await officer.get(f"{PATH}/manifest.jsonl")).status_code == 404
+
+
+async def test_copy_damaged_after_it_was_played_is_refused_and_outdates_the_verdict(
+    pair: Pair, recorded: Recorded
+):
+    services, url = pair[1].services, f"{PATH}/TR_mic1-0.webm"
+    async with await pair[1].officer() as officer:
+        ok(await officer.get(PATH))
+        digest = hashlib.sha256((await officer.get(url)).content).hexdigest()
+        await pair[0].stop()
+        assert (await officer.get(url)).status_code == 200
+        await VerdictChecker(services).run()
+        assert not await services.database.read(verdicts.next_to_check, services.clock())
+        await services.blobs.put(f"recording/{SESSION}/{digest}", b"damaged")
+        assert (await officer.get(url)).json()["code"] == "recording_file_elsewhere"
+    await pair[0].start()
+    assert await services.database.read(verdicts.next_to_check, services.clock())
+
+
+async def test_concurrent_requests_share_one_parsed_manifest(pair: Pair, recorded: Recorded):
+    services = pair[1].services
+    async with await pair[1].officer() as officer:
+        ok(await officer.get(PATH))
+    row = await services.database.read(peers.received, SESSION)
+    received._index_cache.clear()
+    first, second = await asyncio.gather(
+        *(received.load_recording_index(services, row) for _ in range(2))
+    )
+    assert first is not None
+    assert first is second
 
 
 async def test_officer_playback_needs_step_up(pair: Pair, recorded: Recorded):
