@@ -46,8 +46,8 @@ WATCH = """async ([seconds]) => {
       notice: words('.main .notice'),
       front: !shown || top === shown,
       picture: shown ? {path: path(shown), time: shown.currentTime * 1000, look} : null,
-      sounds: [...document.querySelectorAll('audio')].filter(a => !a.paused && path(a)).map(
-        a => ({path: path(a), time: a.currentTime * 1000})),
+      sounds: [...document.querySelectorAll('audio')].filter(a => !a.paused && a.dataset.file).map(
+        a => ({path: a.dataset.file, time: (a.currentTime - a.dataset.start) * 1000})),
     });
   }
   return found;

@@ -57,19 +57,22 @@ def recording(
         source = {"video": "camera", "audio": "microphone"}[kind]
         track = {"id": kind, "person": "p01", "name": "Lò Văn Chung", "kind": kind}
         tracks.append(track | {"source": source, "segments": segments})
-    description = {
+    return describe(tracks, max(times[-1] for times in borders.values())), files
+
+
+def describe(tracks: list[dict[str, Any]], duration_ms: int) -> dict[str, Any]:
+    return {
         "session_id": "taped",
         "title": "Sinh hoạt thường kỳ",
         "cell_name": "Chi bộ bản Nà Lúa",
         "started_at": "2026-12-03T12:30:00Z",
-        "duration_ms": max(times[-1] for times in borders.values()),
+        "duration_ms": duration_ms,
         "thumbnail": None,
         "tracks": tracks,
         "marks": [],
         "showings": [],
         "gaps": [],
     }
-    return description, files
 
 
 @contextmanager

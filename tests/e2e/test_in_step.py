@@ -20,8 +20,8 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
 # A pause of six seconds, new files in between, and one more pause.
 MARKS = (1000, 7000, 9000, 10500, 14500)  # ms
 BORDERS = {"video": (0, 8000, 16000), "audio": (0, 8500, 16000)}
-AGAIN = 6000  # ms; played once more from there, half as fast again
-FASTER = 2  # presses
+AGAIN = 6000  # ms; played once more from there, at double speed
+FASTER = 3  # presses
 APART = 80  # ms
 BEEP_HZ = 1000
 

@@ -1,7 +1,8 @@
-import { expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ApiError } from '../src/lib/api/client';
 import { checkFile } from '../src/lib/api/files';
 import type { Recording, TrackListed } from '../src/lib/api/types';
+import { writeFile } from '../src/features/recordings/playback/opus-webm';
 import { Player } from '../src/features/recordings/playback/player.svelte';
 import { TrackPlayer } from '../src/features/recordings/playback/track-player';
 
@@ -35,16 +36,30 @@ class Element {
   play = () => Promise.resolve(void (this.paused = false));
   pause = () => (this.paused = true);
   load = () => {};
+  dataset = {};
+  removeAttribute = () => (this.src = '');
 }
 
 vi.stubGlobal('HTMLMediaElement', { HAVE_METADATA: 1, HAVE_CURRENT_DATA: 2 });
 
-const reelOn = (...pair: [Element, Element]) =>
-  new TrackPlayer(track, pair as unknown as [HTMLMediaElement, HTMLMediaElement]);
+const reelOn = (pair: [Element, Element], changes: Partial<TrackListed> = {}) =>
+  new TrackPlayer(
+    { ...track, ...changes },
+    pair as unknown as [HTMLMediaElement, HTMLMediaElement],
+  );
+
+/** Downloads are answered at once, except that of `/slow.webm`. */
+beforeEach(() => {
+  const silence = writeFile([Uint8Array.of(0xfb, 1)]).buffer;
+  vi.stubGlobal('fetch', (url: string) =>
+    url === '/slow.webm' ? new Promise(() => {}) : { ok: true, arrayBuffer: () => silence },
+  );
+});
+const downloads = () => new Promise((resolve) => setTimeout(resolve));
 
 test('a file that failed is named, is silent, and is fetched anew when asked', () => {
   const front = new Element();
-  const reel = reelOn(front, new Element());
+  const reel = reelOn([front, new Element()], { kind: 'video' });
   expect(reel.sync(1000, true, 1)).toBe('playing');
   front.onerror!();
   expect([reel.sync(1016, true, 1), reel.failing, front.paused]).toEqual([
@@ -76,24 +91,31 @@ test('a player that follows another goes on where that one stands', () => {
 });
 
 /** A player whose frames are drawn by the test. */
-function screened() {
+async function screened() {
   let frame = (_: number) => {};
   vi.stubGlobal('requestAnimationFrame', (next: typeof frame) => void (frame = next));
   const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [] };
   const player = new Player(recording as unknown as Recording);
   const elements: [Element, Element] = [new Element(), new Element()];
-  player.add(reelOn(...elements));
+  player.add(reelOn(elements));
   player.start();
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  onTestFinished(() => player.stop());
   let now = 0;
   const play = (ms: number) => {
-    for (const end = now + ms; now < end;) frame((now += 100));
+    for (const end = now + ms; now < end;) {
+      for (const element of elements) if (!element.paused) element.currentTime += 0.1;
+      frame((now += 100));
+    }
   };
+  play(100);
+  await downloads();
   play(100);
   return { player, elements, play };
 }
 
-test('a point counts as heard once it has sounded, not when it is pressed', () => {
-  const { player, elements, play } = screened();
+test('a point counts as heard once it has sounded, not when it is pressed', async () => {
+  const { player, elements, play } = await screened();
   player.listen(2000);
   play(2000);
   expect([...player.heard]).toEqual([]);
@@ -106,7 +128,7 @@ test('a point counts as heard once it has sounded, not when it is pressed', () =
 });
 
 test('sound begins with a press, and where the browser stops it another one is asked for', async () => {
-  const { player, elements, play } = screened();
+  const { player, elements, play } = await screened();
   const refusal = Object.assign(new Error(), { name: 'NotAllowedError' });
   const { play: allowed } = elements[0];
   elements[0].play = () => Promise.reject(refusal);
@@ -121,19 +143,39 @@ test('sound begins with a press, and where the browser stops it another one is a
   expect([player.playing, player.held]).toEqual([true, false]);
 });
 
-test('the clock gives way to sound that is behind, because sound must not hurry', () => {
-  const { player, elements, play } = screened();
+test('the clock follows the voice, which neither hurries nor jumps', async () => {
+  const { player, elements, play } = await screened();
   player.listen(2000);
-  play(100);
-  elements[0].currentTime = player.at / 1000 - 0.2;
-  const before = player.at;
-  play(100);
-  expect(player.at - before).toBeCloseTo(80);
+  play(500);
+  for (const shift of [-0.2, 1]) {
+    const time = (elements[0].currentTime += shift);
+    play(300);
+    expect(elements[0].currentTime).toBeCloseTo(time + 0.3);
+    expect(elements[0].playbackRate).toBe(1);
+    expect(player.at / 1000).toBeCloseTo(time + 0.3);
+  }
 });
 
-test('a device without a player for recordings does not pretend to play', () => {
+test.each([
+  ['video', 0, [2000]],
+  ['audio', 3000, []],
+])(
+  '%s that never arrives delays a voice by %i ms, and is shown as loading',
+  async (kind, delay, heard) => {
+    const { player, play } = await screened();
+    const empty = () => Object.assign(new Element(), { readyState: 0 });
+    const segments = [{ url: '/slow.webm', start_ms: 0, duration_ms: 20_000 }];
+    player.add(reelOn([empty(), empty()], { kind, segments }));
+    player.listen(2000);
+    play(7000);
+    expect(player.at).toBeCloseTo(9000 - delay, -3);
+    expect([player.loading, [...player.heard]]).toEqual([true, heard]);
+  },
+);
+
+test('a device without a player for recordings does not pretend to play', async () => {
   formats = '';
-  const { player, play } = screened();
+  const { player, play } = await screened();
   player.listen(2000);
   play(5000);
   expect([player.able, player.playing, player.at, player.heard.size]).toEqual([

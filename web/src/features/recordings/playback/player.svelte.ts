@@ -1,6 +1,6 @@
 /**
- * The player's state: one clock for all tracks of a recording. It waits for what is loading, so
- * that nothing runs ahead.
+ * The player's state: one clock for all tracks of a recording. The clock follows one voice, which
+ * therefore plays undisturbed, and the other tracks follow the clock.
  */
 import type { Recording, TrackListed } from '$lib/api/types';
 import { playable, type TrackPlayer } from './track-player';
@@ -23,7 +23,13 @@ const SPEEDS = [1, 1.25, 1.5, 2] as const;
 /** Waiting for a file shorter than this is not shown as loading. */
 const PATIENCE_MS = 300;
 const STEP_MS = 10_000;
-/** Sound is slow to begin and must not hurry: with each frame the clock gives way by this share. */
+/** The longest that one track's loading holds up tracks that could play. */
+const MAX_HOLD_MS = 3000;
+/** A hidden page gets no animation frames, so a timer keeps its sound playing. */
+const HIDDEN_STEP_MS = 100;
+/** Browsers report a voice's time in steps; differences up to this size are smoothed. */
+const JITTER_MS = 60;
+/** With each frame the clock makes up this share of such a difference. */
 const YIELDS = 0.1;
 /** So much of a mark must have sounded before it counts as heard. */
 const HEARD_MS = 3000;
@@ -57,7 +63,11 @@ export class Player {
   #last: string | null = null;
   #frame = 0;
   #before = 0;
-  #waiting = 0;
+  #timer: ReturnType<typeof setInterval> | undefined;
+  /** Whether the clock advances: it is playing, and waits for no track. */
+  #running = false;
+  /** The voice that the clock follows. */
+  #leader: TrackPlayer | undefined;
   /** The mark that is being listened to, and how much of it has sounded. */
   #sought: { mark: number; ms: number } | null = null;
 
@@ -132,10 +142,15 @@ export class Player {
 
   start() {
     this.#frame = requestAnimationFrame(this.#step);
+    this.#timer = setInterval(
+      () => document.hidden && this.#tick(performance.now()),
+      HIDDEN_STEP_MS,
+    );
   }
 
   stop() {
     cancelAnimationFrame(this.#frame);
+    clearInterval(this.#timer);
     for (const reel of this.#reels) reel.stop();
     this.#reels.clear();
   }
@@ -150,7 +165,7 @@ export class Player {
 
   /** Must be called from a press, as must `listen`. */
   toggle() {
-    if (!this.playing && this.at >= this.recording.duration_ms) this.at = 0;
+    if (!this.playing && this.at >= this.recording.duration_ms) this.seek(0);
     if (this.playing) this.playing = false;
     else this.#play();
   }
@@ -162,6 +177,8 @@ export class Player {
   }
 
   seek(ms: number) {
+    this.#running = false;
+    this.#leader = undefined;
     this.#sought = null;
     this.at = Math.min(Math.max(0, ms), this.recording.duration_ms);
   }
@@ -209,8 +226,8 @@ export class Player {
   /** Another moment has sounded; whatever fails within it leaves the mark open. */
   #sounded(ms: number) {
     if (!this.#sought) return;
-    const voices = [...this.#reels].filter(({ track }) => track.kind === 'audio');
-    if (voices.some(({ state }) => state === 'failed')) this.#sought = null;
+    if (this.#voices().some(({ state, waited }) => state === 'failed' || waited > MAX_HOLD_MS))
+      this.#sought = null;
     if (!this.#sought) return;
     this.#sought.ms += ms;
     if (this.#sought.ms < HEARD_MS && this.at < this.recording.duration_ms) return;
@@ -218,38 +235,56 @@ export class Player {
     this.#sought = null;
   }
 
-  /** Milliseconds for which the voices are behind the clock. */
-  #behind(): number {
-    const voices = [...this.#reels].filter(({ track }) => track.kind === 'audio');
-    const late = voices.map((reel) => reel.late).filter((each) => each !== null);
-    return late.length ? (late.reduce((sum, each) => sum + each) / late.length) * 1000 : 0;
+  #voices(): TrackPlayer[] {
+    return [...this.#reels].filter(({ track }) => track.kind === 'audio');
+  }
+
+  #advance(passed: number) {
+    if (this.#leader?.position == null) {
+      const sounding = this.#voices().filter(({ position }) => position !== null);
+      this.#leader = sounding.find(({ track }) => trackKey(track) === this.speaker) ?? sounding[0];
+    }
+    const expected = this.at + passed * this.speed;
+    const error = (this.#leader?.position ?? expected) - expected;
+    const at = expected + error * (Math.abs(error) > JITTER_MS * this.speed ? 1 : YIELDS);
+    this.at = Math.min(Math.max(this.at, at), this.recording.duration_ms);
+    this.#sounded(passed);
+    if (this.at >= this.recording.duration_ms) this.playing = false;
+  }
+
+  /** Whether the clock must wait for a track. Video never interrupts sound. */
+  #mustWait(): boolean {
+    const loading = [...this.#reels].filter(({ state }) => state === 'loading');
+    const voices = loading.filter(({ track }) => track.kind === 'audio');
+    if (!this.#voices().some(({ state }) => state === 'playing'))
+      return (
+        voices.length > 0 || (!this.#running && loading.some(({ waited }) => waited < MAX_HOLD_MS))
+      );
+    const grace = this.#running ? PATIENCE_MS : 0;
+    return voices.some(({ waited }) => grace <= waited && waited < MAX_HOLD_MS);
   }
 
   #step = (now: number) => {
     this.#frame = requestAnimationFrame(this.#step);
-    // A page in the background is not called for long: time then stands rather than leaps.
-    const passed = Math.min(250, now - this.#before);
-    this.#before = now;
-    this.#last = this.speaker ?? this.#last;
-    let wait = false;
-    let failed = '';
-    // While one is waited for, the others stand too: they would run ahead, have to jump back, and
-    // be waited for in turn, for ever.
-    const running = this.playing && this.#waiting === 0;
-    for (const reel of this.#reels) {
-      const state = reel.sync(this.at, running, this.speed);
-      if (state === 'loading') wait = true;
-      if (state === 'failed') failed ||= reel.failing;
-      if (reel.held) this.held = true;
-    }
-    if (this.held) this.playing = false;
-    this.failed = failed;
-    this.#waiting = wait ? this.#waiting + passed : 0;
-    this.loading = this.#waiting > PATIENCE_MS;
-    if (!this.playing || wait) return;
-    this.at += passed * this.speed - this.#behind() * YIELDS;
-    this.at = Math.min(Math.max(0, this.at), this.recording.duration_ms);
-    this.#sounded(passed);
-    if (this.at >= this.recording.duration_ms) this.playing = false;
+    this.#tick(now);
   };
+
+  #tick(now: number) {
+    // After a long pause between frames, time stands rather than leaps. Hidden pages that are
+    // silent get one timer call a second.
+    const passed = Math.min(document.hidden ? 1000 : 250, Math.max(0, now - this.#before));
+    this.#before = now;
+    if (this.playing && this.#running) this.#advance(passed);
+    else this.#leader = undefined;
+    this.#last = this.speaker ?? this.#last;
+    const reels = [...this.#reels];
+    const running = this.playing && this.#running;
+    for (const reel of reels)
+      reel.sync(this.at, running, this.speed, passed, reel === this.#leader);
+    if (reels.some(({ held }) => held)) this.held = true;
+    if (this.held) this.playing = false;
+    this.#running = this.playing && !this.#mustWait();
+    this.failed = reels.find(({ state }) => state === 'failed')?.failing ?? '';
+    this.loading = !this.failed && reels.some(({ waited }) => waited > PATIENCE_MS);
+  }
 }

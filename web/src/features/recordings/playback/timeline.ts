@@ -8,18 +8,29 @@ interface Placed {
   offset: number;
 }
 
+/** Segments this close are consecutive: the recorder dates each one separately. */
+export const JOIN_MS = 150;
+
 /** The segment that holds `ms`, or null in a gap. Segments are in order of time. */
 export function segmentAt(track: TrackListed, ms: number): Placed | null {
+  const index = indexAfter(track, ms) - 1;
+  const segment = track.segments[index];
+  if (!segment) return null;
+  const end = segment.start_ms + segment.duration_ms;
+  const continued = (track.segments[index + 1]?.start_ms ?? Infinity) - end <= JOIN_MS;
+  return ms < end || continued ? { segment, index, offset: (ms - segment.start_ms) / 1000 } : null;
+}
+
+/** The index of the first segment that starts after `ms`, or the number of segments. */
+export function indexAfter(track: TrackListed, ms: number): number {
   let low = 0;
-  let high = track.segments.length - 1;
-  while (low <= high) {
-    const index = (low + high) >> 1;
-    const segment = track.segments[index]!;
-    if (ms < segment.start_ms) high = index - 1;
-    else if (ms >= segment.start_ms + segment.duration_ms) low = index + 1;
-    else return { segment, index, offset: (ms - segment.start_ms) / 1000 };
+  let high = track.segments.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (ms < track.segments[middle]!.start_ms) high = middle;
+    else low = middle + 1;
   }
-  return null;
+  return low;
 }
 
 export function covers(mark: TimelineMark, ms: number): boolean {
