@@ -63,7 +63,7 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<main class="page">
+<main class={['page', { wide: self.has('officer') }]}>
   <h1>{t('title')}</h1>
   <form role="search" onsubmit={submit}>
     <Field type="search" label={t('words')} hint={t('hint')} maxlength={200} bind:value={typed} />

@@ -1,14 +1,20 @@
 <!-- The sign of a tone, so that colour is never the only one. -->
 <script lang="ts">
   import CircleCheck from '@lucide/svelte/icons/circle-check';
-  import CircleX from '@lucide/svelte/icons/circle-x';
-  import Clock from '@lucide/svelte/icons/clock';
+  import Hourglass from '@lucide/svelte/icons/hourglass';
   import Info from '@lucide/svelte/icons/info';
+  import SquareX from '@lucide/svelte/icons/square-x';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { Ground } from '$lib/api/types';
 
   let { tone, size = 20 }: { tone: Ground['tone']; size?: number } = $props();
-  const ICONS = { good: CircleCheck, info: Info, open: Clock, doubt: TriangleAlert, bad: CircleX };
+  const ICONS = {
+    good: CircleCheck,
+    info: Info,
+    open: Hourglass,
+    doubt: TriangleAlert,
+    bad: SquareX,
+  };
   const Icon = $derived(ICONS[tone]);
 </script>
 

@@ -26,7 +26,7 @@ export const t = texts({
   'status.received': 'Chờ xét',
   'status.returned': 'Đã trả lại',
   'status.idle': 'Chưa có lịch',
-  'status.unreported': 'Không có báo cáo',
+  'status.unreported': 'Chưa báo cáo',
   'status.due': 'Sắp họp',
   'status.reported': 'Đã báo cáo',
   'status.accepted': 'Đã chấp nhận',

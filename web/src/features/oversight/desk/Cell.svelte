@@ -78,6 +78,13 @@
   const tab = $derived(tabs.find(({ value }) => value === asked)?.value ?? 'buoi-hop');
   sent.poll(() => tab === 'y-kien' && 10_000);
   for (const source of [register, enrolments]) source.poll(() => tab === 'dang-vien' && 10_000);
+
+  // On a phone, the tab that a link asks for is below the first screen.
+  const loaded = $derived(!!history.value && !!register.value);
+  $effect(() => {
+    if (asked && loaded)
+      document.getElementById(`cell-tab-${tab}`)?.scrollIntoView({ block: 'nearest' });
+  });
 </script>
 
 <WorkPage title={name} {detail}>
@@ -159,6 +166,9 @@
   }
   .overview > .year {
     flex: 99 1 36rem;
+  }
+  :global([id^='cell-tab-']) {
+    scroll-margin-bottom: 35vh;
   }
   .padded {
     display: flex;
