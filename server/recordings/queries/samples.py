@@ -2,17 +2,20 @@
 
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from sqlalchemy import Connection, and_, delete, func, insert, or_, select
+from sqlalchemy import Connection, Subquery, and_, delete, func, insert, or_, select, union
 
 from server.recordings.tables import recording_sample as sample
 from server.store.archive import retention
 from server.store.federation import verdicts
 from server.store.rows import fetch_first
+from server.store.tables.federation import peer
+from server.store.tables.oversight import inbox
 from server.store.tables.recordings import handed_file
 
 Results = Mapping[str, Mapping[str, str]]
+RECENT = timedelta(days=3)  # files that came earlier cause no second sample
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,18 +31,23 @@ def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecordin
     The first sample is taken as soon as no file is awaited; any other once none has come since
     `settled`.
     """
-    file = handed_file.c
+    file, candidates = handed_file.c, _candidates(now)
+    its_segments = and_(
+        file.peer_id == candidates.c.peer_id,
+        file.session_id == candidates.c.session_id,
+        file.turn >= 0,  # not the manifest
+    )
     held = (
         select(
-            file.peer_id,
-            file.session_id,
+            *candidates.c,
             func.count(file.kept_at).label("files"),
             func.count(func.coalesce(file.kept_at, file.refused_at)).label("answered"),
             func.count().label("wanted"),
             func.max(file.kept_at).label("last_at"),
         )
-        .where(file.turn >= 0)  # not the manifest
-        .group_by(file.peer_id, file.session_id)
+        # An outer join makes SQLite begin with the candidates.
+        .outerjoin_from(candidates, handed_file, its_segments)
+        .group_by(*candidates.c)
         .subquery()
     )
     same = and_(sample.c.peer_id == held.c.peer_id, sample.c.session_id == held.c.session_id)
@@ -51,6 +59,21 @@ def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecordin
     query = select(held.c.peer_id, held.c.session_id, held.c.files).outerjoin(sample, same)
     query = query.where(held.c.files > 0, due).order_by(held.c.last_at.desc()).limit(1)
     return fetch_first(conn, HeldRecording, query)
+
+
+def _candidates(now: datetime) -> Subquery:
+    """Selects the sessions that may be due, so that an archive's millions of files are not read."""
+    file = handed_file.c
+    same = and_(sample.c.peer_id == inbox.c.peer_id, sample.c.session_id == inbox.c.session_id)
+    return union(
+        select(inbox.c.peer_id, inbox.c.session_id)
+        .outerjoin(sample, same)
+        .where(or_(sample.c.files.is_(None), sample.c.retry_at <= now)),
+        select(file.peer_id, file.session_id).where(
+            file.peer_id.in_(select(peer.c.id)),  # the index begins with the peer
+            file.kept_at > now - RECENT,
+        ),
+    ).subquery()
 
 
 def put(conn: Connection, copy: HeldRecording, latest: Results, retry_at: datetime | None) -> None:
