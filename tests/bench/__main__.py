@@ -10,6 +10,7 @@ from typing import Any
 
 from signaling.native import build
 from tests.bench import (
+    audit,
     ballots,
     boxes,
     committee,
@@ -44,6 +45,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     media.NAME: lambda options: media.measure(options.seconds, options.rounds, options.room),
     province.NAME: lambda _options: province.measure(),
     committee.NAME: lambda _options: committee.measure(),
+    audit.NAME: lambda options: audit.measure(options.runs),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(
@@ -88,7 +90,7 @@ def main() -> int:
     parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument(
-        "--runs", type=int, default=RUNS, help="of day03, lines, data, keyframes and storage"
+        "--runs", type=int, default=RUNS, help="of audit, day03, lines, data, keyframes and storage"
     )
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from tests.bench import (
+    audit,
     ballots,
     boxes,
     committee,
@@ -41,6 +42,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     province.NAME: province.as_table,
     committee.NAME: committee.as_table,
     fanout.NAME: fanout.as_table,
+    audit.NAME: audit.as_table,
     soak.NAME: soak.as_table,
     storage.NAME: storage.as_table,
     words.NAME: words.as_table,
