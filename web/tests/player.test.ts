@@ -157,7 +157,7 @@ test('the clock follows the voice, which neither hurries nor jumps', async () =>
 });
 
 test.each([
-  ['video', 0, [2000]],
+  ['video', 300, [2000]],
   ['audio', 3000, []],
 ])(
   '%s that never arrives delays a voice by %i ms, and is shown as loading',

@@ -260,8 +260,9 @@ export class Player {
       return (
         voices.length > 0 || (!this.#running && loading.some(({ waited }) => waited < MAX_HOLD_MS))
       );
-    const grace = this.#running ? PATIENCE_MS : 0;
-    return voices.some(({ waited }) => grace <= waited && waited < MAX_HOLD_MS);
+    // Tracks that are ready at about the same time start together.
+    if (!this.#running && loading.some(({ waited }) => waited < PATIENCE_MS)) return true;
+    return voices.some(({ waited }) => PATIENCE_MS <= waited && waited < MAX_HOLD_MS);
   }
 
   #step = (now: number) => {
