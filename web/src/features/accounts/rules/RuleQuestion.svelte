@@ -91,7 +91,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 10px;
-    padding: 4px 14px;
+    padding: 2px 14px;
     border-top: 1px solid var(--line);
     font-size: 1rem;
     line-height: 1.3;

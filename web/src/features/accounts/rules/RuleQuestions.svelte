@@ -127,7 +127,7 @@
     font-size: 1.0625rem;
   }
   .topics h3 {
-    padding: 8px 14px;
+    padding: 4px 14px;
   }
   ol {
     display: flex;
@@ -140,6 +140,7 @@
     flex-flow: row wrap;
     align-items: center;
     gap: 4px 16px;
+    margin-block: -8px;
     padding: 6px 14px 8px;
   }
   .document > div {

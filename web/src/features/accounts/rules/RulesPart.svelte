@@ -172,10 +172,11 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 8px;
+    margin-bottom: -8px;
   }
   h2 {
     margin-right: auto;
-    font-size: 1.625rem;
+    font-size: 1.25rem;
   }
   .value {
     display: grid;
