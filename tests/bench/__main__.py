@@ -30,6 +30,7 @@ from tests.bench import (
     screens,
     soak,
     storage,
+    verdicts,
     words,
 )
 from tests.bench.document import write_document
@@ -46,6 +47,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     province.NAME: lambda _options: province.measure(),
     committee.NAME: lambda _options: committee.measure(),
     audit.NAME: lambda options: audit.measure(options.runs),
+    verdicts.NAME: lambda _options: verdicts.measure(),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(

@@ -39,7 +39,7 @@ WARM_UP, MEASURED = 2 * INTERVAL, 3 * INTERVAL
 
 
 @asynccontextmanager
-async def _process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
+async def running_process(env: Mapping[str, str], command: str) -> AsyncIterator[int]:
     quiet = subprocess.DEVNULL
     child = await asyncio.create_subprocess_exec(
         CHIBO, command, env={**os.environ, **env}, stdout=quiet, stderr=quiet
@@ -62,12 +62,12 @@ async def running_app(env: Mapping[str, str], port: int) -> AsyncIterator[int]:
         except aiohttp.ClientError:
             return False
 
-    async with _process({**env, "CHIBO_PORT": str(port)}, "app") as pid:
+    async with running_process({**env, "CHIBO_PORT": str(port)}, "app") as pid:
         await until(answers)
         yield pid
 
 
-def _pair(conn: Connection, senders: Sequence[Sender]) -> None:
+def pair_senders(conn: Connection, senders: Sequence[Sender]) -> None:
     now = datetime.now(UTC)
     for keys in (sender.keys for sender in senders):
         key = {"spki": to_base64url(keys.seal.public.spki), "key_id": keys.seal.key_id}
@@ -141,7 +141,7 @@ async def _report(line: Line, senders: Sequence[Sender], database: Database) -> 
     }
 
 
-def _senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
+def make_senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
     keys = [Keyring.open(folder / f"keys{n}") for n in range(-(-sessions // OF_ONE_SENDER))]
     original = Original(keys[0])
     senders = [
@@ -156,8 +156,8 @@ async def _day(folder: Path, url: str, sessions: int) -> dict[str, Any]:
     site = Installation.prepare(folder / "committee", "committee", "Tỉnh ủy Thử")
     env, database = site.env | {"CHIBO_DATABASE_URL": url}, Database(url)
     upgrade(database)
-    senders = _senders(folder, Keyring.open(site.config.keys_dir).installation_id, sessions)
-    await database.write(_pair, senders)
+    senders = make_senders(folder, Keyring.open(site.config.keys_dir).installation_id, sessions)
+    await database.write(pair_senders, senders)
     rows, urls, pids = [], [], []
     async with AsyncExitStack() as stack:
         stack.callback(database.close)
@@ -166,7 +166,7 @@ async def _day(folder: Path, url: str, sessions: int) -> dict[str, Any]:
         for port in (site.port, free_port()):
             pids.append(await stack.enter_async_context(running_app(env, port)))
             if not urls:
-                await stack.enter_async_context(_process(env, "worker"))
+                await stack.enter_async_context(running_process(env, "worker"))
             urls.append(f"http://127.0.0.1:{port}")
             rows.append(await _witness(Line(urls), senders, pids))
             print(rows[-1], flush=True)

@@ -1,0 +1,92 @@
+"""Benchmark of the verdicts on a province's 3,000 reports, with one worker and with two."""
+
+import asyncio
+import tempfile
+import time
+from collections.abc import Mapping
+from contextlib import AsyncExitStack
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import uvloop
+from sqlalchemy import func, select
+
+from server.base.keys import Keyring
+from server.jobs.scheduler import STANDBY_POLL_INTERVAL
+from server.store.database import Connection, Database
+from server.store.federation import verdicts
+from server.store.schema import upgrade
+from server.store.tables.oversight import verdict_summary
+from tests.bench.committee import SESSIONS, make_senders, pair_senders, running_app, running_process
+from tests.bench.processes import processor_seconds
+from tests.bench.province_senders import Line
+from tests.support.installations import Installation
+from tests.support.postgres import private_cluster
+
+NAME = "verdicts"
+REPEATED = 500  # verdicts that are invalidated to compare one worker with two
+
+
+def _valid(conn: Connection) -> int:
+    return conn.scalar(select(func.count()).where(verdict_summary.c.mac != ""))
+
+
+def _invalidate(conn: Connection) -> None:
+    conn.execute(verdict_summary.update().values(due_at=datetime.now(UTC) + timedelta(days=1)))
+    for key in conn.execute(select(*verdict_summary.primary_key).limit(REPEATED)).all():
+        verdicts.mark_stale(conn, *key)
+
+
+async def _seconds_until_valid(database: Database, reports: int) -> int:
+    began = time.monotonic()
+    async with asyncio.timeout(3600):
+        while await database.read(_valid) < reports:  # noqa: ASYNC110
+            await asyncio.sleep(1)
+    return round(time.monotonic() - began)
+
+
+async def _backlog(folder: Path, url: str, reports: int) -> dict[str, Any]:
+    site = Installation.prepare(folder / "committee", "committee", "Tỉnh ủy Thử")
+    env, database = site.env | {"CHIBO_DATABASE_URL": url}, Database(url)
+    upgrade(database)
+    senders = make_senders(folder, Keyring.open(site.config.keys_dir).installation_id, reports)
+    await database.write(pair_senders, senders)
+    async with AsyncExitStack() as stack:
+        stack.callback(database.close)
+        await stack.enter_async_context(running_app(env, site.port))
+        for sender in senders:
+            await stack.enter_async_context(sender.http)
+            for session in sender.sessions:
+                session.written = len(session.headers)
+        await asyncio.gather(*(sender.report(Line([site.url])) for sender in senders))
+        worker = await stack.enter_async_context(running_process(env, "worker"))
+        result = {
+            "reports": reports,
+            "entries": len(senders[0].original.entries),
+            "seconds": await _seconds_until_valid(database, reports),
+            "processor seconds": round(processor_seconds(worker)),
+            "repeated": min(reports, REPEATED),
+        }
+        print(result, flush=True)
+        await database.write(_invalidate)
+        result["one worker"] = await _seconds_until_valid(database, reports)
+        await stack.enter_async_context(running_process(env, "worker"))
+        await asyncio.sleep(STANDBY_POLL_INTERVAL)
+        await database.write(_invalidate)
+        result["two workers"] = await _seconds_until_valid(database, reports)
+    return result
+
+
+def measure(reports: int = SESSIONS) -> dict[str, Any]:
+    with tempfile.TemporaryDirectory() as folder, private_cluster(NAME) as urls:
+        return uvloop.run(_backlog(Path(folder), urls[NAME], reports))
+
+
+def as_table(data: Mapping[str, Any]) -> str:
+    return (
+        f"One worker had the verdicts of {data['reports']:,} reports, of {data['entries']} log "
+        f"entries each, after {data['seconds']:,} s and {data['processor seconds']:,} processor "
+        f"seconds. Checking {data['repeated']} of them again took {data['one worker']} s with one "
+        f"worker and {data['two workers']} s with two."
+    )
