@@ -12,7 +12,7 @@ from server.session.log.fold import BrokenLog, fold
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.minutes.course import on_behalf
-from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_log
+from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_entries
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 from voting.errors import VotingError
@@ -77,12 +77,12 @@ def in_session_wording(
 
 
 def fold_history(entries: Sequence[Entry]) -> SessionHistory:
-    session, log = entries[0].session, [entry.logged() for entry in entries]
+    session = entries[0].session
     summoned = max((entry.seq for entry in entries if entry.type == "rescheduled"), default=1)
     try:
-        history = fold_ended_log(session, log)
+        history = fold_ended_entries(session, tuple(entries))
     except NotEnded:
-        state = fold(session, log)
+        state = fold(session, [entry.logged() for entry in entries])
         assert state is not None
         return SessionHistory(state, summoned_seq=summoned)
     return SessionHistory(history.whole, history.ended, history.read, summoned)

@@ -29,7 +29,7 @@ from server.documents.render.pdf import page_count, render_pdf
 from server.documents.reports.addendum import CorrectionFacts, addendum_document, correction_facts
 from server.documents.reports.report import report_document
 from server.session.log.chain import Entry
-from server.session.minutes.facts import FoldedLog, SessionFacts, fold_ended_log
+from server.session.minutes.facts import FoldedLog, SessionFacts, fold_ended_entries
 from server.session.minutes.minutes import minutes_document
 from server.session.minutes.numbers import format_document_number
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_hash, to_base64url
@@ -118,7 +118,7 @@ def report_contents(
     `written` holds the previous version's files, which are reused because they were sealed.
     `course` is the folded log, if the caller already has it.
     """
-    course = course or fold_ended_log(session, [entry.logged() for entry in entries])
+    course = course or fold_ended_entries(session, tuple(entries))
     ended_state, whole, corrections = course.ended, course.whole, correction_facts(course.whole)
     head = whole.numbered or (ended_state.head_seq, ended_state.head)
     if corrections:

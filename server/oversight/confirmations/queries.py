@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, fields
 from datetime import datetime
 
 from sqlalchemy import Connection, delete, exists, func, insert, or_, select, update
@@ -21,7 +21,7 @@ from server.oversight.confirmations.tables import confirmation_answer as answer
 from server.oversight.confirmations.tables import confirmation_link as link
 from server.oversight.confirmations.tables import confirmation_round as round_
 from server.store.accounts.scopes import work_filter
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.messages import message
 from server.store.tables.oversight import followed, inbox
 
@@ -93,8 +93,9 @@ def get(conn: Connection, confirmation_id: str, lock: bool = False) -> Confirmat
 
 
 def put(conn: Connection, row: ConfirmationRow) -> None:
-    if conn.execute(update(confirmation).filter_by(id=row.id).values(asdict(row))).rowcount == 0:
-        conn.execute(insert(confirmation).values(asdict(row)))
+    values = {field.name: getattr(row, field.name) for field in fields(row)}
+    if not insert_if_absent(conn, confirmation, values):
+        conn.execute(update(confirmation).filter_by(id=row.id).values(values))
 
 
 def put_link(conn: Connection, row: ConfirmationLinkRow) -> None:

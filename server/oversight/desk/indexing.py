@@ -32,7 +32,7 @@ from server.oversight.desk import queries
 from server.oversight.desk.figures import compute_figures
 from server.oversight.desk.queries import UnsummarisedSession
 from server.session.log.chain import Entry
-from server.session.minutes.facts import fold_ended_log
+from server.session.minutes.facts import fold_ended_entries
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -128,8 +128,9 @@ def index_report(session_id: str, package: ReportPackage) -> IndexEntry:
 
 def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
     try:
+        entries = tuple(entries)
         lines = [entry.logged() for entry in entries]
-        history = fold_ended_log(session_id, lines)
+        history = fold_ended_entries(session_id, entries)
         state, course = history.whole, SessionHistory(history.whole, history.ended, history.read)
         texts = {one_line(row.id)[:40]: one_line(row.text) for row in state.work.petitions.values()}
         figures, owed = compute_figures(state).model_dump(mode="json"), required_documents(course)

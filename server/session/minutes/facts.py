@@ -7,12 +7,13 @@ documents at any time and on any machine. Names and numbers come from here only.
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from functools import reduce
+from functools import lru_cache, reduce
 
 from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
 from server.session.log import events
 from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
+from server.session.log.chain import Entry
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply, initial_state
 from server.session.log.outage_reasons import reason_text
@@ -243,6 +244,12 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
             session_facts(read, at) if read is not None and agreed else None,
             state,
         )
+
+
+@lru_cache(maxsize=4)
+def fold_ended_entries(session: str, entries: tuple[Entry, ...]) -> FoldedLog:
+    """Like `fold_ended_log`. Cached, because several checks of one report need the result."""
+    return fold_ended_log(session, [entry.logged() for entry in entries])
 
 
 def extend_folded_log(folded: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:

@@ -104,6 +104,8 @@ def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
     new = select(inbox).outerjoin(stored, _OF_REPORT).where(stored.c.version.is_(None))
     for query in (
         due.where(stored.c.due_at <= AT_ONCE),
+        # In the order of the other jobs on a new report, whose results would invalidate ours.
+        new.where(inbox.c.received_at > now - timedelta(days=1)).order_by(inbox.c.number),
         new.order_by(inbox.c.number.desc()),
         due.where(stored.c.due_at <= now),
     ):
