@@ -97,6 +97,7 @@
     border: 0;
   }
   .head :global([role='tab']) {
+    padding-inline: 8px;
     min-height: 44px;
     font-size: 1rem;
   }
