@@ -39,10 +39,14 @@
   }
 </script>
 
+{#snippet column(label: string)}
+  <span class="sr">{label}</span><span class="label" aria-hidden="true">{label}</span>
+{/snippet}
+
 {#snippet figure(label: string, value: string, low = false)}
   {#if value}
     <span class={['figure', { low }]}>
-      <span class="label">{label}</span>
+      {@render column(label)}
       {value}
       {#if low}<ArrowDown size={16} /><span class="sr">{t('attendance.low')}</span>{/if}
     </span>
@@ -80,7 +84,7 @@
               {#each QUESTIONS as question (question)}
                 {#if row.verdict || (row.disputes && question === 'witnesses') || (hasDossier(row) && row.tile?.to_review)}
                   <span class="answer"
-                    ><span class="label">{say(`short.${question}`)}:</span>
+                    >{@render column(`${say(`short.${question}`)}:`)}
                     <Mark {row} {question} /></span
                   >
                 {:else}
@@ -170,10 +174,9 @@
     }
     .row {
       display: grid;
-      grid-template-columns: minmax(0, 1.75fr) var(--figures) minmax(0, 1fr) minmax(
-          0,
-          1.2fr
-        ) minmax(0, 1fr) 10.5rem 20px;
+      grid-template-columns:
+        minmax(0, 1.75fr) var(--figures) minmax(0, 1fr) minmax(0, 1.2fr)
+        minmax(0, 1fr) 10.5rem 20px;
       padding: 2px 20px;
     }
     .head {
@@ -181,12 +184,7 @@
       border-bottom: 1px solid var(--line);
     }
     .label {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-      white-space: nowrap;
+      display: none;
     }
   }
 </style>
