@@ -28,8 +28,7 @@ from server.http.files import file_stem
 from server.oversight.desk import queries, sheets
 from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.index_check import check_index
-from server.oversight.desk.models import Anomaly, History, SessionSummary
-from server.oversight.portal.board import verdict_summary
+from server.oversight.desk.models import Anomaly, History, SessionSummary, verdict_summary
 from server.session.minutes.document import percent_vi
 from server.store.accounts import assignments
 from server.store.accounts.rulings import RuleBook

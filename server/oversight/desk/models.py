@@ -4,6 +4,7 @@ from datetime import datetime
 
 from server.base.model import Model
 from server.federation.protocol.models import VerdictSummary
+from server.store.federation.verdicts import StoredMarks
 from server.store.tables.oversight import ReviewState
 
 
@@ -50,3 +51,8 @@ class History(Model):
     name: str
     sessions: list[SessionSummary]
     attendance_percent: int | None = None  # of one cell: attendance below this is an anomaly
+
+
+def verdict_summary(stored: StoredMarks) -> VerdictSummary:
+    words = [{"tone": mark["tone"], "headline": mark["headline"]} for mark in stored.marks]
+    return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})

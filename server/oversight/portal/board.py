@@ -14,7 +14,8 @@ from typing import Any
 from server.base.keys import fingerprint
 from server.base.names import fold_for_matching, title_order
 from server.base.times import VIETNAM
-from server.federation.protocol.models import CellBoard, CellTile, DossierListed, VerdictSummary
+from server.federation.protocol.models import CellBoard, CellTile, DossierListed
+from server.oversight.desk.models import verdict_summary
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING, Stage
 from server.store.federation.peers import BoardSession
 from server.store.federation.verdicts import StoredMarks
@@ -244,11 +245,6 @@ def _tile(
         verdict=verdict_summary(stored) if stored else None,
         dossiers=[],
     )
-
-
-def verdict_summary(stored: StoredMarks) -> VerdictSummary:
-    words = [{"tone": mark["tone"], "headline": mark["headline"]} for mark in stored.marks]
-    return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})
 
 
 def _signatures(row: BoardSession, now: datetime) -> Any:
