@@ -5,7 +5,7 @@ are exported as plaintext. The manifest has the plaintext's hash too.
 """
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
 
 from recording.manifest import NAME
@@ -109,7 +109,7 @@ async def manifest_of(services: CoreServices, session_id: str) -> bytes:
 
 
 async def _copies(
-    services: CoreServices, row: ReceivedReport, records: list[Record]
+    services: CoreServices, row: ReceivedReport, records: Sequence[Record]
 ) -> AsyncIterator[segments.Batch]:
     """Reads and checks those of the segments that were handed over to this committee."""
     files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)

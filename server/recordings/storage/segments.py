@@ -2,14 +2,14 @@
 
 import asyncio
 import hashlib
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
+from typing import Any
 
 from recording import packs
 from recording.manifest import NAME as MANIFEST
-from recording.manifest import Record
 from server.base.errors import NotFound, Unavailable
 from server.recordings.keys.session_keys import require_not_destroyed
 from server.recordings.storage.disk import (
@@ -23,6 +23,7 @@ from server.store.federation import restores
 
 CONCURRENT_READS = 8  # from the store
 BATCH = 32  # segments from the disk; a switch of threads costs more than reading one
+Record = Mapping[str, Any]
 Batch = list[tuple[Record, bytes | None]]  # None: the segment is missing
 _cached_blob_store = lru_cache(maxsize=4)(open_blobs)
 
