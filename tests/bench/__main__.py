@@ -10,6 +10,7 @@ from typing import Any
 
 from signaling.native import build
 from tests.bench import (
+    archive,
     audit,
     ballots,
     boxes,
@@ -63,6 +64,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
+    archive.NAME: lambda _options: archive.measure(),
     words.NAME: lambda options: words.measure(options.speech),
 }
 

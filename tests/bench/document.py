@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from tests.bench import (
+    archive,
     audit,
     ballots,
     boxes,
@@ -45,6 +46,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     audit.NAME: audit.as_table,
     soak.NAME: soak.as_table,
     storage.NAME: storage.as_table,
+    archive.NAME: archive.as_table,
     words.NAME: words.as_table,
     hundred.NAME: hundred.as_table,
     hundred.WITH_SCRIBE: hundred.as_table,
