@@ -108,6 +108,7 @@ export function verdict(other: Partial<Answers> = {}): Verdict {
   return {
     intact: tone === 'good',
     progress: null,
+    expires_at: null,
     unsigned: false,
     erased: false,
     unchecked: grounds.filter((one) => one.tone === 'open').length,
