@@ -60,8 +60,10 @@ def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
 
 def _link(row: FoundPassage, scope: queries.SearchScope) -> str:
     session_id, moment = row.session_id, f"?luc={round(row.at.timestamp() * 1000)}"
+    if row.kind == "document" and row.peer_id:
+        return f"/ho-so/{session_id}?phan=van-ban"
     if row.kind == "document":
-        return f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/van-ban"
+        return f"/phien/{session_id}/van-ban"
     if row.peer_id:
         return f"/ho-so/{session_id}{moment}"
     if row.cell_id in scope.leads and row.figures and row.figures["recorded"]:

@@ -2,6 +2,7 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { tick, type Snippet } from 'svelte';
+  import { router } from '$lib/browser/router.svelte';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
@@ -11,6 +12,7 @@
   import { desk } from '$texts/vi/desk';
   import Transcript from '../transcription/Transcript.svelte';
   import ChapterList from './ChapterList.svelte';
+  import { asksForTranscript } from './link';
   import { openDeadline } from './points';
   import Timeline from './Timeline.svelte';
   import type { Viewing } from './viewing.svelte';
@@ -23,7 +25,8 @@
   }
   let { viewing, unrecorded = false, children }: Props = $props();
   const TABS = ['chapters', 'transcript', 'people'] as const;
-  let tab = $state<(typeof TABS)[number]>('chapters');
+  const linked = $derived(!!viewing.player && asksForTranscript(router.search));
+  let tab = $derived<(typeof TABS)[number]>(linked ? 'transcript' : 'chapters');
   let panel: HTMLElement;
   let incidentsShown = 0;
   const player = $derived(viewing.player);

@@ -9,6 +9,7 @@
   import Card from '$lib/ui/Card.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { transcription } from '$texts/vi/transcription';
+  import { transcriptLink } from '../playback/link';
   import FactorPrompt from '$features/accounts/identity/FactorPrompt.svelte';
   import type { SpeechHits } from './types';
 
@@ -53,7 +54,7 @@
       <h3>{one.cell_name}, {one.title}</h3>
       {#each one.hits as hit, k (k)}
         {@const at = new Date(hit.at_ms)}
-        <a href={hit.link}>
+        <a href={transcriptLink(hit.link)}>
           <u>{hit.name}, {clockSeconds(at)}, {day(at)}</u><br />
           {#each hit.pieces as piece, n (n)}{#if n % 2}<mark>{piece}</mark
               >{:else}{piece}{/if}{/each}
