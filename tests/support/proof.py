@@ -40,6 +40,10 @@ async def audited_at_committee(stack: Stack, folder: Path, session_id: str) -> t
     try:
         await until(copied, 120, "the recording was not handed over")
         verdict = await officer.post(f"{path}/verdict")
+        async with asyncio.timeout(180):
+            while verdict["progress"]:  # a large recording is checked in the background
+                await asyncio.sleep(3)
+                verdict = await officer.get(f"{path}/verdict")
         answer = await officer.http.get(f"{path}/export?recording=1", timeout=180)
     finally:
         await officer.close()
