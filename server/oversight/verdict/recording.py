@@ -59,7 +59,8 @@ async def collect_recording(
         optional = await file_checks.find_optional_files(services, log, evidence)
         evidence = replace(evidence, answer=response, optional=optional)
         # Asking again while files are queued does not restart the check of those that are done.
-        everything = trigger == "full" and not any(map(optional.__contains__, evidence.queued))
+        awaited = (path for path in evidence.queued if not evidence.is_overdue(path))
+        everything = trigger == "full" and optional.isdisjoint(awaited)
         queue = await file_checks.queue_files(services, row, log, evidence, everything)
         due = file_checks.due_files(row, queue, evidence, now, waiting=trigger != "job")
         if ask and not queue:

@@ -83,6 +83,9 @@ class RecordingEvidence:
     queued: Mapping[str, datetime] = field(default_factory=dict)  # to be hashed, and since when
     overdue_before: datetime = datetime(2000, 1, 1, tzinfo=UTC)  # for `queued`
 
+    def is_overdue(self, path: str) -> bool:
+        return path in self.queued and self.queued[path] < self.overdue_before
+
 
 def trusted_manifest(
     log: Sequence[VerifiedEntry], received: RecordingEvidence
@@ -114,7 +117,10 @@ def trusted_manifest(
 
 def trusted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> list[Record]:
     """Returns the segments of the trusted manifest; none if it or the log is unreadable."""
-    copy = trusted_manifest(log, received) if log else None
+    try:
+        copy = trusted_manifest(log, received) if log else None
+    except (KeyError, TypeError):  # the checks of the log report it
+        return []
     return list(copy.parsed.segments) if copy and isinstance(copy.parsed, Manifest) else []
 
 
@@ -205,6 +211,7 @@ def check_recording_evidence(
     yield from _coverage(log, manifest, received, times)
     yield from _changes(received, copy, manifest, people)
     yield from _files(manifest, received, people, {record["file"] for record in lost})
+    yield from _withheld(manifest, received)
     yield from received.late
     certified = Findings()
     for certificate in received.destroyed:
@@ -370,8 +377,7 @@ def _files(
         if _damaged_here(received, record) and arrivals.keys() <= {record["sha256"]}:
             continue
         if not arrivals:
-            requested = received.queued.get(record["file"], received.overdue_before)
-            if record["file"] in received.optional and requested >= received.overdue_before:
+            if record["file"] in received.optional and not received.is_overdue(record["file"]):
                 skipped += 1
             else:
                 left += 1
@@ -422,6 +428,18 @@ def _files(
     if any(row["file"].endswith(".age") and not decrypted_name(row) for row in manifest.segments):
         yield Finding("note", _finding_text("sealed"))
     yield from received.unsealing
+
+
+def _withheld(manifest: Manifest, received: RecordingEvidence) -> Iterator[Finding]:
+    """Reports files that were hashed before, and that the cell has not sent for a full check."""
+    count = sum(
+        received.is_overdue(record["file"]) and not was_received(received, record)
+        for record in manifest.segments
+        if record["file"] in received.files
+    )
+    if count and received.answer != "gone":
+        total = len(manifest.segments)
+        yield Finding("unchecked", _finding_text("files_withheld", count=count, total=total))
 
 
 class TrackNames:

@@ -12,12 +12,14 @@ from datetime import datetime, timedelta
 from functools import partial
 from itertools import accumulate
 
+from recording.manifest import NAME as MANIFEST
 from server.base.threads import in_thread_pool
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerUnavailable
 from server.recordings.committee.assessment import (
     Record,
     RecordingEvidence,
     arrivals_by_digest,
+    has_replica,
     segment_basename,
     trusted_segments,
     was_received,
@@ -73,7 +75,7 @@ async def queue_files(
         record
         for record in segments
         if 0 <= record["bytes"] <= MAX_FILE_BYTES
-        and (was_received(evidence, record) or not evidence.destroyed)
+        and (has_replica(evidence, record) or not evidence.destroyed)
         and (
             everything
             or record["file"] in evidence.queued
@@ -84,8 +86,11 @@ async def queue_files(
             )
         )
     ]
+    key = row.peer_id, row.session_id
+    # Files that were destroyed, or that the trusted manifest no longer lists, will never come.
+    if segments and (obsolete := evidence.queued.keys() - {record["file"] for record in queue}):
+        await services.database.write(file_checks.cancel, *key, obsolete)
     if new := [record for record in queue if record["file"] not in evidence.queued]:
-        key = row.peer_id, row.session_id
         await services.database.write(file_checks.request, *key, new, services.clock())
     return queue
 
@@ -100,8 +105,8 @@ def due_files(
     """Returns the queued files to hash now. `waiting`: an officer waits for the verdict."""
     if waiting:
         return list(queue) if sum(record["bytes"] for record in queue) <= SMALL_BYTES else []
-    # Release 0.1.0 has no handover, so we download its files.
-    download = not evidence.wanted and now > row.received_at + RECORDING_FINISH_DELAY
+    # A handover begins with the manifest. Release 0.1.0 has none, so we download its files.
+    download = MANIFEST not in evidence.wanted and now > row.received_at + RECORDING_FINISH_DELAY
     return [record for record in queue if download or _answered(evidence, record)]
 
 
@@ -157,12 +162,15 @@ async def hash_files(
 
     tasks = [spawn(work()) for _ in range(CONCURRENT_READS)]
     try:
-        _, unfinished = await asyncio.wait(tasks, timeout=TIME_LIMIT)
+        done, unfinished = await asyncio.wait(tasks, timeout=TIME_LIMIT)
     finally:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-    await store_file_hashes(services, row, hashes)
+    expected = set(hashes) <= {(record["file"], record["sha256"]) for record in records}
+    await store_file_hashes(services, row, hashes, expected)
+    for task in done:
+        task.result()  # raises if our store failed, so that the check is retried
     return bool(unfinished and hashes)
 
 

@@ -79,5 +79,10 @@ def finish(conn: Connection, peer_id: str, session_id: str, name: str) -> bool:
     return True
 
 
+def cancel(conn: Connection, peer_id: str, session_id: str, paths: Iterable[str]) -> None:
+    for path in paths:
+        finish(conn, peer_id, session_id, path.rpartition("/")[2])
+
+
 def forget(conn: Connection, session_id: str) -> None:
     conn.execute(delete(file_check).filter_by(session_id=session_id))

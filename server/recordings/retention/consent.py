@@ -17,7 +17,7 @@ from server.recordings.committee.evidence import load_recording_evidence
 from server.recordings.committee.handover import files_to_transfer
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE
-from server.recordings.queries import received_files
+from server.recordings.queries import file_checks, received_files
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.destruction import sign_with_key_history
 from server.store.accounts.rulings import rules_of_session
@@ -100,8 +100,8 @@ def _wants_more(
 ) -> bool:
     """Requests recording files that the committee needs before the cell may destroy them.
 
-    Returns True if any is outstanding. They are those that the rules require, and a fixed sample
-    that the cell cannot predict.
+    Returns True if any is outstanding. They are those that the rules require, those queued for
+    the verdict, and a fixed sample that the cell cannot predict.
     """
     key = row.peer_id, row.session_id
     files = files_to_transfer(index, everything=True)
@@ -110,6 +110,8 @@ def _wants_more(
     whole = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
     wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(index, whole))}
     received_files.mark_wanted(conn, *key, wanted.values())
+    if row.session_id in file_checks.sessions(conn, row.peer_id):
+        return True
     # Count only files that had arrived when the evidence was loaded.
     answered = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
     return bool(wanted.keys() - answered or received_files.count_remaining(conn, *key, EVER).files)
