@@ -196,6 +196,8 @@ def _extend(
     if old and before.get("opened"):
         values["starts_at"] = old.starts_at
     store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
+    if status["opened"] and not (old and before.get("opened") and old.stage == values["stage"]):
+        verdicts.mark_related_stale(conn, peer_id, values["cell_id"], values["starts_at"])
     if "number" in before:  # the report is already here
         verdicts.mark_stale(conn, peer_id, body.session_id)
 
@@ -388,6 +390,7 @@ def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: 
         "heard_at": now,
     }
     store.put_followed(conn, values)
+    verdicts.mark_related_stale(conn, peer_id, values["cell_id"], values["starts_at"])
 
 
 async def report_status(services: CoreServices, peer_id: str, session_id: str) -> ReportStatus:

@@ -5,7 +5,7 @@ import zipfile
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from server.base.keys import fingerprint
@@ -65,6 +65,7 @@ from server.store.federation import dispatch_envelopes, dispatches, peer_keys
 from server.store.federation import peers as store
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.peers import ReceivedReport
+from server.store.federation.verdicts import SAME_DAY
 from server.verify.answers import Answers, Outside
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
@@ -79,7 +80,6 @@ from voting.kinds import REGULAR
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
-SAME_DAY = timedelta(hours=12)
 MAX_EARLIER_REPORTS = 8  # earlier reports that a report is compared with
 
 

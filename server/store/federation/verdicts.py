@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select, update
+from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select, tuple_, update
 
 from server.base.access_scope import AccessScope, Cell
 from server.store import changes
@@ -19,7 +19,9 @@ from server.verify.answers import Answer, Answers
 STALE = "verdict_stale"  # the topic that wakes the job
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
+SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
 IDS_PER_QUERY = 5000
+_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": ""}
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
 _OF_REPORT = and_(
@@ -44,7 +46,7 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
 
 def mark_stale(conn: Connection, peer_id: str, session_id: str) -> None:
     """Invalidates a report's verdict. Call it in the transaction that changes its evidence."""
-    invalid = {"due_at": AT_ONCE, "revision": stored.c.revision + 1, "verdict": "", "mac": ""}
+    invalid = {"due_at": AT_ONCE, **_DISCARDED}
     if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
         changes.note(conn, STALE)
 
@@ -52,6 +54,14 @@ def mark_stale(conn: Connection, peer_id: str, session_id: str) -> None:
 def mark_session_stale(conn: Connection, session_id: str) -> None:
     """Like `mark_stale`, for evidence that does not name the installation."""
     for peer_id in conn.scalars(select(inbox.c.peer_id).filter_by(session_id=session_id)).all():
+        mark_stale(conn, peer_id, session_id)
+
+
+def mark_related_stale(conn: Connection, peer_id: str, cell_id: str, starts_at: datetime) -> None:
+    """Invalidates the verdicts that compare their report with the cell's session of that time."""
+    query = select(followed.c.session_id).filter_by(peer_id=peer_id, cell_id=cell_id)
+    query = query.where(followed.c.starts_at >= starts_at - SAME_DAY)
+    for session_id in conn.scalars(query).all():
         mark_stale(conn, peer_id, session_id)
 
 
@@ -82,10 +92,13 @@ def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
 
 
 def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
+    """Decided reports are many, so their verdicts are only discarded, and computed when opened."""
     same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     query = select(inbox.c.peer_id, inbox.c.session_id).join(followed, same).where(*chosen)
     for peer_id, session_id in conn.execute(query.where(inbox.c.state == "received")).all():
         mark_stale(conn, peer_id, session_id)
+    affected = tuple_(stored.c.peer_id, stored.c.session_id).in_(query)
+    conn.execute(update(stored).where(affected, stored.c.mac != "").values(_DISCARDED))
 
 
 def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers | None:
