@@ -100,7 +100,8 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.verdict': 'Verdict: Simulated people held this sample session without you. Hear its vote.',
   'step.purpose': 'Purpose: Each playback is logged with its reason, here a routine review.',
   'step.playback': 'Recording: It plays from the vote. Then open the documents.',
-  'step.documents': 'Documents: These came with the cell’s sealed report. Go back to the recording.',
+  'step.documents':
+    'Documents: These came with the cell’s sealed report. Go back to the recording.',
   'step.audited':
     'Done: The bottom bar can return (Trả lại) or accept (Chấp nhận) the dossier. Now lead a session.',
   'answer.good': 'Yes.',
