@@ -21,6 +21,7 @@ test('pages poll with Resource.poll', () => {
   expect(matching(PAGES, /\bsetInterval\b/)).toEqual([
     '../src/features/recordings/late-speech/keep.ts',
     '../src/features/recordings/late-speech/speaking.svelte.ts',
+    '../src/features/recordings/playback/player.svelte.ts', // the playback clock
     '../src/features/session/protocol/live.svelte.ts',
     '../src/frame/upgrade.svelte.ts',
   ]);

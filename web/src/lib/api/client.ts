@@ -80,6 +80,7 @@ export async function request<T>(
 ): Promise<T> {
   const abort = new AbortController();
   const { signal } = abort;
+  init.signal?.addEventListener('abort', () => abort.abort());
   const timer = setTimeout(() => abort.abort(), timeout);
   try {
     return await read(await fetch(url, { ...init, signal, credentials: 'same-origin' }));

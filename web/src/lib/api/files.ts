@@ -8,6 +8,7 @@ const STALLED_MS = 90_000;
 const LONG_MS = 10 * 60_000;
 /** For the server to render a file and store it in a slow bucket; as long as nginx.conf waits. */
 const PROCESSING_MS = 30 * 60_000;
+const SEGMENT_MS = 15_000;
 
 /** Asks for the first byte of a file and rejects with the reason if it cannot be had. */
 export const checkFile = (url: string): Promise<void> =>
@@ -16,13 +17,22 @@ export const checkFile = (url: string): Promise<void> =>
     await response.body?.cancel();
   });
 
-function download<T>(url: string, body: (response: Response) => Promise<T>): Promise<T> {
+function download<T>(
+  url: string,
+  body: (response: Response) => Promise<T>,
+  init: RequestInit = {},
+  timeout = LONG_MS,
+): Promise<T> {
   const read = async (response: Response) => {
     if (!response.ok) throw await responseError(response);
     return body(response);
   };
-  return request(url, {}, read, LONG_MS);
+  return request(url, init, read, timeout);
 }
+
+/** Loads a few seconds of a recording. `signal` cancels the download. */
+export const getSegment = (url: string, signal: AbortSignal): Promise<ArrayBuffer> =>
+  download(url, (response) => response.arrayBuffer(), { signal }, SEGMENT_MS);
 
 export const getText = (url: string) => download(url, (response) => response.text());
 export const getFile = (url: string) => download(url, (response) => response.blob());

@@ -1,10 +1,10 @@
 /** What a media element of the player plays: one file, or consecutive audio files as one stream. */
+import { getSegment } from '$lib/api/files';
 import type { SegmentListed } from '$lib/api/types';
 import { durationMs, readPackets, writeClusters, writeFile, writeStreamHeader } from './opus-webm';
 import { JOIN_MS } from './timeline';
 
 export const AUDIO_TYPE = 'audio/webm; codecs="opus"';
-const TIMEOUT_MS = 15_000;
 /** A stream drops its oldest segment beyond this number. */
 const MAX_SEGMENTS = 8;
 
@@ -57,18 +57,14 @@ abstract class AudioSource implements Source {
 
   /** Returns null if the segment failed or the source was closed meanwhile. */
   protected async download(segment: SegmentListed) {
-    const timer = setTimeout(() => this.#download.abort(), TIMEOUT_MS);
+    this.#download = new AbortController();
     try {
-      const response = await fetch(segment.url, { signal: this.#download.signal });
-      if (!response.ok) throw new Error(response.statusText);
-      const file = await response.arrayBuffer();
+      const file = await getSegment(segment.url, this.#download.signal);
       return this.closed ? null : readPackets(file);
     } catch {
       this.starts.delete(segment);
       if (!this.closed) this.onFailure(segment);
       return null;
-    } finally {
-      clearTimeout(timer);
     }
   }
 }
