@@ -5,6 +5,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { admin } from '$texts/vi/admin';
+  import { later } from '$texts/vi/ui-later';
   import type { Paper } from './questions';
 
   interface Props {
@@ -16,6 +17,7 @@
   }
   let { paper = $bindable(), tried, compact = false }: Props = $props();
   const t = texts(admin);
+  let unreadable = $state(false);
   const missing = (text: string) => (tried && !text.trim() ? t('ruling.missing') : '');
 </script>
 
@@ -38,7 +40,8 @@
     label={t('ruling.date')}
     hint={dayInWords(paper.date)}
     bind:value={paper.date}
-    error={missing(paper.date)}
+    bind:unreadable
+    error={tried && unreadable ? texts(later)('when.no_day') : missing(paper.date)}
   />
   <DateField
     label={t('ruling.since')}
