@@ -16,6 +16,7 @@ export const witnesses = {
   'way.verified_contact': 'qua số, e-mail đã xác minh',
   'way.cell_contact': 'qua số, e-mail do chi bộ cung cấp',
   'way.call': 'khi cán bộ hỏi',
+  concluded: 'Đã báo sai, đã kết luận',
   'reach.sent': 'Đã mời, chưa trả lời',
   'reach.waiting': 'Đang chờ gửi lời mời',
   'reach.failed': 'Không gửi được lời mời',

@@ -51,7 +51,7 @@
   }
 </script>
 
-<article class={{ open: !dispute.outcome }}>
+<article class={{ open: !dispute.outcome, upheld: dispute.outcome === 'upheld' }}>
   <h3>{name}: {t(`about.${about}`)}</h3>
   {#if dispute.words}<blockquote>{dispute.words}</blockquote>{/if}
   <p class="second">
@@ -117,6 +117,9 @@
     border-radius: var(--r-card);
     background: var(--surface);
     overflow-wrap: anywhere;
+  }
+  .upheld {
+    border: 2px solid var(--red-ink);
   }
   .open {
     border: 2px solid var(--warn);

@@ -44,10 +44,10 @@
   const part = ({ statement: { part, came_at, left_at } }: Witness) =>
     t(`part.${part}`, { from: came_at ? clock(came_at) : '', to: left_at ? clock(left_at) : '' });
 
-  const standing = ({ answer, way, device_doubted, reach }: Witness) =>
+  const standing = ({ answer, way, device_doubted, reach, disputes: raised }: Witness) =>
     answer && way
       ? t(answer, { way: t(`way.${device_doubted ? 'doubted' : way}`) })
-      : t(`reach.${reach}`);
+      : t(raised.length ? 'concluded' : `reach.${reach}`);
 
   const tone = ({ answer, way }: Witness) =>
     answer === 'disputed' ? 'warn' : way === 'device' ? 'ok' : answer ? 'line' : 'quiet';
@@ -98,7 +98,7 @@
         <details>
           <summary
             >{t('all', {
-              n: members.filter((one) => one.answer).length,
+              n: members.filter((member) => member.answer || member.disputes.length).length,
               of: members.length,
             })}</summary
           >
