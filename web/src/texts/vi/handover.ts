@@ -12,6 +12,7 @@ export const handover = {
   none: 'Chưa có gì ở máy này; khi xem sẽ lấy từ máy của chi bộ.',
   ask: 'Lấy cả phần còn lại',
   export: 'Tải hồ sơ để kiểm tra độc lập',
+  'elsewhere.count': 'Chưa xem được hết hình của {n} đồng chí: máy của chi bộ chưa trả lời.',
   elsewhere:
     'Lúc này chưa xem được hết hình của: {names}. Hình ấy chưa chuyển lên đây và máy của chi bộ chưa trả lời.',
 

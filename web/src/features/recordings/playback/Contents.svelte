@@ -2,6 +2,7 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { tick, type Snippet } from 'svelte';
+  import type { HandedRecording } from '$lib/api/types';
   import { router } from '$lib/browser/router.svelte';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
@@ -10,6 +11,7 @@
   import Tabs from '$lib/ui/Tabs.svelte';
   import { t } from '$texts/vi/chapters';
   import { desk } from '$texts/vi/desk';
+  import { handover } from '$texts/vi/handover';
   import Transcript from '../transcription/Transcript.svelte';
   import ChapterList from './ChapterList.svelte';
   import { asksForTranscript } from './link';
@@ -27,7 +29,7 @@
   const TABS = ['chapters', 'transcript', 'people'] as const;
   const linked = $derived(!!viewing.player && asksForTranscript(router.search));
   let tab = $derived<(typeof TABS)[number]>(linked ? 'transcript' : 'chapters');
-  let panel: HTMLElement;
+  let panel: HTMLElement | undefined;
   let incidentsShown = 0;
   const player = $derived(viewing.player);
   const tabs = $derived(
@@ -35,11 +37,18 @@
   );
   const incidents = $derived(viewing.points.filter(({ kind }) => kind === 'incident').length);
   const lateUntil = $derived(player && openDeadline(player.recording, Date.now()));
+  const handed = $derived<Partial<HandedRecording> | undefined>(player?.recording);
+
+  // The tabs share one scrolling panel.
+  $effect.pre(() => {
+    void tab;
+    panel?.scrollTo(0, 0);
+  });
 
   async function showNextIncident() {
     tab = 'chapters';
     await tick();
-    const row = panel.querySelectorAll('.incident')[incidentsShown++ % incidents];
+    const row = panel?.querySelectorAll('.incident')[incidentsShown++ % incidents];
     row?.scrollIntoView({ block: 'center' });
     row?.querySelector('button')?.focus();
   }
@@ -54,6 +63,12 @@
       </button>
     {/if}
   </div>
+  {#if handed?.elsewhere?.length}
+    <div class="late missing" role="status">
+      <p>{texts(handover)('elsewhere.count', { n: handed.elsewhere.length })}</p>
+      <Button small kind="quiet" onclick={viewing.load}>{t('reload')}</Button>
+    </div>
+  {/if}
   <div
     id="contents-{tab}"
     role="tabpanel"
@@ -106,6 +121,13 @@
   }
   .late {
     padding: 4px 16px;
+  }
+  .missing {
+    gap: 8px;
+    background: var(--warn-tint);
+  }
+  .missing p {
+    flex: 1 1 10rem;
   }
   button {
     display: flex;

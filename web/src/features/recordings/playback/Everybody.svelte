@@ -59,6 +59,9 @@
     height: 100%;
     background: var(--stage);
   }
+  div.grid > :global(button video) {
+    object-fit: contain;
+  }
   .more {
     display: flex;
     flex-direction: column;
