@@ -1,8 +1,17 @@
 /** What a dossier shows without a press, and which excerpts play its key points. */
 import { expect, test } from 'vitest';
 import { verdict } from '../mock/verdicts';
-import { shortSentence, warningsOf } from '../src/features/oversight/dossier/summary';
-import { excerptsOf } from '../src/features/recordings/playback/chapters';
+import {
+  shortSentence,
+  warningsOf,
+  withoutFileCounts,
+} from '../src/features/oversight/dossier/summary';
+import {
+  chapterAt,
+  excerptsOf,
+  spread,
+  type Chapter,
+} from '../src/features/recordings/playback/chapters';
 import type { Answer, Ground } from '../src/lib/api/types';
 
 const played = (...points: [number, number][]) =>
@@ -35,4 +44,30 @@ test('warnings and incidents show in full, and general caveats stay folded', () 
   const lawful = answer(...shown, ground('info', 'permit_cited'));
   expect(shortSentence(lawful)).toContain('1 điều cần xem');
   expect(warningsOf(verdict({ lawful }).answers!)).toEqual(shown);
+});
+
+test('a long list of quotations stays among the grounds', () => {
+  const tasks = ground('open', 'tasks', `2 việc còn dở: “${'Sửa đường '.repeat(10)}”; “Thu quỹ”.`);
+  expect(shortSentence(answer(tasks))).toBe('2 việc còn dở.');
+});
+
+test('a running check hides older file counts, but no damage', () => {
+  const left = ground('open', 'unchecked', 'Chưa kiểm được 10/19 tệp hình, tiếng.');
+  const damaged = ground('info', 'note', '1/19 tệp bị hỏng.');
+  const altered = ground('bad', 'broken', '2/19 tệp bị sửa.');
+  expect(withoutFileCounts(answer(left, damaged))).toMatchObject({
+    sentence: '',
+    grounds: [damaged],
+  });
+  expect(withoutFileCounts(answer(altered, left))).toEqual(answer(altered));
+});
+
+test('an item that begins just after a vote is marked at once', () => {
+  const vote = { kind: 'vote', from: 0, at: 0, to: 5000 } as Chapter;
+  const item = { kind: 'item', from: 7000, at: 7000, to: 60_000 } as Chapter;
+  expect([6000, 7000].map((now) => chapterAt([vote, item], now))).toEqual([vote, item]);
+});
+
+test('icons of close key points stand side by side within the bar', () => {
+  expect(spread([10, 12, 100, 198, 200], 20, 200)).toEqual([10, 30, 100, 180, 200]);
 });

@@ -15,6 +15,7 @@ export const answers = {
   checked: 'Máy này tự kiểm tra lúc {time}.',
   'check.time': 'Kiểm tra lúc {time} ngày {day}.',
   'check.progress': 'Đang kiểm: {done}/{all} tệp',
+  'check.stalled': 'Chưa kiểm thêm được. Nếu kéo dài, mời hỏi máy của chi bộ có đang chạy không.',
   'check.all': 'Kiểm lại toàn bộ',
   warnings: 'Điều cần xem',
   'warnings.below': '{n} điều cần xem, nêu ở đầu phần Diễn biến.',

@@ -16,6 +16,7 @@
   import type { Question } from '$features/verify/verdict';
   import { hourOrDay } from '../portal/board';
   import ShortAnswer from './ShortAnswer.svelte';
+  import { withoutFileCounts } from './summary';
 
   interface Props {
     base: DossierUrl;
@@ -29,6 +30,16 @@
   let unfolded = $state<Question | null>(null);
   let strip: HTMLElement;
   const verdict = $derived(verified.value);
+
+  const STALLED_MS = 60_000;
+  const filesChecked = $derived(verdict?.progress?.files_checked);
+  let stalled = $state(false);
+  $effect(() => {
+    stalled = false;
+    if (filesChecked === undefined) return;
+    const timer = setTimeout(() => (stalled = true), STALLED_MS);
+    return () => clearTimeout(timer);
+  });
 
   const checkAll = () => checking.run(async () => (verified.value = await post(`${base}/verdict`)));
 
@@ -52,9 +63,10 @@
     </Banner>
   {:else if verdict?.answers}
     {@const { answers, progress, checked_at } = verdict}
+    {@const intact = progress ? withoutFileCounts(answers.intact) : answers.intact}
     <div class="answers">
       <ShortAnswer question="lawful" answer={answers.lawful} bind:unfolded />
-      <ShortAnswer question="intact" answer={answers.intact} bind:unfolded>
+      <ShortAnswer question="intact" answer={intact} bind:unfolded>
         {#snippet status()}
           {#if progress}
             <span class="progress">
@@ -62,6 +74,7 @@
               <progress max={progress.files} value={progress.files_checked} aria-hidden="true"
               ></progress>
             </span>
+            {#if stalled}{say('check.stalled')}{/if}
           {:else}
             <span class="meta">{hourOrDay(checked_at, new Date())}</span>
           {/if}
@@ -98,10 +111,6 @@
     display: flex;
     align-items: center;
     gap: 8px;
-  }
-  /* The sentence of an unfinished check would repeat the progress with older numbers. */
-  :global(.tone-open) .progress + :global(.sentence) {
-    display: none;
   }
   progress {
     flex: 1;

@@ -83,5 +83,10 @@
       font-size: 1rem;
       line-height: 1.2;
     }
+    header :global([role='tab'] b) {
+      min-width: 18px;
+      margin-right: 8px;
+      padding: 0 2px;
+    }
   }
 </style>

@@ -32,7 +32,8 @@
   const unheard = $derived(
     (['roll', 'vote', 'incident'] as const).flatMap((kind) => {
       const n = viewing.unheard.filter((point) => point.kind === kind).length;
-      return n ? [points(`count.${kind}`, { n })] : [];
+      const all = viewing.points.filter((point) => point.kind === kind).length;
+      return n ? [points(`count.${kind}`, { n: n < all ? `${n}/${all}` : n })] : [];
     }),
   );
 

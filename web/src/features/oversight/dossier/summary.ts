@@ -9,13 +9,26 @@ const LONGEST = 100;
 /** Neutral grounds that report an event of this session which has no chapter. */
 const INCIDENTS = ['marked_away', 'not_voted', 'reworded', 'new_key', 'speech_lost'];
 
-/** The answer's first sentence. A long warning stands in full beside the player instead. */
+/**
+ * The answer's first sentence. A long warning stands in full beside the player instead, and a long
+ * list of quotations among the grounds.
+ */
 export function shortSentence(answer: Answer): string {
   const first = /^(?:“[^”]*”|[^“])*?\.(?= [\p{Lu}\d“]|$)/u.exec(answer.sentence)?.[0];
   const sentence = first ?? answer.sentence;
   const n = answer.grounds.filter(warns).length;
-  return n && sentence.length > LONGEST ? texts(words)('warnings.below', { n }) : sentence;
+  if (sentence.length <= LONGEST) return sentence;
+  return n ? texts(words)('warnings.below', { n }) : sentence.replace(/: “.*”\.$/, '.');
 }
+
+/** Leaves out the counts of checked and unchecked files, which a running check has outdated. */
+export const withoutFileCounts = (answer: Answer): Answer => ({
+  ...answer,
+  sentence: answer.tone === 'open' ? '' : answer.sentence,
+  grounds: answer.grounds.filter(
+    ({ tone, sentence }) => !['open', 'good'].includes(tone) || !/\d\/\d+ tệp/.test(sentence),
+  ),
+});
 
 /** Every warning and incident that the short sentences do not already give in full. */
 export function warningsOf(answers: Answers): Ground[] {

@@ -5,29 +5,38 @@
   import Digits from '$lib/ui/Digits.svelte';
   import { desk } from '$texts/vi/desk';
   import ChapterIcon from './ChapterIcon.svelte';
+  import { spread } from './chapters';
   import type { Player } from './player.svelte';
   import { place } from './timeline';
   import type { Viewing } from './viewing.svelte';
 
   let { player, viewing }: { player: Player; viewing: Viewing } = $props();
   const NUMBER_PX = 28;
+  const ICON_PX = 20;
   let width = $state(0);
   const total = $derived(player.recording.duration_ms);
   const second = $derived(Math.floor(player.at / 1000) * 1000);
   const time = $derived(clockSeconds(player.when(second)));
+  const positions = $derived(
+    viewing.points.map(({ at }) => ((at - viewing.start) / total) * width),
+  );
+  const lefts = $derived(spread(positions, ICON_PX, width));
 </script>
 
-<div class="scale" bind:clientWidth={width}>
-  <div class="bar" aria-hidden="true">
+<div class="scale">
+  <div class="bar" aria-hidden="true" bind:clientWidth={width}>
     {#each viewing.chapters as { kind, at, to, title }, index (index)}
       {@const box = place(at - viewing.start, to - viewing.start, total)}
       {#if kind === 'item'}
         <span class="span" style:left="{box.left}%" style:width="{box.width}%">
           {#if (box.width * width) / 100 > NUMBER_PX}{parseInt(title)}{/if}
         </span>
-      {:else}
-        <span class={['point', kind]} style:left="{box.left}%"><ChapterIcon {kind} /></span>
       {/if}
+    {/each}
+    {#each viewing.points as { kind }, index (index)}
+      <span class={['point', kind]} style:left="{(100 * (lefts[index] ?? 0)) / width}%"
+        ><ChapterIcon {kind} /></span
+      >
     {/each}
   </div>
   <input

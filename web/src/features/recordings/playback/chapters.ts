@@ -66,5 +66,24 @@ export function excerptsOf(points: readonly Excerpt[]): Excerpt[] {
   return excerpts;
 }
 
+/** The chapter to mark. A key point stays marked after its end, until the next item begins. */
+export function chapterAt(chapters: readonly Chapter[], now: number): Chapter | undefined {
+  const item = chapters.findLast(({ kind, at }) => kind === 'item' && at <= now);
+  const lasts = ({ to }: Chapter) => now <= to + (item && item.at >= to ? 0 : TAIL_MS);
+  return (
+    chapters.findLast((point) => point.kind !== 'item' && point.from <= now && lasts(point)) ?? item
+  );
+}
+
+/** Moves ascending positions `gap` apart, or as far apart as fits between 0 and `width`. */
+export function spread(positions: readonly number[], gap: number, width: number): number[] {
+  const step = Math.min(gap, width / positions.length);
+  let last = -step;
+  return positions.map((position, index) => {
+    last = Math.min(Math.max(position, last + step), width - step * (positions.length - 1 - index));
+    return last;
+  });
+}
+
 export const minutesOf = (points: readonly Excerpt[]): number =>
   Math.ceil(excerptsOf(points).reduce((sum, { from, to }) => sum + to - from, 0) / 60_000);

@@ -3,7 +3,7 @@ import { get } from '$lib/api/client';
 import { isOfficerUrl, type DossierUrl, type SessionUrl } from '$lib/api/routes';
 import type { LoggedChapter } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
-import { chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
+import { chapterAt, chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
 import { Player } from './player.svelte';
 
 /** A position this far outside the current excerpt means that the listener has moved away. */
@@ -27,10 +27,7 @@ export class Viewing {
   unheard = $derived(this.points.filter((point) => !this.heard(point)));
   start = $derived(Date.parse(this.player?.recording.started_at ?? ''));
   #now = $derived(this.start + Math.ceil((this.player?.at ?? 0) / 500) * 500);
-  current = $derived(
-    this.points.findLast(({ from, to }) => from <= this.#now && this.#now <= to + MOVED_MS) ??
-      this.chapters.findLast(({ kind, at }) => kind === 'item' && at <= this.#now),
-  );
+  current = $derived(chapterAt(this.chapters, this.#now));
   laterPoints = $derived(this.points.filter(({ from }) => from > this.#now));
 
   heard(chapter: Chapter): boolean {
