@@ -60,6 +60,7 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
         for notice in new.values():
             fields = notice.restored, notice.backup, notice.signature
             store.add_declared(conn, DeclaredRestore(peer_id, *fields, call.now))
+        verdicts.forget_cell_responses(conn, peer_id)
         for row in reports if new else ():
             verdicts.mark_stale(conn, peer_id, row.session_id)
         return HeldSinceBackup(

@@ -178,6 +178,11 @@ def put_cell_response(conn: Connection, report: InboxRow, response: str, now: da
     conn.execute(update(stored).where(_prepare(conn, report)).values(values))
 
 
+def forget_cell_responses(conn: Connection, peer_id: str) -> None:
+    """Makes the next check of each of that installation's reports ask it for the manifest."""
+    conn.execute(update(stored).filter_by(peer_id=peer_id).values(cell_asked_at=None))
+
+
 def put_verdict(conn: Connection, report: InboxRow, revision: int, verdict: str, mac: str) -> None:
     """Stores a whole verdict, unless its evidence has changed since that revision."""
     unchanged = update(stored).filter_by(version=report.number, revision=revision)

@@ -16,6 +16,7 @@ from tests.support.countersigning import say, told
 from tests.support.delivery import closed, deliver, package_of
 from tests.support.installations import SESSION, Installation, Pair, as_it_ran, meeting_of, ok
 from tests.support.meeting import Meeting, meeting
+from tests.support.reported import expire_verdicts
 from voting.signing import canonical_bytes
 
 
@@ -66,6 +67,7 @@ async def test_report_fails_verification_if_device_key_differs_from_one_sent_liv
             conn.execute(key_directory.update().where(row).values(key_id="0" * 16))
 
         await committee.services.database.write(another)
+        await expire_verdicts(committee)
         verdict = ok(await officer.get(path))
     assert not verdict["intact"]
     broken = [check["sentence"] for check in verdict["checks"] if check["level"] == "broken"]

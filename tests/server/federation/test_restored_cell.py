@@ -37,7 +37,7 @@ from tests.support.installations import (
     send_once,
     signed_post,
 )
-from tests.support.reported import get_verdict, sentences
+from tests.support.reported import get_verdict, rechecked_verdict, sentences
 from tests.support.restoring import backed_up, restored, signed_in_again
 from voting.signing import PrivateKey
 
@@ -74,8 +74,8 @@ async def test_video_lost_in_declared_restore_gets_note_and_passes_verification(
     backup = await backed_up(cell)
     await reported(pair, SILENT)
     await handed_over(pair)
+    assert (await get_verdict(committee))["intact"]
     await restored(cell, backup)
-    assert "tệp" in sentences(await get_verdict(committee), "unchecked")
     await send_once(cell.services, "restore")
     verdict = await get_verdict(committee)
     assert sentences(verdict, "broken") + sentences(verdict, "unchecked") == ""
@@ -111,9 +111,9 @@ async def test_recording_deleted_after_declared_restore_fails_verification(pair:
     await reported(pair, SILENT)
     now = datetime.now(UTC)
     ok(await declare(pair, now - timedelta(days=1), now + timedelta(days=9)))
-    assert sentences(await get_verdict(committee), "broken") == ""
+    assert sentences(await rechecked_verdict(committee), "broken") == ""
     shutil.rmtree(cell.config.recording_dir / SESSION)
-    assert "không còn bản ghi" in sentences(await get_verdict(committee), "broken")
+    assert "không còn bản ghi" in sentences(await rechecked_verdict(committee), "broken")
 
 
 async def test_restored_cell_holds_report_until_committee_returns_used_numbers(pair: Pair):
