@@ -18,7 +18,7 @@
       <Card rows>
         <!-- Wide tables scroll by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="scroll" tabindex="0" role="region" aria-label={t('tab.audit')}>
+        <div class="scroll" tabindex="0" role="group" aria-label={t('tab.audit')}>
           <table>
             <thead>
               <tr>
