@@ -63,13 +63,15 @@ def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str
 def rechecking_verdicts(
     conn: Connection, member: register.RegisteredMember, new_device: str = ""
 ) -> Iterator[None]:
-    """Marks the cell's verdicts stale if the block changes which devices are trusted."""
+    """Renews the cell's verdicts; those of decided reports at once only if trust changes."""
     cell = member.peer_id, member.cell_id
     before = independent_devices(conn, *cell)
     yield
     if independent_devices(conn, *cell) - {new_device} != before:
         for session_id in queries.sessions_of_cell(conn, *cell):
             verdicts.mark_stale(conn, member.peer_id, session_id)
+    else:  # the third answer also says whether anybody is enrolled
+        verdicts.mark_undecided_stale_in(conn, [cell])
 
 
 def signed_statement(member_id: str, purpose: str, statement: Any) -> dict[str, Any]:
