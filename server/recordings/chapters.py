@@ -59,7 +59,7 @@ def _event_chapter(state: State, entry: LoggedEvent) -> Chapter | None:
         case events.RollCallStarted():
             return _roll_call(state, entry.time)
         case events.VoteAnnounced(motion=motion) | events.CountAnnounced(motion=motion):
-            return _vote(state.motions[motion], entry.time)
+            return _vote(state, state.motions[motion], entry.time)
         case events.VoteVoided(motion):
             return _voided(state.motions[motion], entry.time)
         case events.Removed(person, reason):
@@ -77,7 +77,7 @@ def _roll_call(state: State, at: datetime) -> Chapter:
     return Chapter(kind="roll", at=at, until=until, title=say("chapters.roll"), figures=figures)
 
 
-def _vote(motion: Motion, announced_at: datetime) -> Chapter | None:
+def _vote(state: State, motion: Motion, announced_at: datetime) -> Chapter | None:
     if (result := motion.result) is None or motion.opened_at is None:
         return None
     title = short_title(motion.text)
@@ -85,7 +85,7 @@ def _vote(motion: Motion, announced_at: datetime) -> Chapter | None:
         kind="vote", at=motion.opened_at, until=announced_at, title=title, motion=motion.id
     )
     if not isinstance(result, Tally) and result.slip.form != "question":
-        elected = ", ".join(result.those(Verdict.ELECTED))
+        elected = ", ".join(map(state.name, result.those(Verdict.ELECTED)))
         note = say("chapters.elected", names=elected) if elected else result.sentence_vi
         return vote.model_copy(update={"note": note})
     in_favour = result.approve if isinstance(result, Tally) else result.sheet.marks[0][0]

@@ -5,6 +5,7 @@ from dataclasses import replace
 from server.oversight.desk.figures import compute_figures
 from server.recordings.chapters import Chapter, chapters_of
 from tests.server.verify.answering import ALL, answers, cast, split
+from tests.support.hall import hall
 from tests.support.meeting import Meeting, convened
 
 
@@ -34,6 +35,12 @@ def test_removal_and_voided_vote_are_incidents_before_the_repeated_vote() -> Non
     assert (voided.figures, voided.note) == ("Lúc hủy 3/7", "“Lỗi đường truyền”")
     assert (vote.outcome, vote.figures) == ("passed", "5/7, cần 4")
     assert (vote.at, vote.until) == (meeting.state.motions["m2"].opened_at, meeting.state.time)
+
+
+def test_election_chapter_names_the_winner() -> None:
+    meeting = hall("elect_committee", 7).propose("secretary", "p03", "p04").board()
+    meeting.on_paper([2], [5])
+    assert chapters(meeting)[-1].note == "Trúng cử: Đảng viên 04"
 
 
 def test_chapters_answers_and_figures_give_the_same_attendance() -> None:
