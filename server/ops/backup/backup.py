@@ -13,7 +13,7 @@ import json
 import os
 import shutil
 import tarfile
-from collections.abc import Container, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
@@ -60,11 +60,16 @@ MARK = "\ufeff"
 
 
 def make_backup(
-    config: Config, target: Path, passphrase_file: Path | None, pool: BackupPool | None = None
+    config: Config,
+    target: Path,
+    passphrase_file: Path | None,
+    pool: BackupPool | None = None,
+    check: Callable[[Path], None] | None = None,
 ) -> str:
     """Writes a backup archive and returns a summary sentence. Never overwrites a file.
 
     With a pool (a folder beside the archive), only the database and keys go into the archive.
+    The archive gets its name only after `check` has passed, so a crash leaves no unchecked backup.
     """
     if target.exists():
         raise BackupFailed(f"{target} đã có; đặt tên tệp khác.")
@@ -85,6 +90,8 @@ def make_backup(
                     _add_keys(archive, config, passphrase_file, listed)
                 _add_list(archive, listed, pool)
         _sync(part)
+        if check:
+            check(part)
         part.replace(target)
     finally:
         part.unlink(missing_ok=True)

@@ -136,16 +136,14 @@ class _Series:
         self._require_room(pool)
         first, second = (f"{name}-{now.astimezone(VIETNAM):{stamp}}.tar" for stamp in STAMPS)
         target = self.folder / (second if (self.folder / first).exists() else first)
-        message = make_backup(config, target, passphrase, pool)
-        nightly, skipped = name == self.name, pool.reused()
-        if nightly:
-            skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
-        try:
-            check_backup(target, passphrase, config.data_dir, skipped, test_restore=nightly)
-        except BaseException:
-            target.unlink()
-            raise
-        return target, message
+
+        def check(archive: Path) -> None:
+            nightly, skipped = name == self.name, pool.reused()
+            if nightly:
+                skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
+            check_backup(archive, passphrase, config.data_dir, skipped, test_restore=nightly)
+
+        return target, make_backup(config, target, passphrase, pool, check)
 
     def made(self, name: str = "") -> dict[datetime, Path]:
         """Returns this installation's backup archives by time; the nightly ones by default."""

@@ -224,6 +224,22 @@ def test_large_backup_rereads_new_files_at_once_and_old_files_in_turn(
     assert sorted(read) == sorted(2 * names)
 
 
+def test_backup_gets_its_name_only_after_it_is_read_back(
+    config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """After a crash, the next backup trusts the files of every archive that it finds."""
+    counts, open_file = set[int](), BackupArchive.file
+
+    def counting(archive: BackupArchive, name: str):
+        counts.add(len(list(tmp_path.glob("one/backups/*.tar"))))
+        return open_file(archive, name)
+
+    monkeypatch.setattr(BackupArchive, "file", counting)
+    back_up(config, NIGHT)
+    assert counts == {0}
+    assert len(list(tmp_path.glob("one/backups/*.tar"))) == 1
+
+
 async def test_worker_backs_up_once_when_due(
     config: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
