@@ -15,7 +15,7 @@ from tests.server.oversight.confirmations.members import (
     visitor,
 )
 from tests.support.installations import Pair, ok
-from tests.support.reported import delivered
+from tests.support.reported import delivered, expire_verdicts
 from voting.signing import to_base64url
 
 
@@ -45,6 +45,7 @@ async def test_verdict_mentions_devices_enrolled_by_card_or_disabled_by_rename(p
 
         for member_id, tone in (("r4", "good"), ("r5", "doubt")):
             await committee.services.database.write(rename, member_id)
+            await expire_verdicts(committee)
             answer = await third_answer(officer)
             assert answer["tone"] == tone
         assert answer["sentence"].startswith("2 đồng chí chưa trả lời được trên máy đã đăng ký")

@@ -63,7 +63,8 @@ async def test_tampered_committee_rows_raise_doubt_and_signed_values_are_shown(p
             figures=stored | {"figures": stored["figures"] | {"minutes": 95}}
         )
         await edit(committee, longer)
-        assert ok(await officer.get(f"{DOSSIER}/figures")) == figures
+        (repaired,) = ok(await officer.get(f"{DOSSIER}/figures"))["sessions"]
+        assert [repaired | {"verdict": None}] == figures["sessions"]
 
         more = {name: func.replace(passage.c[name], "40", "400") for name in ("text", "words")}
         await edit(committee, passage.update().values(**more))

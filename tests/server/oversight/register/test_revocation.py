@@ -18,7 +18,7 @@ from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, ok
 from tests.support.register import CELL, first_answer, page, synchronise, with_members
 from tests.support.replication import without_comparison
-from tests.support.reported import delivered
+from tests.support.reported import delivered, expire_verdicts
 from tests.support.settings import settings
 from tests.support.waiting import until
 
@@ -95,6 +95,7 @@ async def test_session_opened_after_known_permit_revocation_is_unlawful(pair: Pa
     async with await pair[1].officer() as officer:
         for envelope, tone in ((permit, "good"), (revoked, "doubt"), (receipt, "bad")):
             await above.database.write(dispatches.put, "installation1", envelope, then)
+            await expire_verdicts(pair[1])
             answer = await first_answer(officer)
             about = [row for row in answer["grounds"] if row["code"].startswith("permit")]
             assert about[0]["tone"] == tone
