@@ -102,6 +102,7 @@ def _ask(
     known = {row.person_id: row for row in queries.of_session(conn, session_id)}
     member_ids = {member.person_id: member.id for member in members}
     queued = queries.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
+    requests = []
     for person_id, (person, statement) in statements.items():
         old = known.get(person_id)
         if old is None and not person and known and before and before.with_register:
@@ -121,9 +122,13 @@ def _ask(
             sampled=bool(old and old.sampled),
             expires_at=now + ANSWER_PERIOD,
         )
-        queries.put(conn, new)
+        requests.append(new)
+        if old:
+            queries.put(conn, new)
+    queries.add(conn, [row for row in requests if row.person_id not in known])
+    for new in requests:
         addresses = [*contact_of(conn, new).addresses(direct.channels(services.config)).values()]
-        if _within_limits(queued, addresses):
+        if (addresses or new.person_id in known) and _within_limits(queued, addresses):
             queued.update(addresses)
             send_link(conn, services, new, now)
     _draw(conn, services, report)

@@ -21,7 +21,7 @@ from server.oversight.confirmations.tables import confirmation_answer as answer
 from server.oversight.confirmations.tables import confirmation_link as link
 from server.oversight.confirmations.tables import confirmation_round as round_
 from server.store.accounts.scopes import work_filter
-from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.messages import message
 from server.store.tables.oversight import followed, inbox
 
@@ -92,10 +92,19 @@ def get(conn: Connection, confirmation_id: str, lock: bool = False) -> Confirmat
     return fetch_first(conn, ConfirmationRow, query.with_for_update() if lock else query)
 
 
+def add(conn: Connection, rows: Sequence[ConfirmationRow]) -> None:
+    if rows:
+        conn.execute(insert(confirmation), list(map(_values, rows)))
+
+
 def put(conn: Connection, row: ConfirmationRow) -> None:
-    values = {field.name: getattr(row, field.name) for field in fields(row)}
-    if not insert_if_absent(conn, confirmation, values):
-        conn.execute(update(confirmation).filter_by(id=row.id).values(values))
+    if not conn.execute(update(confirmation).filter_by(id=row.id).values(_values(row))).rowcount:
+        add(conn, [row])
+
+
+def _values(row: ConfirmationRow) -> dict[str, object]:
+    """Like `asdict`, without its deep copy of the statement."""
+    return {field.name: getattr(row, field.name) for field in fields(row)}
 
 
 def put_link(conn: Connection, row: ConfirmationLinkRow) -> None:
