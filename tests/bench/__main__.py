@@ -48,7 +48,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     province.NAME: lambda _options: province.measure(),
     committee.NAME: lambda _options: committee.measure(),
     audit.NAME: lambda options: audit.measure(options.runs),
-    verdicts.NAME: lambda _options: verdicts.measure(),
+    verdicts.NAME: lambda options: verdicts.measure(options.reports),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(
@@ -76,6 +76,7 @@ def main() -> int:
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)}; all if none is given")
     parser.add_argument("--members", type=int, default=ballots.MEMBERS)
     parser.add_argument("--sessions", type=int, default=receipt.SESSIONS, help="of receipt")
+    parser.add_argument("--reports", type=int, default=committee.SESSIONS, help="of verdicts")
     parser.add_argument("--voters", type=int, action="append", help="of boxes")
     parser.add_argument("--seconds", type=float, default=media.SECONDS)
     parser.add_argument("--rounds", type=int, default=media.ROUNDS)

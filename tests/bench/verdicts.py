@@ -25,7 +25,7 @@ from tests.support.installations import Installation
 from tests.support.postgres import private_cluster
 
 NAME = "verdicts"
-REPEATED = 500  # verdicts that are invalidated to compare one worker with two
+REPEATED = 250  # verdicts that are invalidated to compare one worker with two
 
 
 def _valid(conn: Connection) -> int:
