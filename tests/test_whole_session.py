@@ -58,7 +58,7 @@ async def test_session_is_held_recorded_reported_and_acknowledged(stack: Stack, 
     assert verdict["intact"], verdict
     lawful = verdict["answers"]["lawful"]
     assert lawful["headline"] == "Đúng", lawful
-    assert lawful["sentence"].startswith("Có văn bản cho phép"), "the committee issued it"
+    assert lawful["sentence"].startswith("Được phép họp"), "the committee issued it"
     assert chair.view["motions"], "nothing was voted on"
     assert check_acknowledged(meeting.everybody, read_log(export)) > len(meeting.everybody)
     await check_verified(export)

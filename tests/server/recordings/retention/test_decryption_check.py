@@ -10,7 +10,7 @@ from server.recordings.committee import decryption_check
 from server.recordings.keys import session_keys
 from tests.support.handover import OFFICER
 from tests.support.installations import SESSION, Pair
-from tests.support.reported import get_verdict, sentences
+from tests.support.reported import get_verdict, rechecked_verdict, sentences
 from tests.support.retention import Taping, reported
 
 
@@ -20,10 +20,10 @@ async def test_verdict_marks_recording_unchecked_if_decryption_key_is_wrong_or_m
     taping = await Taping.begun(pair[0])
     taping.made.seal = encryptor(str(x25519.Identity.generate().to_public()))
     await reported(pair, taping)
-    assert "không mở được 1/3 tệp" in sentences(await get_verdict(pair[1]), "unchecked")
+    assert "không mở được 1/3 tệp" in sentences(await rechecked_verdict(pair[1]), "unchecked")
     await session_keys.destroy_keys(pair[1].services, SESSION)
     monkeypatch.setattr(decryption_check, "RECORDING_FINISH_DELAY", timedelta(0))
-    assert "chưa có khóa" in sentences(await get_verdict(pair[1]), "unchecked")
+    assert "chưa có khóa" in sentences(await rechecked_verdict(pair[1]), "unchecked")
 
 
 async def test_swapped_or_duplicated_content_is_detected_despite_encryption(pair: Pair):
