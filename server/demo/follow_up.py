@@ -126,12 +126,14 @@ async def final_verdict(officer: Account, session_id: str) -> Any:
     def all_arrived(issued: Any) -> bool:
         return all(document["versions"] for document in issued["documents"] if document["owed"])
 
-    def is_sampled(verdict: Any) -> bool:
+    def is_final(verdict: Any) -> bool:
         grounds = verdict["answers"]["witnesses"]["grounds"]
-        return all(ground["code"] != "sample_pending" for ground in grounds)
+        return not verdict["progress"] and all(
+            ground["code"] != "sample_pending" for ground in grounds
+        )
 
     await poll(partial(officer.get, f"{path}/issued"), all_arrived)
-    return await poll(partial(officer.post, f"{path}/verdict"), is_sampled)
+    return await poll(partial(officer.get, f"{path}/verdict"), is_final)
 
 
 async def accept_dossiers(committee: Config, session_ids: Sequence[str]) -> None:
