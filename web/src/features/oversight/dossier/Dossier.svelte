@@ -88,7 +88,17 @@
 
   const unrecorded = $derived(dossier?.report.mode === 'in_room');
   const verified = resource(() => get(`${base}/verdict`));
-  verified.poll(() => (verified.value?.progress ? 3000 : !!verified.value?.unchecked && 15_000));
+  const RENEWED_AFTER_MS = 3_600_000; // the server checks an older verdict again once it is opened
+  verified.poll(() => {
+    const verdict = verified.value;
+    if (!verdict) return false;
+    if (verdict.progress) return 3000;
+    const sampling = verdict.answers?.witnesses.grounds.some(
+      ({ code }) => code === 'sample_pending',
+    );
+    const old = Date.now() - Date.parse(verdict.checked_at) > RENEWED_AFTER_MS;
+    return (verdict.unchecked > 0 || !!sampling || old) && 15_000;
+  });
   const answers = $derived(verified.value?.answers ?? null);
   const warnings = $derived(answers ? warningsOf(answers) : []);
   // Late speech may have arrived since the verdict was made.
