@@ -16,7 +16,7 @@ from server.recordings.storage import committee_copies
 from server.store.federation import peers
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.server.oversight.portal.test_file_checks import LISTENER, full_check, large, run_job
+from tests.server.oversight.portal.large_recording import LISTENER, full_check, large, run_job
 from tests.support.handover import handed_over, reported
 from tests.support.installations import SESSION, Pair
 from tests.support.meeting import Meeting, convened

@@ -1,50 +1,28 @@
 """The verdict on a recording completes by itself, and says which files were checked."""
 
 import asyncio
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from server.base.times import from_text
 from server.documents.reports.bundle import log_as_jsonl
-from server.http import peer_signatures
 from server.jobs import scheduler
 from server.oversight.verdict import stored as stored_verdicts
 from server.oversight.verdict.jobs import jobs
-from server.oversight.verdict.stored import VerdictChecker
 from server.recordings.committee import file_checks, selection
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import verdict_summary
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.support.handover import OFFICER, Line, handed_over, reported, segments, stored
-from tests.support.installations import SESSION, Pair, ok
+from tests.server.oversight.portal.large_recording import LISTENER, full_check, large, run_job
+from tests.support.handover import Line, handed_over, reported, segments, stored
+from tests.support.installations import SESSION, Pair
 from tests.support.meeting import Meeting, convened
 from tests.support.reported import get_verdict, sentences
 from tests.support.waiting import until
 
-# A camera that stays at the cell, outside the roll call and the vote.
-LISTENER = [("TR_cam5", index, "p05", "camera", 60 + 10 * index) for index in range(6)]
-
-
-@pytest.fixture(autouse=True)
-def large(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Treats eleven files as a large recording: sampled, and never hashed during a request."""
-    monkeypatch.setattr(selection, "SAMPLE_SIZE", 2)
-    monkeypatch.setattr(file_checks, "SMALL_BYTES", 0)
-    monkeypatch.setattr(peer_signatures, "SKEW", timedelta(days=3))  # the job's clock runs ahead
-
-
-async def run_job(pair: Pair, later: timedelta = timedelta(0)) -> None:
-    services = replace(pair[1].services, clock=lambda: pair[1].services.clock() + later)
-    while await services.database.read(verdicts.next_to_check, services.clock()):
-        await VerdictChecker(services).run()
-
-
-async def full_check(pair: Pair) -> dict:
-    async with await pair[1].officer() as officer:
-        return ok(await officer.post(f"{OFFICER}/verdict"))
+__all__ = ["large"]
 
 
 async def unreachable(pair: Pair) -> None:
