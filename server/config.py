@@ -36,6 +36,7 @@ _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X2
 # Matches an unescaped @ in a database password: the text after it would be read as the host.
 _AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
 NOT_A_PORT = partial(say, "config.port")
+TRANSFER_KBPS = 2000
 NOT_A_NUMBER = partial(say, "config.number")
 
 
@@ -91,7 +92,8 @@ class Config:
     tls_key: str
     metrics_token: Secret
     sessions_at_once: int  # limit on concurrent sessions; 0: no limit
-    transfer_kbps: int  # for large transfers to peers while a session runs
+    # For large transfers to peers while a session runs.
+    transfer_kbps: int = field(default=TRANSFER_KBPS, kw_only=True)
     trusted_proxies: str  # addresses whose X-Forwarded-For is believed
     web_dist: Path
     name: str  # of the installation, shown before anybody signs in
@@ -175,7 +177,9 @@ class Config:
             tls_cert=tls_cert,
             tls_key=tls_key,
             metrics_token=Secret(read.secret("CHIBO_METRICS_TOKEN")),
-            transfer_kbps=read.number("CHIBO_TRANSFER_KBPS", 2000, NOT_A_NUMBER, range(64, 10**8)),
+            transfer_kbps=read.number(
+                "CHIBO_TRANSFER_KBPS", TRANSFER_KBPS, NOT_A_NUMBER, range(64, 10**8)
+            ),
             sessions_at_once=read.number(
                 "CHIBO_SESSIONS_AT_ONCE",
                 _default_session_capacity(),
