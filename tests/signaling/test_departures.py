@@ -61,7 +61,7 @@ def farewells(send_queue: SendQueue) -> list[ParticipantInfo]:
 @pytest.mark.parametrize("cause", ["consent", "signalling", "never connected"])
 async def test_timed_out_participant_is_removed_and_others_notified(engine: Engine, cause: str):
     (silent, silent_box), (_, observer) = joined(engine, "lan"), joined(engine, "minh")
-    runtime, now = engine.rooms["r"], engine.clock()
+    runtime, now = engine.rooms["r"], silent.joined_at
     runtime.state.activate(silent.sid)
     heard(observer)
     expected = DisconnectReason.CONNECTION_TIMEOUT
