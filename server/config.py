@@ -36,8 +36,8 @@ _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X2
 # Matches an unescaped @ in a database password: the text after it would be read as the host.
 _AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
 NOT_A_PORT = partial(say, "config.port")
-TRANSFER_KBPS = 2000
 NOT_A_NUMBER = partial(say, "config.number")
+TRANSFER_KBPS = 2000
 
 
 class ConfigError(Exception):
