@@ -37,7 +37,7 @@ from server.meeting.convening.views import (
     session_list_item,
 )
 from server.session.log.events import CONVENER
-from server.session.log.stages import RUNNING, Stage
+from server.session.log.stages import GATHERING, RUNNING
 from server.session.log.state import State
 from server.session.view.agenda_models import Document
 from server.store.accounts import permissions
@@ -56,8 +56,8 @@ async def list_sessions(call: Call) -> models.Sessions:
     rows = await database.read(store.sessions_for, viewer.account_id, led)
     receipts = await database.read(store.receipts, [row.id for row in rows])
     shown = [session_list_item(row, receipts.get(row.id, ("", None)), viewer) for row in rows]
-    running = [item.id for item in shown if item.stage in _HELD]
-    removed = await database.read(permissions.removed_from, running, viewer.account_id)
+    current = [item.id for item in shown if item.stage in GATHERING | RUNNING]
+    removed = await database.read(permissions.removed_from, current, viewer.account_id)
     shown = [item.model_copy(update={"removed": item.id in removed}) for item in shown]
     over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
     coming = [s for s in reversed(shown) if s not in over]
@@ -69,9 +69,6 @@ async def list_sessions(call: Call) -> models.Sessions:
     coming = [item.model_copy(update=replies.get(item.id)) for item in coming]
     latest = await database.read(latest_signed_resolution, over)
     return models.Sessions(sessions=[*coming, *over], latest_resolution=latest)
-
-
-_HELD = (Stage.WAITING, *RUNNING)
 
 
 async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail:
