@@ -128,6 +128,15 @@ async def press_control(page: Page, name: str) -> None:
     await control.click()
 
 
+async def unfold_notices(page: Page, wanted: Locator) -> None:
+    """Waits for `wanted`, and unfolds the notice slot if that is what hides it."""
+    await expect(wanted.first).to_be_attached()
+    slot = page.locator(".notice-slot", has=wanted)
+    toggle = slot.locator("[aria-expanded=false]")
+    if not await wanted.first.is_visible() and await toggle.count():
+        await toggle.click()
+
+
 async def go_to(page: Page, place: str) -> None:
     """Presses a navigation link in the top bar or a phone's tab bar."""
     places = page.get_by_role("navigation", name="Các mục chính")
@@ -219,7 +228,12 @@ class Screen:
         )
 
     async def sees(self, text: str | re.Pattern[str]) -> None:
+        await unfold_notices(self.page, self.page.get_by_text(text))
         await expect(self.page.get_by_text(text).first).to_be_visible()
+
+    async def press_in_notice(self, name: str) -> None:
+        await unfold_notices(self.page, self.page.get_by_text(name, exact=True))
+        await self.press(name)
 
     async def enter_as_member(self) -> None:
         await self.press("Vào họp")

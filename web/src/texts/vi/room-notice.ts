@@ -1,5 +1,6 @@
-/** What the banner of the member's room says. */
+/** The notice slot, and the notices of the member's room. */
 export const roomNotice = {
+  details: 'Xem đủ lời nhắc',
   lostTitle: 'Mất kết nối.',
   troubleTitle: 'Hệ thống chưa ghi được nhật ký',
   lostWhy: 'Đang kết nối lại. Những gì đồng chí đã gửi vẫn được giữ trên máy này.',

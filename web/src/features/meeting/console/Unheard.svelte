@@ -2,9 +2,8 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { clock } from '$lib/i18n/format';
-  import Notice from '$features/recordings/late-speech/Notice.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
   import { resource } from '$lib/state/resource.svelte';
-  import Button from '$lib/ui/Button.svelte';
   import { lengthOf, t } from '$texts/vi/late-speech';
   import { isOver } from '$features/session/sessions';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
@@ -32,7 +31,8 @@
 
 {#if unsent && late.value?.deadline_ms}
   {@const names = unsent.people.map((one) => controller.name(one)).join(', ')}
-  <Notice
+  <PostNotice
+    priority="answer"
     title={t('chairUnsent', { names, length: lengthOf(unsent.ms) })}
     text={t('chairUnsentWhy', { time: clock(late.value.deadline_ms) })}
   />
@@ -42,26 +42,29 @@
   {@const row = controller.person(person)}
   {@const sent = drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : ''}
   {#if drop.lasts}
-    <Notice
-      urgent
+    <PostNotice
+      priority="session"
       title={t('chairNow', { name })}
       text={t(drop.sendable ? 'chairNowWhy' : 'chairNowMuted')}
     />
   {:else}
     {@const facts = { name, count: drop.count, length: lengthOf(drop.ms), time: clock(drop.from) }}
     {@const notKept = drop.sendable ? '' : t('chairNotKept')}
-    <Notice
+    {@const mayRepeat =
+      !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
+    {@const again = { label: t('again'), press: () => controller.do('give-floor', { person }) }}
+    <PostNotice
+      priority="answer"
       title={t(drop.count > 1 ? 'chairPastMany' : 'chairPast', facts)}
       text="{sent} {notKept} {!row?.connected
         ? t('chairOffline')
         : holdsFloor
           ? t('chairHolds')
           : ''}"
-    >
-      {#if !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
-        <Button small onclick={() => controller.do('give-floor', { person })}>{t('again')}</Button>
-      {/if}
-      <Button small kind="quiet" onclick={() => (read[person] = to)}>{t('read')}</Button>
-    </Notice>
+      actions={[
+        ...(mayRepeat ? [again] : []),
+        { label: t('read'), press: () => (read[person] = to) },
+      ]}
+    />
   {/if}
 {/if}

@@ -1,10 +1,9 @@
 <!-- Speech that the recording lacks: listen, send or discard, and how that went. -->
 <script lang="ts">
   import { clock } from '$lib/i18n/format';
-  import Button from '$lib/ui/Button.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
   import { lengthOf, t } from '$texts/vi/late-speech';
   import type { KeptSpeech } from './kept.svelte';
-  import Notice from './Notice.svelte';
   import { RATE } from './pcm';
   import { spansOf } from './plan';
   import { intersect, merge, SAME_DROP_MS, total } from './spans';
@@ -56,37 +55,43 @@
 </script>
 
 {#if first && asking}
-  <Notice title={t('sure')} text={t('sureWhy')}>
-    <Button small onclick={() => (asking = false)}>{t('keep')}</Button>
-    <Button small kind="quiet" onclick={kept.discard}>{t('discardForGood')}</Button>
-  </Notice>
+  <PostNotice
+    priority="answer"
+    title={t('sure')}
+    text={t('sureWhy')}
+    actions={[
+      { label: t('keep'), press: () => (asking = false) },
+      { label: t('discardForGood'), press: kept.discard },
+    ]}
+  />
 {:else if first}
   {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
   {@const count = merge(kept.offered, SAME_DROP_MS).length}
   {@const together = count > 1 ? t('together', { count }) : ''}
   {@const more = kept.more ? t('more') : ''}
-  {#if kept.due.length}
-    <Notice kind="quiet" title={t('lastSending')} text="" />
-  {:else if kept.outcome === 'sent'}
-    <Notice kind="ok" title={t('lastSent')} text="" />
-  {/if}
-  <Notice
-    title={t(recorderDown ? 'unrecorded' : 'unheard', lost)}
-    text={kept.error || (muted ? t('listening') : `${together} ${more} ${until}`)}
-  >
-    <Button small onclick={kept.approve}>{t('send')}</Button>
-    <Button small kind="quiet" onclick={() => (listening ? (listening = false) : listen())}>
-      {t(listening ? 'stop' : 'listen')}
-    </Button>
-    <Button small kind="quiet" onclick={() => (asking = true)}>{t('discard')}</Button>
-  </Notice>
+  {@const last = kept.due.length ? t('lastSending') : kept.outcome === 'sent' ? t('lastSent') : ''}
+  <PostNotice
+    priority="answer"
+    title="{last} {t(recorderDown ? 'unrecorded' : 'unheard', lost)} {kept.error}"
+    text={muted ? t('listening') : `${together} ${more} ${until}`}
+    actions={[
+      { label: t('send'), press: kept.approve },
+      {
+        label: t(listening ? 'stop' : 'listen'),
+        press: () => (listening ? (listening = false) : listen()),
+      },
+      { label: t('discard'), press: () => (asking = true) },
+    ]}
+  />
 {:else if kept.due.length}
   {@const length = lengthOf(total(kept.due))}
-  <Notice kind="quiet" title={t('sending', { length })} text={t('sendingWhy')} />
+  <PostNotice priority="weak" title={t('sending', { length })} text={t('sendingWhy')} />
 {:else if kept.outcome}
-  {@const sent = kept.outcome === 'sent'}
-  <Notice kind={sent ? 'ok' : 'warn'} title={t(kept.outcome)} text={t(`${kept.outcome}Why`)}>
-    <Button small kind="quiet" onclick={() => (kept.outcome = '')}>{t('read')}</Button>
-  </Notice>
+  <PostNotice
+    priority={kept.outcome === 'sent' ? 'receipt' : 'answer'}
+    title={t(kept.outcome)}
+    text={t(`${kept.outcome}Why`)}
+    actions={[{ label: t('read'), press: () => (kept.outcome = '') }]}
+  />
 {/if}

@@ -4,10 +4,9 @@
   import { clock } from '$lib/i18n/format';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
-  import Button from '$lib/ui/Button.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
   import { t } from '$texts/vi/late-speech';
   import { keptSpeech } from './kept.svelte';
-  import Notice from './Notice.svelte';
   import Offer from './Offer.svelte';
   import { watchSpeaking } from './speaking.svelte';
 
@@ -58,33 +57,29 @@
 </script>
 
 {#if media.cutOff}
-  <Notice urgent title={t('cutOff')} text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')} />
+  <PostNotice
+    priority="connection"
+    title={t('cutOff')}
+    text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')}
+  />
 {:else}
   {#if live.view?.motion?.state !== 'open'}
     {@const ended = speaker.endedUnnoticed}
+    {@const actions = [{ label: t('read'), press: speaker.dismiss }]}
     {#if ended && !kept.offered.length}
-      <Notice title={t('ended', { time: clock(ended) })} text={t('endedWhy')}>
-        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
-      </Notice>
+      <PostNotice
+        priority="answer"
+        title={t('ended', { time: clock(ended) })}
+        text={t('endedWhy')}
+        {actions}
+      />
     {/if}
     {#if speaker.mustRepeat}
-      <Notice title={t('notKept')} text={t('notKeptWhy')}>
-        <Button small kind="quiet" onclick={speaker.dismiss}>{t('read')}</Button>
-      </Notice>
+      <PostNotice priority="answer" title={t('notKept')} text={t('notKeptWhy')} {actions} />
     {/if}
     <Offer {kept} bind:listening muted={!!mutedAt} />
   {:else if kept.offered.length}
-    <p>{t('afterVote')}</p>
+    <PostNotice priority="info" title={t('afterVote')} />
   {/if}
-  {#if speaker.keeping}<p>{t('keeping')}</p>{/if}
+  {#if speaker.keeping}<PostNotice priority="receipt" title={t('keeping')} />{/if}
 {/if}
-
-<style>
-  p {
-    padding: 1px 14px;
-    background: var(--sunken);
-    color: var(--ink-2);
-    font-size: min(1rem, 19px);
-    line-height: 1.3;
-  }
-</style>

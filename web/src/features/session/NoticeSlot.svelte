@@ -1,0 +1,91 @@
+<!-- A page's one place for notices: those given here and those of every PostNotice. The highest
+     shows; a press unfolds its details and the notices that wait. -->
+<script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronUp from '@lucide/svelte/icons/chevron-up';
+  import { onMount } from 'svelte';
+  import { texts } from '$lib/i18n';
+  import { sheets } from '$lib/ui/sheets.svelte';
+  import { roomNotice } from '$texts/vi/room-notice';
+  import NoticeLine from './NoticeLine.svelte';
+  import { chooseNotices, isUrgent, RECEIPT_MS, type MaybeNotice } from './notices';
+  import { posted } from './posted-notices';
+
+  let { notices = [] }: { notices?: readonly MaybeNotice[] } = $props();
+  const t = texts(roomNotice);
+  let expired = $state.raw<string[]>([]);
+  const all = $derived([...notices, ...[...posted].map((read) => ({ ...read() }))]);
+  const chosen = $derived(chooseNotices(all, expired));
+  const first = $derived(chosen[0]);
+  const waiting = $derived(chosen.slice(1));
+  const priority = $derived(first?.priority);
+  /** A notice of another priority starts folded. */
+  let unfolded = $derived((void priority, false));
+  const inSheet = $derived(sheets.open.length > 0 && !!first && isUrgent(first));
+
+  const receipt = $derived(priority === 'receipt' && first?.title);
+  $effect(() => {
+    if (!receipt) return;
+    const title = receipt;
+    const timer = setTimeout(() => (expired = [...expired, title]), RECEIPT_MS);
+    return () => clearTimeout(timer);
+  });
+  // A receipt that is withdrawn and given again shows again.
+  $effect(() => {
+    const given = expired.filter((title) => all.some((notice) => notice && notice.title === title));
+    if (given.length < expired.length) expired = given;
+  });
+
+  onMount(() => {
+    sheets.notices = aboveSheet;
+    return () => (sheets.notices = undefined);
+  });
+</script>
+
+{#snippet slot()}
+  {#if first}
+    <div class="notice-slot">
+      <NoticeLine notice={first} folded={!unfolded}>
+        {#if first.text?.trim() || first.actions?.[1] || waiting.length}
+          <button aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
+            <span class="sr">{t('details')}</span>
+            {#if waiting.length}+{waiting.length}{/if}
+            {#if unfolded}<ChevronUp size={20} />{:else}<ChevronDown size={20} />{/if}
+          </button>
+        {/if}
+      </NoticeLine>
+      {#each waiting as notice, index (index)}
+        <div class="waiting" hidden={!unfolded}><NoticeLine {notice} /></div>
+      {/each}
+    </div>
+  {/if}
+{/snippet}
+{#snippet aboveSheet()}
+  {#if inSheet}{@render slot()}{/if}
+{/snippet}
+
+{#if !inSheet}{@render slot()}{/if}
+
+<style>
+  .notice-slot {
+    flex: none;
+    max-height: 45vh;
+    overflow-y: auto;
+  }
+  .waiting {
+    border-top: 1px solid var(--line-mid);
+  }
+  button {
+    position: relative;
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    min-width: 44px;
+    min-height: 44px;
+    padding: 0 4px;
+    border: 0;
+    background: none;
+    font-weight: 600;
+    outline-offset: -3px;
+  }
+</style>
