@@ -201,6 +201,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
             await sen.sees(CUT_OFF)
             await sen.sees("Mất mạng, chưa ai nghe được")
             await asyncio.sleep(1)
+        await expect(sen.button(MICROPHONE)).to_contain_text("đang nối")
         await sen.press("Tôi nói xong")
         await sen.sees("Đang báo đã nói xong")
         await expect(sen.button(MICROPHONE)).to_contain_text("đang tắt")
@@ -227,7 +228,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
 async def listens_with_a_closed_microphone(turn: Turn) -> None:
     sen = turn.sen
     await sen.press("Nghe lại")
-    await expect(sen.button(MICROPHONE)).to_contain_text("đang tắt")
+    await expect(sen.button(MICROPHONE)).to_contain_text("tạm dừng")
     await turn.speak(3, turn.private)
     await sen.picture("183-listening")
     await sen.press("Dừng nghe")

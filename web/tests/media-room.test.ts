@@ -2,6 +2,7 @@ import {
   DisconnectReason,
   LeaveRequest,
   LeaveRequest_Action,
+  MuteTrackRequest,
   ParticipantInfo,
   ParticipantUpdate,
   TrackInfo,
@@ -15,6 +16,7 @@ import { blur } from '../src/lib/media/blur/choice.svelte';
 import { devices } from '../src/lib/media/devices.svelte';
 import { MediaRoom } from '../src/lib/media/room.svelte';
 import { mediaNotice } from '../src/features/meeting/room/media-notice';
+import { captureControls } from '../src/features/meeting/stage/media-controls';
 import { engine, Source, Stream } from './engine';
 
 setLogLevel('silent');
@@ -166,6 +168,63 @@ test('a microphone that a telephone call takes is said to be unheard, until it i
     true,
     false,
   ]);
+});
+
+const microphone = () => captureControls(room)[0]!;
+
+test('a press restarts a microphone that stays muted, and reloading is advised if it fails', async () => {
+  const seen = engine();
+  await enter({ ...listening, microphone: true });
+  const sender = seen.senders[0]!;
+  const interrupt = () =>
+    Object.assign(sender.track!, { muted: true }).dispatchEvent(new Event('mute'));
+  interrupt();
+  expect([microphone().state, room.publisher.mayKeepSpeech]).toEqual(['bị ngắt', false]);
+  mediaNotice(room)!.press!();
+  await vi.waitFor(() => expect(microphone().state).toBe('đang bật'));
+  expect(sender.track).toMatchObject({ muted: false, enabled: true, readyState: 'live' });
+
+  interrupt();
+  seen.devices.getUserMedia = () => Promise.reject(new Error('busy'));
+  mediaNotice(room)!.press!();
+  await vi.waitFor(() => expect(mediaNotice(room)?.act).toBe('Tải lại trang'));
+  microphone().press();
+  expect([microphone().state, told()]).toEqual(['đang tắt', '']);
+});
+
+test('a microphone reads connecting until it is sent, and a press meanwhile switches it off', async () => {
+  const seen = engine();
+  const source = new Source('audio');
+  let allow = () => {};
+  const allowed = new Promise<void>((resolve) => (allow = resolve));
+  seen.devices.getUserMedia = () => allowed.then(() => new Stream([source]));
+  const joined = enter({ ...listening, microphone: true });
+  await vi.waitFor(() => expect(room.state).toBe('on'));
+  expect(microphone().state).toBe('đang nối');
+  microphone().press();
+  allow();
+  await joined;
+  expect([microphone().state, seen.senders, source.readyState]).toEqual(['đang tắt', [], 'ended']);
+});
+
+test('the engine can switch a microphone off, but not on', async () => {
+  const seen = engine();
+  await enter({ ...listening, microphone: true });
+  const source = seen.senders[0]!.track!;
+  const order = (muted: boolean) =>
+    seen.say({ case: 'mute', value: new MuteTrackRequest({ sid: `TR_${source.id}`, muted }) });
+  order(true);
+  await vi.waitFor(() => expect(told()).toBe('Chủ trì đã tắt tiếng của đồng chí.'));
+  order(false);
+  await vi.waitFor(() => expect(source.readyState).toBe('ended'));
+  expect(microphone().state).toBe('đang tắt');
+});
+
+test('quick presses end as the last one says, and are not taken for the chair', async () => {
+  engine();
+  await enter({ ...listening, microphone: true });
+  await Promise.all([false, true, false, true].map((on) => room.publisher.setMicrophone(on)));
+  expect([microphone().state, told()]).toEqual(['đang bật', '']);
 });
 
 const ordered = (seq: number, spared = ['p01']) => ({

@@ -11,31 +11,23 @@ import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
 import { roomOptions, smallCapture } from './capture';
 import { connect, failureOf, type Disconnection } from './connect';
+import type { Link } from './machine';
 import { diagnoseOutage, type Failure, type OutageCause } from './outage';
+import type { MediaStore } from './store.svelte';
 import { TabLock } from './tab-lock';
-
-type MediaState =
-  | 'off'
-  | 'joining'
-  | 'on'
-  | 'lost'
-  | 'removed'
-  | 'elsewhere'
-  /** This browser knows no such connections. */
-  | 'unable';
 
 /** Each attempt to connect has a new `Room`. These are the steps of its life. */
 interface Listener {
   created(room: Room): void;
-  connected(room: Room): Promise<void>;
+  connected(): Promise<void>;
   /** The same room works again after an interruption. */
   resumed(): void;
   /** With `keepTracks`, the local tracks stay open for the next room. */
-  dropped(room: Room | null, keepTracks: boolean): void;
+  dropped(keepTracks: boolean): void;
 }
 
 export class MediaConnection {
-  state = $state<MediaState>('off');
+  readonly state: Link;
   /** Why there is no sound and picture, while there should be. */
   missing = $state<OutageCause | null>(null);
   trouble = $state('');
@@ -53,8 +45,10 @@ export class MediaConnection {
   constructor(
     private readonly token: () => Promise<MediaToken>,
     session: string,
+    private readonly store: MediaStore,
     private readonly listener: Listener,
   ) {
+    this.state = $derived(store.state.link);
     this.#tabLock = new TabLock(session, () => void this.here());
   }
 
@@ -75,7 +69,7 @@ export class MediaConnection {
     clearTimeout(this.#retry);
     this.#tabLock.leave();
     await this.#drop();
-    this.state = 'off';
+    this.#setState('off');
     this.missing = null;
   }
 
@@ -106,10 +100,10 @@ export class MediaConnection {
     clearTimeout(this.#retry);
     if (this.#left || this.room) return;
     if (!isBrowserSupported()) {
-      this.state = 'unable';
+      this.#setState('unable');
       return;
     }
-    this.state = this.state === 'on' || this.state === 'lost' ? 'lost' : 'joining';
+    this.#setState(this.state === 'on' || this.state === 'lost' ? 'lost' : 'joining');
     this.#tabLock.take();
     const room = new Room(roomOptions(smallCapture()));
     this.room = room;
@@ -127,7 +121,7 @@ export class MediaConnection {
     this.#failure = null;
     this.trouble = '';
     this.#markConnected();
-    await this.listener.connected(room);
+    await this.listener.connected();
   }
 
   /**
@@ -141,10 +135,10 @@ export class MediaConnection {
     if (this.#left) return;
     if (error instanceof ApiError && !error.retryable && error.status !== 429) {
       this.trouble = errorMessage(error);
-      this.state = 'removed';
-    } else if (reason === DisconnectReason.PARTICIPANT_REMOVED) this.state = 'removed';
+      this.#setState('removed');
+    } else if (reason === DisconnectReason.PARTICIPANT_REMOVED) this.#setState('removed');
     else if (reason === DisconnectReason.DUPLICATE_IDENTITY) {
-      this.state = 'elsewhere';
+      this.#setState('elsewhere');
       this.#tabLock.leave(); // to the newer window, and back when that one closes
       this.#tabLock.take();
     } else {
@@ -156,6 +150,10 @@ export class MediaConnection {
     this.missing = null;
   }
 
+  #setState(link: Link) {
+    this.store.dispatch({ type: 'link', link });
+  }
+
   #connectLater() {
     this.#retry = window.setTimeout(() => void this.#connect(), this.#backoff.nextWait());
   }
@@ -163,12 +161,12 @@ export class MediaConnection {
   /** Sound and picture are away, and will be back. */
   #markLost() {
     if (this.state === 'on') this.#since = Date.now();
-    this.state = 'lost';
+    this.#setState('lost');
     this.diagnose();
   }
 
   #markConnected() {
-    this.state = 'on';
+    this.#setState('on');
     this.missing = null;
   }
 
@@ -203,7 +201,7 @@ export class MediaConnection {
   async #drop(keepTracks = false) {
     const room = this.room;
     this.room = null;
-    this.listener.dropped(room, keepTracks);
+    this.listener.dropped(keepTracks);
     room?.removeAllListeners();
     await room?.disconnect(!keepTracks);
   }

@@ -1,4 +1,5 @@
 /** The chosen camera, microphone and loudspeaker, remembered on this device. */
+import { isWebKit } from '$lib/browser/webkit';
 
 export type Kind = 'videoinput' | 'audioinput' | 'audiooutput';
 export const KINDS: readonly Kind[] = ['videoinput', 'audioinput', 'audiooutput'];
@@ -77,7 +78,8 @@ class Devices {
 
   refresh = async () => {
     const all = (await navigator.mediaDevices?.enumerateDevices?.().catch(() => [])) ?? [];
-    const speakers = 'setSinkId' in HTMLMediaElement.prototype;
+    // The rule of livekit-client's `supportsAudioOutputSelection`, without loading that library.
+    const speakers = 'setSinkId' in HTMLMediaElement.prototype && !isWebKit();
     this.list = all.filter((one) => speakers || one.kind !== 'audiooutput');
   };
 

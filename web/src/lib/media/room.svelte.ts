@@ -16,6 +16,7 @@ import { toMediaParticipant, type MediaParticipant } from './participant';
 import { Publisher } from './publisher.svelte';
 import { RemoteAudio } from './remote-audio';
 import { StatsMeter } from './stats';
+import type { MediaStore } from './store.svelte';
 import { Subscriptions, type Turn } from './subscriptions';
 
 export type { MediaParticipant } from './participant';
@@ -39,12 +40,11 @@ const CHANGES = [
 export class MediaRoom {
   readonly connection: MediaConnection;
   readonly publisher: Publisher;
+  readonly store: MediaStore;
   seats = $state.raw<MediaParticipant[]>([]);
   quality = $state<Quality>('good');
-  /** The browser wants a press before it plays sound. */
-  silent = $state(false);
-  /** The member has the floor, and their sound does not arrive. Set by `watchSpeaking`. */
-  cutOff = $state(false);
+  /** The member has the floor, and their sound does not arrive. `watchSpeaking` reports it. */
+  readonly cutOff: boolean;
   /** Another device of the same person is here, and a microphone is open: it will echo. */
   doubled = $state(false);
 
@@ -52,43 +52,52 @@ export class MediaRoom {
   #meter = new StatsMeter();
   #pictures: VideoPause = initialVideoPause;
   #timer = 0;
-  #sounds = new RemoteAudio();
+  #sounds = new RemoteAudio(() => this.#checkPlayback());
 
   /** `token` gives a fresh one, for joining and for coming back. */
   constructor(token: () => Promise<MediaToken>, session = '') {
-    this.connection = new MediaConnection(token, session, {
+    const isHallDevice = () => this.seats.some((seat) => seat.own && seat.room);
+    this.publisher = new Publisher(this.#draw, isHallDevice);
+    this.store = this.publisher.store;
+    this.cutOff = $derived(this.store.state.cutOff);
+    this.connection = new MediaConnection(token, session, this.store, {
       created: (room) => this.#listen(room),
-      connected: async (room) => {
+      connected: async () => {
         this.#resetQuality();
-        this.silent = !room.canPlaybackAudio;
+        // On iOS this also starts the silent track without which a listener's sound is blocked.
+        void this.#play();
         this.#allow();
-        await this.publisher.publish(room);
+        await this.publisher.connected();
         this.#draw();
       },
       resumed: () => {
         this.#resetQuality();
         this.#draw();
       },
-      dropped: (room, keepTracks) => {
-        this.publisher.detach(room, keepTracks);
+      dropped: (keepTracks) => {
+        this.publisher.detach(keepTracks);
         this.#sounds.clear();
+        this.#checkPlayback();
         this.seats = [];
         this.doubled = false;
       },
     });
-    const isHallDevice = () => this.seats.some((seat) => seat.own && seat.room);
-    this.publisher = new Publisher(this.connection, this.#draw, isHallDevice);
   }
 
   async join(wanted: JoinOptions) {
     this.publisher.start(wanted);
     this.#timer = window.setInterval(() => void this.#measure(), MEASURE_MS);
+    document.addEventListener('visibilitychange', this.resume);
+    addEventListener('focus', this.resume);
     await this.connection.open();
   }
 
   async leave() {
     clearInterval(this.#timer);
-    await this.publisher.stop(() => this.connection.close());
+    document.removeEventListener('visibilitychange', this.resume);
+    removeEventListener('focus', this.resume);
+    this.publisher.stop();
+    await this.connection.close();
   }
 
   get state() {
@@ -101,7 +110,7 @@ export class MediaRoom {
 
   /** The others are heard. */
   get hears(): boolean {
-    return this.state === 'on' && !this.silent && !this.cutOff;
+    return this.state === 'on' && !this.store.state.silent && !this.cutOff;
   }
 
   get mode(): DataMode {
@@ -111,7 +120,7 @@ export class MediaRoom {
   /** The own camera costs more than all else, so it goes off when saving begins. */
   async setMode(mode: DataMode) {
     const beginsSaving = this.mode === 'full' && mode !== 'full';
-    Object.assign(this.publisher.wanted, optionsOf(mode));
+    Object.assign(this.publisher.options, optionsOf(mode));
     this.#allow();
     if (beginsSaving) await this.publisher.setCamera(false);
   }
@@ -122,10 +131,23 @@ export class MediaRoom {
     this.#allow();
   }
 
-  /** Must be called from a press. */
-  async sound() {
-    await this.#room?.startAudio();
+  /** Plays the others' sound. The browser may refuse unless a press calls this. */
+  async #play() {
+    await this.#room?.startAudio().catch(() => {});
+    this.#checkPlayback();
   }
+
+  #checkPlayback() {
+    this.store.set('silent', this.#room?.canPlaybackAudio === false || this.#sounds.paused);
+  }
+
+  /** Brings sound back in both directions after a call, a locked screen or another app. */
+  resume = () => {
+    if (document.hidden || this.state !== 'on') return;
+    this.#sounds.restart();
+    void this.#play();
+    this.publisher.recover();
+  };
 
   #listen(room: Room) {
     for (const event of CHANGES) room.on(event, this.#draw);
@@ -136,7 +158,7 @@ export class MediaRoom {
     room.on(RoomEvent.TrackSubscribed, (track, _, from) => this.#hear(track, from));
     room.on(RoomEvent.TrackUnsubscribed, (track) => this.#unhear(track));
     this.publisher.attach(room);
-    room.on(RoomEvent.AudioPlaybackStatusChanged, () => (this.silent = !room.canPlaybackAudio));
+    room.on(RoomEvent.AudioPlaybackStatusChanged, () => this.#checkPlayback());
   }
 
   #hear(track: RemoteTrack, from: Participant) {
@@ -161,7 +183,7 @@ export class MediaRoom {
     const room = this.#room;
     if (!room) return;
     const me = room.localParticipant;
-    this.publisher.refresh(me);
+    this.publisher.refresh();
     this.seats = [me, ...room.remoteParticipants.values()].map((one) =>
       toMediaParticipant(one, one === me),
     );
@@ -172,7 +194,7 @@ export class MediaRoom {
   /** Pictures are asked for only when they are wanted and the connection carries them. */
   #allow() {
     if (this.#room)
-      this.#subscriptions.update(this.#room, this.publisher.wanted, this.publisher.paused);
+      this.#subscriptions.update(this.#room, this.publisher.wanted, this.store.state.weak);
   }
 
   #resetQuality() {
@@ -187,6 +209,10 @@ export class MediaRoom {
       this.quality = 'none';
       return;
     }
+    this.publisher.refresh();
+    this.#checkPlayback();
+    // No event tells of the end of a call that left the page in front.
+    if (this.store.state.silent && !document.hidden) void this.#play();
     this.#subscriptions.noteSpeaker(room);
     this.#allow();
     const tracks = [...room.remoteParticipants.values(), room.localParticipant].flatMap((one) =>
@@ -200,13 +226,12 @@ export class MediaRoom {
     this.quality =
       sample.loss === null && sample.rtt === null ? this.quality : rateConnection(sample);
     this.#pictures = nextVideoPause(this.#pictures, this.quality);
-    if (this.#pictures.paused !== this.publisher.paused) await this.#pause(this.#pictures.paused);
+    if (this.#pictures.paused !== this.store.state.weak) this.#pause(this.#pictures.paused);
   }
 
-  async #pause(paused: boolean) {
-    this.publisher.paused = paused;
+  #pause(paused: boolean) {
+    this.store.set('weak', paused);
     this.#allow();
-    await this.publisher.applyPause();
     this.#draw();
   }
 }

@@ -60,6 +60,7 @@ export const roomStage = {
   microphone: 'Tiếng',
   camera: 'Hình',
   pausedState: 'tạm dừng',
+  interruptedState: 'bị ngắt',
   waitState: 'đang nối',
   noneState: 'không có',
   documentCount: '{count} bản',

@@ -1,10 +1,6 @@
 <!-- The meeting room's device: paired by a code, it gives the room's picture and sound, and shows a
      check-in code large enough to scan from the last row. -->
 <script lang="ts">
-  import Mic from '@lucide/svelte/icons/mic';
-  import MicOff from '@lucide/svelte/icons/mic-off';
-  import Video from '@lucide/svelte/icons/video';
-  import VideoOff from '@lucide/svelte/icons/video-off';
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
@@ -21,6 +17,7 @@
   import { devices } from '$texts/vi/devices';
   import { hall } from '$texts/vi/hall';
   import { mediaNotice } from '../room/media-notice';
+  import { captureControls } from '../stage/media-controls';
   import { HallDevice } from './device.svelte';
   import HallProjection from './HallProjection.svelte';
 
@@ -168,20 +165,12 @@
     {#if media}
       {@const room = media}
       <footer>
-        <button
-          onclick={() => void room.publisher.setMicrophone(!room.publisher.microphone)}
-          aria-pressed={room.publisher.microphone}
-        >
-          {#if room.publisher.microphone}<Mic size={24} />{:else}<MicOff size={24} />{/if}
-          {t('sound')} <span>{room.publisher.microphone ? t('on') : t('off')}</span>
-        </button>
-        <button
-          onclick={() => void room.publisher.setCamera(!room.publisher.camera)}
-          aria-pressed={room.publisher.camera}
-        >
-          {#if room.publisher.camera}<Video size={24} />{:else}<VideoOff size={24} />{/if}
-          {t('picture')} <span>{room.publisher.camera ? t('on') : t('off')}</span>
-        </button>
+        {#each captureControls(room) as control (control.id)}
+          <button onclick={control.press} aria-pressed={control.pressed}>
+            <control.icon size={24} />
+            {control.label} <span>{control.state}</span>
+          </button>
+        {/each}
         <DeviceChoice onchoose={(kind, id) => void room.publisher.use(kind, id)}>
           {#snippet button(open)}<button onclick={open}>{d('open')}</button>{/snippet}
         </DeviceChoice>

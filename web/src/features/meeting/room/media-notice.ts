@@ -1,6 +1,7 @@
 /** The most important notice about video and audio. It is loaded with the media code. */
 import { texts } from '$lib/i18n';
 import { blur } from '$lib/media/blur/choice.svelte';
+import type { Source } from '$lib/media/machine';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import { roomMedia } from '$texts/vi/room-media';
 import type { Notice } from './notice';
@@ -21,6 +22,7 @@ type Cause =
   | 'hallSilenced'
   | 'unblurred'
   | 'unheard'
+  | 'stillUnheard'
   | 'covered'
   | 'doubled'
   | 'denied'
@@ -50,18 +52,21 @@ export function mediaNotice(media: MediaRoom, down = false): Notice | null {
     });
   }
   if (media.connection.missing) return absent(media.connection, down);
-  if (media.silent) {
-    const press = () => void media.sound();
+  const { silent, silenced, weak, microphone, camera } = media.store.state;
+  if (silent) {
+    const press = () => media.resume();
     return { title: t('silentTitle'), text: '', icon: 'warn', act: t('silentAct'), press };
   }
-  if (media.publisher.silenced) {
+  if (silenced) {
     const hall = media.seats.some((seat) => seat.own && seat.room);
     return hall ? noticeOf('hallSilenced') : noticeOf('silenced', '', { quiet: true });
   }
-  if (media.publisher.unheard) return noticeOf('unheard');
-  if (media.publisher.paused) return noticeOf('weak', 'weak');
-  if (media.publisher.covered) return noticeOf('covered');
-  if (media.publisher.refusedDevice) return noticeOf(media.publisher.refusedDevice);
+  if (media.publisher.status('microphone') === 'interrupted')
+    return interrupted(media, 'microphone');
+  if (weak) return noticeOf('weak', 'weak');
+  if (media.publisher.status('camera') === 'interrupted') return interrupted(media, 'camera');
+  const error = media.publisher.error || microphone.error || camera.error;
+  if (error) return noticeOf(error);
   if (media.doubled) return noticeOf('doubled');
   return blur.state === 'failed' ? noticeOf('unblurred', 'warn', { minor: true }) : null;
 }
@@ -71,6 +76,15 @@ export function stageNotice(media: MediaRoom, down = false): Notice | null {
   const paused = media.seats.some((seat) => seat.paused.length);
   const minor = paused ? noticeOf('paused', '', { quiet: true, minor: true }) : null;
   return mediaNotice(media, down) ?? minor;
+}
+
+function interrupted(media: MediaRoom, source: Source): Notice {
+  const { error, retried } = media.store.state[source];
+  const retry = { act: t(`${source}Act`), press: () => void media.publisher.press(source, true) };
+  if (source === 'camera' || error === 'missing')
+    return noticeOf(error || 'covered', 'warn', retry);
+  const reload = { act: t('stillUnheardAct'), press: () => location.reload() };
+  return retried ? noticeOf('stillUnheard', 'warn', reload) : noticeOf('unheard', 'warn', retry);
 }
 
 function absent({ missing, state }: MediaRoom['connection'], down: boolean): Notice {

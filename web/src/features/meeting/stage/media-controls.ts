@@ -6,53 +6,46 @@ import Video from '@lucide/svelte/icons/video';
 import VideoOff from '@lucide/svelte/icons/video-off';
 import { texts } from '$lib/i18n';
 import { blur } from '$lib/media/blur/choice.svelte';
+import type { Source } from '$lib/media/machine';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import { roomStage } from '$texts/vi/room-stage';
 import type { Control } from './controls';
 
 const t = texts(roomStage);
 
+const STATUS_TEXTS = {
+  on: 'on',
+  off: 'off',
+  connecting: 'waitState',
+  paused: 'pausedState',
+  interrupted: 'interruptedState',
+  unavailable: 'noneState',
+} as const;
+const LOOKS = {
+  microphone: { on: Mic, off: MicOff, letter: 'A' },
+  camera: { on: Video, off: VideoOff, letter: 'V' },
+};
+
+/** A press reverses what the member wants, so one press always switches off. */
+function captureControl(media: MediaRoom | null, source: Source): Control {
+  const status = media?.publisher.status(source) ?? 'connecting';
+  const wanted = !!media?.publisher.wanted[source];
+  const open = wanted && (status === 'on' || status === 'connecting');
+  const blurring = open && source === 'camera' && blur.state === 'loading';
+  const { on, off, letter } = LOOKS[source];
+  return {
+    id: source,
+    label: t(source),
+    state: t(blurring ? 'blurring' : STATUS_TEXTS[status]),
+    icon: open ? on : off,
+    pressed: wanted,
+    letter,
+    press: () => void media?.publisher.press(source, !wanted),
+  };
+}
+
 export function captureControls(media: MediaRoom | null): Control[] {
-  const state = media?.state ?? 'off';
-  const camera = !!media?.publisher.camera;
-  // Without a connection the switch still decides whether the device keeps its owner's speech.
-  const microphone = !!(state === 'lost'
-    ? media?.publisher.microphoneOpen
-    : media?.publisher.microphone);
-  const none = state === 'elsewhere' || state === 'unable';
-  const said = (on: boolean) =>
-    t(state === 'on' ? (on ? 'on' : 'off') : none ? 'noneState' : 'waitState');
-  const paused =
-    state === 'on' && !camera && media?.publisher.paused && media.publisher.wanted.camera;
-  const staysOff = state === 'lost' && !media?.publisher.wanted.camera;
-  const blurring = blur.state === 'loading' && !!media?.publisher.wanted.camera;
-  return [
-    {
-      id: 'microphone',
-      label: t('microphone'),
-      state: state === 'lost' ? t(microphone ? 'on' : 'off') : said(microphone),
-      icon: microphone ? Mic : MicOff,
-      pressed: microphone,
-      letter: 'A',
-      press: () => void media?.publisher.setMicrophone(!microphone),
-    },
-    {
-      id: 'camera',
-      label: t('camera'),
-      state: paused
-        ? t('pausedState')
-        : blurring
-          ? t('blurring')
-          : staysOff
-            ? t('off')
-            : said(camera),
-      icon: camera ? Video : VideoOff,
-      pressed: camera,
-      letter: 'V',
-      press: () =>
-        void media?.publisher.setCamera(state === 'lost' ? staysOff : !camera && !blurring),
-    },
-  ];
+  return [captureControl(media, 'microphone'), captureControl(media, 'camera')];
 }
 
 /** None where the browser cannot share a screen, as on phones. */

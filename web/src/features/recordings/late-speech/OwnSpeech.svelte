@@ -19,11 +19,9 @@
   const { live, media } = untrack(() => ({ ...props }));
   const kept = untrack(() => keptSpeech(live.account, live.session));
   const speaker = watchSpeaking(live, media, kept);
-  let listening = $state(false);
-  /** The turn and the orders to mute at the time when the microphone was closed for listening. */
-  let mutedAt = $state('');
-  const moment = () =>
-    [live.view?.floor?.since, live.view?.my_mutes?.microphone, live.view?.all_muted?.seq].join();
+  // Listening pauses the microphone, and switching the microphone on ends the listening.
+  const listening = $derived(media.store.state.replaying);
+  const listen = (on: boolean) => media.store.set('replaying', on);
 
   $effect(() => {
     kept.inRoom = true;
@@ -38,22 +36,7 @@
   $effect(() => {
     if (media.cutOff) navigator.vibrate?.(400);
   });
-
-  function closeMicrophone() {
-    if (!media.publisher.wanted.microphone) return;
-    mutedAt = moment();
-    void media.publisher.setMicrophone(false);
-  }
-
-  function reopenMicrophone() {
-    if (mutedAt === moment()) void media.publisher.setMicrophone(true);
-    mutedAt = '';
-  }
-
-  $effect(() => untrack(listening ? closeMicrophone : reopenMicrophone));
-  $effect(() => {
-    if (media.publisher.wanted.microphone) listening = false;
-  });
+  $effect(() => () => listen(false));
 </script>
 
 {#if media.cutOff}
@@ -77,7 +60,11 @@
     {#if speaker.mustRepeat}
       <PostNotice priority="answer" title={t('notKept')} text={t('notKeptWhy')} {actions} />
     {/if}
-    <Offer {kept} bind:listening muted={!!mutedAt} />
+    <Offer
+      {kept}
+      bind:listening={() => listening, listen}
+      muted={listening && media.publisher.wanted.microphone}
+    />
   {:else if kept.offered.length}
     <PostNotice priority="info" title={t('afterVote')} />
   {/if}

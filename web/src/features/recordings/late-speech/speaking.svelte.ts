@@ -18,7 +18,7 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   const speaks = $derived(
     holdsFloor(view) && !live.outbox.has('leave-floor') && !live.outbox.has('leave'),
   );
-  const open = $derived(speaks && media.publisher.microphoneOpen);
+  const open = $derived(speaks && media.publisher.mayKeepSpeech);
   const turn = $derived(view.floor?.since);
   const mutes = $derived(view.my_mutes?.microphone ?? 0);
   // Once the chair has muted a speaker, the server refuses the rest of that turn.
@@ -42,9 +42,9 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
   const cutOffAt = new Remembered(`cut-off:${live.account}:${live.session}`, 0, 'tab');
 
   $effect(() => {
-    media.cutOff = cutOff;
+    media.store.set('cutOff', cutOff);
     if (cutOff) kept.outcome = ''; // it would seem to be about this drop
-    return () => (media.cutOff = false);
+    return () => media.store.set('cutOff', false);
   });
 
   $effect(() => {
