@@ -15,6 +15,7 @@ from server.session.log.attendance import tally_of
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import fold
 from server.session.log.state import Motion, State
+from server.session.minutes.corrections import correction_title
 from server.verify.log.vote_history import short_title
 from voting.attendance import attendance_figure
 from voting.paper import Verdict
@@ -44,6 +45,8 @@ def chapters_of(session: str, log: Sequence[LoggedEvent]) -> list[Chapter]:
     end = state.ended_at or state.time
     logged = (_event_chapter(state, entry) for entry in log if entry.time >= state.opened_at)
     chapters = [*_items(state, end), *filter(None, logged), *_gaps_and_opinions(state, end)]
+    recorded = (step for step in state.corrected_steps if step.at >= state.opened_at)
+    chapters += (_incident(step.at, correction_title(state, step), "") for step in recorded)
     return sorted(chapters, key=lambda chapter: (chapter.at, chapter.kind != "roll"))
 
 

@@ -466,9 +466,11 @@ async def the_chair_goes_round(meeting: Meeting) -> None:
     """Hands the chair's role to the deputy and back."""
     chair, deputy = meeting[CHAIR], meeting[DEPUTY]
     await act_on(chair, DEPUTY, "Giao quyền chủ trì")
+    await chair.page.get_by_role("dialog").get_by_role("button", name="Giao quyền chủ trì").click()
     await deputy.sees("Đồng chí đang chủ trì buổi họp này.")
     await deputy.press("Mở trang điều hành")
     await act_on(deputy, CHAIR, "Giao quyền chủ trì")
+    await deputy.page.get_by_role("dialog").get_by_role("button", name="Giao quyền chủ trì").click()
     await meeting.until(lambda view: view["chair"] == meeting.person(CHAIR)["id"])
     # Whoever presides is asked before they leave; her own screen must know that she does no more.
     await expect(deputy.button("Giao quyền chủ trì")).to_have_count(0)

@@ -141,6 +141,7 @@ class Meeting:
         self.switched_on: frozenset[tuple[str, str]] = frozenset()
         self.changed: tuple[str, ...] = ()
         self.excuses: dict[str, str] = {}
+        self.unanswered: frozenset[str] = frozenset()
         self.state = self._first(first)
         self._commands = 0
 
@@ -234,6 +235,7 @@ class Meeting:
             self.switched_on,
             changed,
             excuses=excuses,
+            unanswered=self.unanswered.intersection(excuses),
             sso=self.sso,
         )
 

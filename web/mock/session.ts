@@ -97,6 +97,7 @@ export function baseView(): SessionView {
       'BIÊN BẢN\nhọp chi bộ thường kỳ tháng 12 năm 2026\n\nHôm nay, ngày 03 tháng 12 năm 2026, từ 19 giờ 30 phút, Chi bộ bản Nà Lúa họp kết hợp trực tuyến và tại nhà văn hóa bản.\n\nChủ trì: đồng chí Lò Văn Chung, Bí thư. Thư ký: đồng chí Vi Thị Duyên.\n\nMục 3. Nước sạch cho khu Nà Lúa trên. Đồng chí Hà Thị Mến phát biểu. Đồng chí Bạc Cầm Minh phát biểu.',
     minutes_hash: 'a'.repeat(64),
     minutes_agreed: false,
+    conclusion: '',
     next: {
       act: {
         code: 'open_vote',

@@ -147,6 +147,7 @@ def _procedure(facts: SessionFacts) -> Iterable[str]:
         in_room = say("reports.minutes.in_room", count=facts.in_room)
         yield f"{roll} {in_room}" if facts.in_room and facts.mode != ONE_ROOM else roll
     yield from removal_sentences(facts)
+    yield from facts.corrected_steps
 
 
 def _attendance(facts: SessionFacts) -> Iterable[str]:

@@ -452,6 +452,7 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
         facts = replace(facts, changed=changed, permit_revoked=revoked)
     if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, [state.session])[state.session])
+        facts = replace(facts, unanswered=store.unanswered_absences(conn, state.session))
     if Lookup.KEY_PARTS in asks:
         lacking = cell_boxes.without_part(conn, [state.session])[state.session]
         facts = replace(facts, without_part=lacking)

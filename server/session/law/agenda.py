@@ -88,7 +88,9 @@ def finish_item(case: CommandContext) -> Events:
         raise Unlawful("item_not_voted", number=item.line.number)
     if owed := pending_election_round(state, body.item):
         raise Unlawful("round_owed", text=owed.text)
-    return [*end_turn(state), events.ItemFinished(body.item, body.conclusion.strip())]
+    # A reopened item keeps its conclusion unless the command has one.
+    conclusion = body.conclusion if "conclusion" in body.model_fields_set else item.conclusion
+    return [*end_turn(state), events.ItemFinished(body.item, conclusion.strip())]
 
 
 def _current(state: State, item: str) -> Item:
@@ -134,19 +136,19 @@ def withdraw_floor(case: CommandContext) -> Events:
 
 
 def lower_hand(case: CommandContext) -> Events:
-    """Removes a member from the speakers' queue, unless present, so that nobody is silenced."""
+    """Removes a member from the speakers' queue. The minutes say so if the member is present."""
     body: PersonCommand = case.body
     member = member_of(case.state, body.person)
     if body.person not in case.state.queue:
         return []
-    if member.present:
+    if member.present and not case.state.convened.under_law(3):
         raise Unlawful("hand_of_present_member", name=member.line.name)
     return [events.HandLowered(body.person)]
 
 
 def ready_to_give_floor(case: CommandContext) -> None:
     motion = case.state.pending
-    if motion is not None and motion.stage is MotionStage.OPEN:
+    if motion and motion.stage is MotionStage.OPEN and not case.state.convened.under_law(3):
         raise Unlawful("vote_still_open", number=case.state.items[motion.item].line.number)
 
 

@@ -51,8 +51,9 @@ def in_queue(case: CommandContext) -> bool:
     return case.actor in case.state.queue
 
 
-def dropped_in_queue(case: CommandContext) -> bool:
-    return any(not case.state.members[person].present for person in case.state.queue)
+def hand_to_lower(case: CommandContext) -> bool:
+    state, any_hand = case.state, case.state.convened.under_law(3)
+    return any(any_hand or not state.members[person].present for person in state.queue)
 
 
 def has_floor(case: CommandContext) -> bool:

@@ -66,6 +66,7 @@ class ExternalFacts:
     excuses: Mapping[str, str] = field(default_factory=dict)  # answers to the summons: not coming
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
     sso: SingleSignOn | None = None  # how this device signed in, if not with the password
+    unanswered: frozenset[str] = frozenset()  # whose absence request no leader has answered
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +92,14 @@ class Lookup(Enum):
     KEY_PARTS = auto()  # which of a counting board are on a device without their part
 
 
+class Undo(Enum):
+    """Why no command corrects a command."""
+
+    FINAL = auto()  # the consoles say so beforehand
+    NEEDLESS = auto()  # it takes nothing from anybody, or those affected can reverse it
+    PERSONAL = auto()  # a member's own act, not a step of the chair
+
+
 @dataclass(frozen=True, slots=True)
 class Law:
     """The definition of one command: its role, stages, preconditions and resulting events.
@@ -107,6 +116,7 @@ class Law:
     useful: Callable[[CommandContext], bool] | None = (
         None  # screens offer it only then; None: always
     )
+    undo: str | Undo = field(kw_only=True)  # the command that corrects a mistaken use
     asks: frozenset[Lookup] = frozenset()
     makes: type[Event] | None = None  # its last event, if that contains all of its arguments
     vital: bool = False  # rate-limited with ballots, apart from ordinary commands

@@ -12,6 +12,7 @@ from server.session.law import (
     applicable,
     chair,
     closing,
+    corrections,
     devices,
     guests,
     kinds,
@@ -37,9 +38,11 @@ from server.session.law.case import (
     Laws,
     Lookup,
     RequiredRole,
+    Undo,
     check_preconditions,
     check_role,
 )
+from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.refusal import Unlawful
 from server.session.log import events
@@ -69,9 +72,15 @@ LAWS: Laws = {
         opening.ready_to_open,
         asks=_OPENING,
         makes=events.Opened,
+        undo=Undo.FINAL,
     ),
     "name-secretary": Law(
-        _CHAIR, RUNNING, requests.NameSecretary, opening.name_secretary, makes=events.SecretaryNamed
+        _CHAIR,
+        RUNNING,
+        requests.NameSecretary,
+        opening.name_secretary,
+        makes=events.SecretaryNamed,
+        undo="name-secretary",
     ),
     "start-roll-call": Law(
         _BOTH,
@@ -80,6 +89,7 @@ LAWS: Laws = {
         opening.start_roll_call,
         opening.ready_for_roll_call,
         makes=events.RollCallStarted,
+        undo=Undo.NEEDLESS,
     ),
     "check-in": Law(
         _ANY,
@@ -89,6 +99,7 @@ LAWS: Laws = {
         kinds.require_remote_participation,
         useful=applicable.not_remote,
         vital=True,
+        undo=Undo.PERSONAL,
     ),
     "check-in-by-code": Law(
         _ANY,
@@ -98,12 +109,23 @@ LAWS: Laws = {
         opening.ready_with_room,
         useful=applicable.not_in_room,
         vital=True,
+        undo=Undo.PERSONAL,
     ),
     "mark-in-room": Law(
-        _BOTH, COUNTED, requests.MarkInRoom, opening.mark_in_room, opening.ready_with_room
+        _BOTH,
+        COUNTED,
+        requests.MarkInRoom,
+        opening.mark_in_room,
+        opening.ready_with_room,
+        undo="strike-check-in",
     ),
     "mark-all-in-room": Law(
-        _BOTH, COUNTED, sheets.MarkAllInRoom, sheets.mark_all_in_room, sheets.ready_for_sheet
+        _BOTH,
+        COUNTED,
+        sheets.MarkAllInRoom,
+        sheets.mark_all_in_room,
+        sheets.ready_for_sheet,
+        undo="strike-check-in",
     ),
     "strike-check-in": Law(
         _BOTH,
@@ -112,10 +134,18 @@ LAWS: Laws = {
         opening.strike_check_in,
         opening.ready_with_room,
         asks=_EXCUSES,
+        undo="mark-in-room",
     ),
-    "mark-absent": Law(_BOTH, COUNTED, requests.MarkAbsent, opening.mark_absent),
+    "mark-absent": Law(
+        _BOTH, COUNTED, requests.MarkAbsent, opening.mark_absent, undo="mark-absent"
+    ),
     "vouch": Law(
-        _BOTH, COUNTED, requests.PersonCommand, opening.vouch, kinds.require_remote_participation
+        _BOTH,
+        COUNTED,
+        requests.PersonCommand,
+        opening.vouch,
+        kinds.require_remote_participation,
+        undo=Undo.FINAL,
     ),
     "finish-roll-call": Law(
         _CHAIR,
@@ -125,6 +155,7 @@ LAWS: Laws = {
         opening.ready_to_finish_roll_call,
         asks=_EXCUSES,
         makes=events.RollCallFinished,
+        undo="mark-absent",
     ),
     "approve-agenda": Law(
         _CHAIR,
@@ -133,6 +164,7 @@ LAWS: Laws = {
         opening.approve_agenda,
         opening.ready_to_approve_agenda,
         makes=events.AgendaApproved,
+        undo="add-item",
     ),
     "start-item": Law(
         _CHAIR,
@@ -141,6 +173,7 @@ LAWS: Laws = {
         agenda.start_item,
         agenda.ready_to_start_item,
         useful=applicable.items_to_start,
+        undo="postpone-item",
     ),
     "finish-item": Law(
         _CHAIR,
@@ -149,9 +182,34 @@ LAWS: Laws = {
         agenda.finish_item,
         useful=applicable.at_item,
         makes=events.ItemFinished,
+        undo="reopen-item",
     ),
     "postpone-item": Law(
-        _CHAIR, _ITEMS, requests.PostponeItem, agenda.postpone_item, makes=events.ItemPostponed
+        _CHAIR,
+        _ITEMS,
+        requests.PostponeItem,
+        agenda.postpone_item,
+        makes=events.ItemPostponed,
+        undo="reopen-item",
+    ),
+    "reopen-item": Law(
+        _CHAIR,
+        _LATE,
+        requests.ItemCommand,
+        corrections.reopen_item,
+        corrections.ready_to_reopen_item,
+        useful=corrections.any_item_over,
+        makes=events.ItemReopened,
+        undo="finish-item",
+    ),
+    "add-item": Law(
+        _CHAIR,
+        _only(Stage.AGENDA, Stage.ITEMS),
+        corrections.AddItem,
+        corrections.add_item,
+        opening.ready_to_approve_agenda,
+        makes=events.ItemAdded,
+        undo="postpone-item",
     ),
     "show-paper": Law(
         _CHAIR,
@@ -160,6 +218,7 @@ LAWS: Laws = {
         showing.show_paper,
         useful=showing.has_papers,
         makes=events.PaperShown,
+        undo="put-paper-away",
     ),
     "put-paper-away": Law(
         _CHAIR,
@@ -168,6 +227,7 @@ LAWS: Laws = {
         showing.put_paper_away,
         useful=showing.is_showing,
         makes=events.PaperPutAway,
+        undo="show-paper",
     ),
     "ask-floor": Law(
         _ANY,
@@ -176,6 +236,7 @@ LAWS: Laws = {
         agenda.ask_floor,
         useful=applicable.may_ask_floor,
         makes=events.FloorAsked,
+        undo=Undo.PERSONAL,
     ),
     "withdraw-floor": Law(
         _ANY,
@@ -184,14 +245,16 @@ LAWS: Laws = {
         agenda.withdraw_floor,
         useful=applicable.in_queue,
         makes=events.FloorWithdrawn,
+        undo=Undo.PERSONAL,
     ),
     "lower-hand": Law(
         _CHAIR,
         RUNNING,
         requests.PersonCommand,
         agenda.lower_hand,
-        useful=applicable.dropped_in_queue,
+        useful=applicable.hand_to_lower,
         makes=events.HandLowered,
+        undo="give-floor",
     ),
     "give-floor": Law(
         _CHAIR,
@@ -200,14 +263,32 @@ LAWS: Laws = {
         agenda.give_floor,
         agenda.ready_to_give_floor,
         makes=events.FloorGiven,
+        undo="end-floor",
     ),
     "end-floor": Law(
-        _CHAIR, RUNNING, requests.Command, agenda.end_floor, agenda.ready_to_end_floor
+        _CHAIR,
+        RUNNING,
+        requests.Command,
+        agenda.end_floor,
+        agenda.ready_to_end_floor,
+        undo="give-floor",
     ),
     "leave-floor": Law(
-        _ANY, RUNNING, requests.Command, agenda.leave_floor, useful=applicable.has_floor
+        _ANY,
+        RUNNING,
+        requests.Command,
+        agenda.leave_floor,
+        useful=applicable.has_floor,
+        undo=Undo.PERSONAL,
     ),
-    "mute": Law(_CHAIR, RUNNING | GATHERING, requests.MutePerson, agenda.mute, makes=events.Muted),
+    "mute": Law(
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.MutePerson,
+        agenda.mute,
+        makes=events.Muted,
+        undo=Undo.NEEDLESS,
+    ),
     "mute-all": Law(
         _CHAIR,
         RUNNING | GATHERING,
@@ -215,9 +296,24 @@ LAWS: Laws = {
         agenda.mute_all,
         agenda.has_media,
         makes=events.AllMuted,
+        undo=Undo.NEEDLESS,
     ),
     "remove": Law(
-        _CHAIR, RUNNING | GATHERING, requests.RemovePerson, agenda.remove, makes=events.Removed
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.RemovePerson,
+        agenda.remove,
+        makes=events.Removed,
+        undo="readmit",
+    ),
+    "readmit": Law(
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.PersonCommand,
+        corrections.readmit,
+        useful=corrections.any_removed,
+        makes=events.Readmitted,
+        undo="remove",
     ),
     "note-standing": Law(
         _BOTH,
@@ -226,6 +322,7 @@ LAWS: Laws = {
         standing.note_standing,
         standing.ready_to_note_standing,
         makes=events.StandingNoted,
+        undo="note-standing",
     ),
     "revoke-device": Law(
         _ANY,
@@ -234,8 +331,16 @@ LAWS: Laws = {
         devices.revoke_device,
         useful=applicable.has_device,
         makes=events.DeviceKeyRevoked,
+        undo=Undo.PERSONAL,
     ),
-    "leave": Law(_ANY, RUNNING, requests.Command, opening.leave, useful=applicable.may_leave),
+    "leave": Law(
+        _ANY,
+        RUNNING,
+        requests.Command,
+        opening.leave,
+        useful=applicable.may_leave,
+        undo=Undo.PERSONAL,
+    ),
     "begin-step": Law(
         _CHAIR,
         _ITEMS,
@@ -243,19 +348,42 @@ LAWS: Laws = {
         tasks.begin_step,
         useful=applicable.at_item,
         makes=events.StepBegun,
+        undo="begin-step",
     ),
-    "give-task": Law(_BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=events.TaskGiven),
+    "give-task": Law(
+        _BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=events.TaskGiven, undo="withdraw-task"
+    ),
     "withdraw-task": Law(
-        _BOTH, _LATE, tasks.TaskCommand, tasks.withdraw_task, makes=events.TaskWithdrawn
+        _BOTH,
+        _LATE,
+        tasks.TaskCommand,
+        tasks.withdraw_task,
+        makes=events.TaskWithdrawn,
+        undo="give-task",
     ),
     "review-task": Law(
-        _BOTH, _LATE, tasks.ReviewTask, tasks.review_task, makes=events.TaskReviewed
+        _BOTH,
+        _LATE,
+        tasks.ReviewTask,
+        tasks.review_task,
+        makes=events.TaskReviewed,
+        undo="review-task",
     ),
     "petition": Law(
-        _BOTH, _LATE, tasks.MakePetition, tasks.make_petition, makes=events.PetitionMade
+        _BOTH,
+        _LATE,
+        tasks.MakePetition,
+        tasks.make_petition,
+        makes=events.PetitionMade,
+        undo="withdraw-petition",
     ),
     "withdraw-petition": Law(
-        _BOTH, _LATE, tasks.PetitionCommand, tasks.withdraw_petition, makes=events.PetitionWithdrawn
+        _BOTH,
+        _LATE,
+        tasks.PetitionCommand,
+        tasks.withdraw_petition,
+        makes=events.PetitionWithdrawn,
+        undo="petition",
     ),
     "claim-score": Law(
         _BOTH,
@@ -264,6 +392,7 @@ LAWS: Laws = {
         scoring.claim_score,
         scoring.ready_to_score,
         makes=events.ScoreClaimed,
+        undo="claim-score",
     ),
     "agree-score": Law(
         _CHAIR,
@@ -273,23 +402,40 @@ LAWS: Laws = {
         scoring.require_votes_over,
         useful=scoring.score_to_agree,
         makes=events.ScoreAgreed,
+        undo="claim-score",
     ),
     "correct-note": Law(
-        _BOTH, COUNTED, tasks.CorrectNote, tasks.correct_note, makes=events.NoteCorrected
+        _BOTH,
+        COUNTED,
+        tasks.CorrectNote,
+        tasks.correct_note,
+        makes=events.NoteCorrected,
+        undo="note",
     ),
-    "note": Law(_BOTH, COUNTED, requests.AddNote, agenda.add_note),
+    "note": Law(_BOTH, COUNTED, requests.AddNote, agenda.add_note, undo="correct-note"),
     "reserve-opinion": Law(
         _ANY,
         _LATE,
         requests.ReserveOpinion,
         agenda.reserve_opinion,
         useful=applicable.is_checked_in,
+        undo=Undo.PERSONAL,
     ),
     "propose-motion": Law(
-        _CHAIR, _ITEMS, requests.ProposeMotion, votes.propose_motion, useful=applicable.at_item
+        _CHAIR,
+        _ITEMS,
+        requests.ProposeMotion,
+        votes.propose_motion,
+        useful=applicable.at_item,
+        undo="propose-motion",
     ),
     "propose-matter": Law(
-        _CHAIR, _ITEMS, matters.ProposeMatter, matters.propose_matter, useful=applicable.at_item
+        _CHAIR,
+        _ITEMS,
+        matters.ProposeMatter,
+        matters.propose_matter,
+        useful=applicable.at_item,
+        undo="propose-matter",
     ),
     **DRAFT_LAWS,
     "open-vote": Law(
@@ -299,9 +445,15 @@ LAWS: Laws = {
         votes.open_vote,
         useful=applicable.motion_proposed,
         asks=_VOTING,
+        undo="void-vote",
     ),
     "extend-vote": Law(
-        _CHAIR, _ITEMS, requests.ExtendVote, votes.extend_vote, useful=applicable.vote_open
+        _CHAIR,
+        _ITEMS,
+        requests.ExtendVote,
+        votes.extend_vote,
+        useful=applicable.vote_open,
+        undo="close-vote",
     ),
     "cast-ballot": Law(
         _ANY,
@@ -311,6 +463,7 @@ LAWS: Laws = {
         useful=applicable.may_cast,
         vital=True,
         makes=events.BallotCast,
+        undo=Undo.PERSONAL,
     ),
     "request-box": Law(
         _CHAIR,
@@ -318,6 +471,7 @@ LAWS: Laws = {
         requests.RequestBox,
         secret_ballots.request_box,
         useful=secret_ballots.may_request,
+        undo="request-box",
     ),
     "show-slip": Law(
         _ANY,
@@ -326,6 +480,7 @@ LAWS: Laws = {
         secret_ballots.show_slip,
         useful=secret_ballots.may_mark,
         makes=events.SlipShown,
+        undo=Undo.PERSONAL,
     ),
     "hide-slip": Law(
         _ANY,
@@ -334,6 +489,7 @@ LAWS: Laws = {
         secret_ballots.hide_slip,
         useful=secret_ballots.is_marking,
         makes=events.SlipHidden,
+        undo=Undo.PERSONAL,
     ),
     "enter-hand": Law(
         _BOTH,
@@ -342,6 +498,7 @@ LAWS: Laws = {
         votes.enter_hand,
         useful=applicable.hands_to_enter,
         makes=events.HandEntered,
+        undo="enter-hands",
     ),
     "enter-hands": Law(
         _BOTH,
@@ -350,9 +507,15 @@ LAWS: Laws = {
         sheets.enter_hands,
         sheets.ready_for_sheet,
         useful=applicable.hands_to_enter,
+        undo="enter-hands",
     ),
     "close-vote": Law(
-        _CHAIR, _ITEMS, requests.CloseVote, votes.close_vote, useful=applicable.vote_open
+        _CHAIR,
+        _ITEMS,
+        requests.CloseVote,
+        votes.close_vote,
+        useful=applicable.vote_open,
+        undo="void-vote",
     ),
     "enter-count": Law(
         _ANY,
@@ -360,6 +523,7 @@ LAWS: Laws = {
         paper_ballots.EnterCount,
         paper_ballots.enter_count,
         useful=paper_ballots.may_count,
+        undo=Undo.PERSONAL,
     ),
     "photograph-sheet": Law(
         _ANY,
@@ -369,6 +533,7 @@ LAWS: Laws = {
         useful=paper_ballots.may_count,
         makes=events.SheetPhotographed,
         most_bytes=2 * paper_ballots.MAX_PHOTO_BYTES,
+        undo=Undo.PERSONAL,
     ),
     "confirm-count": Law(
         _ANY,
@@ -377,6 +542,7 @@ LAWS: Laws = {
         paper_ballots.confirm_count,
         useful=paper_ballots.may_count,
         makes=events.CountConfirmed,
+        undo=Undo.PERSONAL,
     ),
     "object": Law(
         _ANY,
@@ -385,6 +551,7 @@ LAWS: Laws = {
         votes.object_to_vote,
         useful=applicable.may_object,
         makes=events.ObjectionRaised,
+        undo=Undo.PERSONAL,
     ),
     "announce": Law(
         _CHAIR,
@@ -393,6 +560,7 @@ LAWS: Laws = {
         votes.announce,
         useful=applicable.to_announce,
         asks=_RECORDING,
+        undo=Undo.FINAL,
     ),
     "void-vote": Law(
         _CHAIR,
@@ -401,6 +569,7 @@ LAWS: Laws = {
         votes.void_vote,
         useful=applicable.vote_pending,
         makes=events.VoteVoided,
+        undo="repeat-vote",
     ),
     "repeat-vote": Law(
         _CHAIR,
@@ -409,6 +578,7 @@ LAWS: Laws = {
         votes.repeat_vote,
         useful=applicable.vote_to_repeat,
         asks=_RECORDING,
+        undo="void-vote",
     ),
     "answer-guest": Law(
         _CHAIR,
@@ -417,9 +587,15 @@ LAWS: Laws = {
         guests.answer_guest,
         useful=guests.any_guest_there,
         makes=events.GuestAnswered,
+        undo="answer-guest",
     ),
     "allow-chat": Law(
-        _CHAIR, RUNNING | GATHERING, requests.AllowChat, agenda.allow_chat, makes=events.ChatAllowed
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.AllowChat,
+        agenda.allow_chat,
+        makes=events.ChatAllowed,
+        undo="allow-chat",
     ),
     "say": Law(
         _ANY,
@@ -428,6 +604,7 @@ LAWS: Laws = {
         agenda.say_message,
         useful=applicable.may_chat,
         makes=events.MessageSaid,
+        undo=Undo.PERSONAL,
     ),
     "recess": Law(
         _CHAIR,
@@ -436,6 +613,7 @@ LAWS: Laws = {
         closing.begin_recess,
         closing.ready_for_recess,
         makes=events.RecessBegun,
+        undo="resume",
     ),
     "resume": Law(
         _CHAIR,
@@ -445,6 +623,7 @@ LAWS: Laws = {
         closing.ready_to_resume,
         asks=_RECORDING,
         makes=events.Resumed,
+        undo="recess",
     ),
     "conclude": Law(
         _CHAIR,
@@ -453,6 +632,7 @@ LAWS: Laws = {
         closing.conclude,
         closing.ready_to_conclude,
         makes=events.Concluded,
+        undo="reopen-item",
     ),
     "read-minutes": Law(
         _CHAIR,
@@ -461,6 +641,7 @@ LAWS: Laws = {
         closing.read_minutes,
         closing.ready_to_read_minutes,
         makes=events.MinutesRead,
+        undo="reopen-item",
     ),
     "agree-minutes": Law(
         _CHAIR,
@@ -469,6 +650,7 @@ LAWS: Laws = {
         closing.agree_minutes,
         closing.ready_to_agree_minutes,
         useful=applicable.minutes_to_agree,
+        undo="reopen-item",
     ),
     "close": Law(
         _CHAIR,
@@ -477,17 +659,24 @@ LAWS: Laws = {
         closing.close,
         closing.ready_to_close,
         makes=events.Closed,
+        undo=Undo.FINAL,
     ),
     "adjourn": Law(
-        _CHAIR, RUNNING | GATHERING, requests.Adjourn, closing.adjourn, makes=events.Adjourned
+        _CHAIR,
+        RUNNING | GATHERING,
+        requests.Adjourn,
+        closing.adjourn,
+        makes=events.Adjourned,
+        undo=Undo.FINAL,
     ),
-    "abandon": Law(_CHAIR, RUNNING | GATHERING, requests.Reason, closing.abandon),
+    "abandon": Law(_CHAIR, RUNNING | GATHERING, requests.Reason, closing.abandon, undo=Undo.FINAL),
     "end-leaderless": Law(
         RequiredRole.SECRETARY,
         RUNNING,
         requests.Reason,
         leaderless.end_leaderless,
         leaderless.ready_to_end_leaderless,
+        undo=Undo.FINAL,
     ),
     "ask-chair": Law(
         RequiredRole.DEPUTY_OR_SECRETARY,
@@ -497,6 +686,7 @@ LAWS: Laws = {
         chair.ready_to_ask_chair,
         useful=applicable.may_ask_chair,
         makes=events.ChairAsked,
+        undo=Undo.NEEDLESS,
     ),
     "answer": Law(
         _CHAIR,
@@ -505,6 +695,7 @@ LAWS: Laws = {
         chair.answer_chair_question,
         useful=applicable.chair_asked,
         makes=events.ChairAnswered,
+        undo=Undo.NEEDLESS,
     ),
     "take-chair": Law(
         RequiredRole.DEPUTY,
@@ -513,6 +704,7 @@ LAWS: Laws = {
         chair.take_chair,
         chair.ready_to_take_chair,
         makes=events.ChairTaken,
+        undo="hand-chair",
     ),
     "correct-report": Law(
         _BOTH,
@@ -521,6 +713,7 @@ LAWS: Laws = {
         report.correct_report,
         report.ready_to_correct,
         makes=events.ReportCorrected,
+        undo=Undo.FINAL,
     ),
     "hand-chair": Law(
         _CHAIR,
@@ -528,8 +721,10 @@ LAWS: Laws = {
         requests.PersonCommand,
         chair.hand_chair,
         makes=events.ChairHanded,
+        undo=Undo.FINAL,
     ),
 }
+FINAL_COMMANDS = [name for name, law in LAWS.items() if law.undo is Undo.FINAL]
 
 
 def decide(command: str, case: CommandContext) -> Events:
@@ -540,7 +735,10 @@ def decide(command: str, case: CommandContext) -> Events:
     law = LAWS[command]
     check_preconditions(law, case)
     with in_wording(case.state.convened.wording):
-        return law.decide(secrets.redact_secret_text(command, case))
+        decided = law.decide(secrets.redact_secret_text(command, case))
+    if case.body.warn:
+        require_no_warning(case, decided)
+    return decided
 
 
 def decide_once(command: str, case: CommandContext) -> Events:

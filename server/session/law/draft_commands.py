@@ -9,7 +9,7 @@ from server.base.texts import say
 from server.base.times import from_text
 from server.session.law import draft_amendments as amendments
 from server.session.law import draft_requests, draft_votes, drafts
-from server.session.law.case import CommandContext, Events, Law, Laws, Lookup, RequiredRole
+from server.session.law.case import CommandContext, Events, Law, Laws, Lookup, RequiredRole, Undo
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
@@ -26,7 +26,15 @@ _CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, Requi
 
 def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], Events]) -> Law:
     recording = frozenset({Lookup.RECORDING})
-    return Law(_CHAIR, _ITEMS, carries, decide, useful=draft_votes.draft_to_put, asks=recording)
+    return Law(
+        _CHAIR,
+        _ITEMS,
+        carries,
+        decide,
+        useful=draft_votes.draft_to_put,
+        asks=recording,
+        undo="void-vote",
+    )
 
 
 DRAFT_LAWS: Laws = {
@@ -37,6 +45,7 @@ DRAFT_LAWS: Laws = {
         drafts.edit_draft,
         useful=drafts.any_draftable,
         most_bytes=draft_requests.MAX_BODY_BYTES,
+        undo="edit-draft",
     ),
     "withdraw-draft": Law(
         _CHAIR,
@@ -45,6 +54,7 @@ DRAFT_LAWS: Laws = {
         drafts.withdraw_draft,
         useful=drafts.any_changeable,
         makes=log_events.DraftWithdrawn,
+        undo="edit-draft",
     ),
     "restore-part": Law(
         _BOTH,
@@ -52,6 +62,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.RestorePart,
         amendments.restore_part,
         useful=drafts.any_changeable,
+        undo="edit-draft",
     ),
     "propose-amendment": Law(
         _ANY,
@@ -60,6 +71,7 @@ DRAFT_LAWS: Laws = {
         amendments.propose_amendment,
         useful=amendments.may_amend,
         makes=log_events.AmendmentProposed,
+        undo=Undo.PERSONAL,
     ),
     "withdraw-amendment": Law(
         _ANY,
@@ -68,6 +80,7 @@ DRAFT_LAWS: Laws = {
         amendments.withdraw_amendment,
         useful=amendments.any_of_mine,
         makes=log_events.AmendmentWithdrawn,
+        undo=Undo.PERSONAL,
     ),
     "take-amendment": Law(
         _BOTH,
@@ -75,6 +88,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.AmendmentCommand,
         amendments.take_amendment,
         useful=amendments.any_amendment,
+        undo="restore-part",
     ),
     "set-aside-amendment": Law(
         _BOTH,
@@ -82,6 +96,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.AmendmentCommand,
         amendments.set_aside_amendment,
         useful=amendments.any_amendment,
+        undo="edit-draft",
     ),
     "put-amendment": _put(draft_requests.PutAmendment, draft_votes.put_amendment),
     "put-point": _put(draft_requests.PutPoint, draft_votes.put_point),

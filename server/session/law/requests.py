@@ -11,9 +11,14 @@ from server.session.log.events import Choice, NoteKind, Standing
 
 
 class Command(Model):
-    """`command_id` (a UUID made on the device) makes every command idempotent."""
+    """`command_id` (a UUID made on the device) makes every command idempotent.
+
+    With `warn`, a command that would lose the quorum, change a threshold or excuse an absence that
+    nobody answered is refused with the code `warning`. To go ahead, send it again without.
+    """
 
     command_id: str = Field(min_length=8, max_length=64)
+    warn: bool = False
 
 
 class PersonCommand(Command):

@@ -12,7 +12,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
 
-_WORDS = ("text", "conclusion", "result")  # of matters that name people, see matters.py
+_WORDS = ("text", "conclusion", "result", "title")  # of matters that name people, see matters.py
 # Commands that members keep under a secret item. They are logged without their text.
 _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 

@@ -25,6 +25,27 @@ class ItemPostponed:
 
 
 @dataclass(frozen=True, slots=True)
+class ItemReopened:
+    """The chair returned to a finished or postponed item. The current item waits again."""
+
+    TYPE: ClassVar[str] = "item-reopened"
+    item: str
+
+
+@dataclass(frozen=True, slots=True)
+class ItemAdded:
+    """The chair added a discussion before a waiting item, and states that the cell `agreed`."""
+
+    TYPE: ClassVar[str] = "item-added"
+    item: str
+    number: int
+    title: str
+    minutes: int
+    before: str | None  # None: at the end
+    agreed: bool
+
+
+@dataclass(frozen=True, slots=True)
 class FloorAsked:
     TYPE: ClassVar[str] = "floor-asked"
     person: str
@@ -38,7 +59,7 @@ class FloorWithdrawn:
 
 @dataclass(frozen=True, slots=True)
 class HandLowered:
-    """The chair took a disconnected member out of the queue for the floor."""
+    """The chair took a member out of the speakers' queue; before law 3, only if disconnected."""
 
     TYPE: ClassVar[str] = "hand-lowered"
     person: str
@@ -75,6 +96,8 @@ ItemEvent = (
     ItemStarted
     | ItemFinished
     | ItemPostponed
+    | ItemReopened
+    | ItemAdded
     | FloorAsked
     | FloorWithdrawn
     | HandLowered

@@ -116,6 +116,14 @@ class Removed:
 
 
 @dataclass(frozen=True, slots=True)
+class Readmitted:
+    """The chair ended a removal. The member has their earlier attendance again."""
+
+    TYPE: ClassVar[str] = "readmitted"
+    person: str
+
+
+@dataclass(frozen=True, slots=True)
 class StandingNoted:
     """A member was suspended or prosecuted (also: indicted, detained) and no longer takes part.
 
@@ -140,6 +148,7 @@ PeopleEvent = (
     | MarkedAbsent
     | Left
     | Removed
+    | Readmitted
     | StandingNoted
 )
 

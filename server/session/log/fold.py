@@ -6,7 +6,15 @@ from datetime import UTC, datetime
 from typing import Any
 
 from server.base.times import from_text
-from server.session.log import events, fold_boxes, fold_drafts, fold_items, fold_people, fold_votes
+from server.session.log import (
+    events,
+    fold_boxes,
+    fold_corrections,
+    fold_drafts,
+    fold_items,
+    fold_people,
+    fold_votes,
+)
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
@@ -106,6 +114,7 @@ def _changed(state: State, logged: LoggedEvent) -> State:
     for part in (
         fold_people.apply_people_event,
         fold_items.apply_item_event,
+        fold_corrections.apply_correction_event,
         fold_votes.apply_vote_event,
         fold_boxes.apply_box_event,
         _course,

@@ -17,33 +17,20 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
     now = logged.time
     match logged.event:
         case events.ItemStarted(item):
-            before, current = state.items[item], replace(state, current=item)
-            started, spans = before.started_at or now, (*before.spans, Interval(now, None))
-            return _item(current, item, stage=ItemStage.CURRENT, started_at=started, spans=spans)
+            return enter_item(state, item, now)
         case events.ItemFinished(item, conclusion):
-            left, spans = replace(state, current=None), _ended(state, item, now)
-            return _item(
-                left,
-                item,
-                stage=ItemStage.DONE,
-                ended_at=now,
-                spans=spans,
-                conclusion=conclusion,
+            return leave_item(
+                state, item, now, stage=ItemStage.DONE, ended_at=now, conclusion=conclusion
             )
         case events.ItemPostponed(item, reason):
-            left = replace(state, current=None if state.current == item else state.current)
-            spans = _ended(state, item, now)
-            return _item(left, item, stage=ItemStage.POSTPONED, spans=spans, postponed_why=reason)
+            return leave_item(state, item, now, stage=ItemStage.POSTPONED, postponed_why=reason)
         case events.FloorAsked(person):
             return replace(_asked(state, person, now), queue=(*state.queue, person))
-        case events.FloorWithdrawn(person) | events.HandLowered(person):
-            queue = tuple(p for p in state.queue if p != person)
-            return replace(_asked(state, person, None), queue=queue)
+        case events.FloorWithdrawn(person):
+            return leave_queue(state, person)
         case events.FloorGiven(person):
             turn = Turn(person, state.current, now, None)
-            queue = tuple(p for p in state.queue if p != person)
-            speaking = replace(state, floor=turn, turns=(*state.turns, turn), queue=queue)
-            return _asked(speaking, person, None)
+            return replace(leave_queue(state, person), floor=turn, turns=(*state.turns, turn))
         case events.FloorEnded(person):
             return remove_from_floor(state, person, now)
         case events.AllMuted() as order:
@@ -61,8 +48,23 @@ def _item(state: State, item: str, **change: Any) -> State:
     return replace(state, items=items)
 
 
-def _ended(state: State, item: str, now: datetime) -> tuple[Interval, ...]:
-    return tuple(replace(span, end=span.end or now) for span in state.items[item].spans)
+def enter_item(state: State, item: str, now: datetime) -> State:
+    before, current = state.items[item], replace(state, current=item)
+    started, spans = before.started_at or now, (*before.spans, Interval(now, None))
+    return _item(
+        current, item, stage=ItemStage.CURRENT, started_at=started, ended_at=None, spans=spans
+    )
+
+
+def leave_item(state: State, item: str, now: datetime, **change: Any) -> State:
+    left = replace(state, current=None if state.current == item else state.current)
+    spans = tuple(replace(span, end=span.end or now) for span in state.items[item].spans)
+    return _item(left, item, spans=spans, **change)
+
+
+def leave_queue(state: State, person: str) -> State:
+    queue = tuple(waiting for waiting in state.queue if waiting != person)
+    return replace(_asked(state, person, None), queue=queue)
 
 
 def _asked(state: State, person: str, at: Any) -> State:

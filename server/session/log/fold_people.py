@@ -81,6 +81,7 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
                 reason=reason,
                 connected=False,
                 attendance=Attendance.REMOVED,
+                before_removal=state.members[person],
                 since=now,
             )
             left = replace(_with(state, person, gone), minutes_stale=True)

@@ -30,8 +30,8 @@ TRANSITIONS: dict[Stage, frozenset[Stage]] = {
     Stage.ROLL_CALL: frozenset({Stage.AGENDA}) | BROKEN_OFF,
     Stage.AGENDA: frozenset({Stage.ITEMS, Stage.RECESS}) | BROKEN_OFF,
     Stage.ITEMS: frozenset({Stage.CONCLUDING, Stage.RECESS}) | BROKEN_OFF,
-    Stage.CONCLUDING: frozenset({Stage.MINUTES, Stage.RECESS}) | BROKEN_OFF,
-    Stage.MINUTES: frozenset({Stage.CLOSED, Stage.RECESS}) | BROKEN_OFF,
+    Stage.CONCLUDING: frozenset({Stage.ITEMS, Stage.MINUTES, Stage.RECESS}) | BROKEN_OFF,
+    Stage.MINUTES: frozenset({Stage.ITEMS, Stage.CLOSED, Stage.RECESS}) | BROKEN_OFF,
     Stage.RECESS: frozenset({Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
     | BROKEN_OFF,
     Stage.CLOSED: frozenset(),

@@ -20,9 +20,13 @@ from server.session.log.events import (
     DocumentLine,
     DraftQuestion,
     EligibilitySum,
+    HandLowered,
     HeadWitnessed,
+    ItemAdded,
+    ItemReopened,
     NoteKind,
     PaperShown,
+    Readmitted,
     ReportReceived,
     ReportReviewed,
     RosterLine,
@@ -112,6 +116,7 @@ class Member:
     how: str = ""  # how the last check-in was made
     arrivals: tuple[Arrival, ...] = ()
     unmarked: "Member | None" = None  # before the secretary entered them in the meeting room
+    before_removal: "Member | None" = None
     vouched_by: tuple[str, ...] = ()
     reason: str = ""  # of absence, leaving or removal
     certificates: tuple[Certificate, ...] = ()
@@ -187,7 +192,7 @@ class Item:
     stage: ItemStage = ItemStage.WAITING
     started_at: datetime | None = None
     ended_at: datetime | None = None
-    spans: tuple[Interval, ...] = ()  # when it was the current item; several if postponed
+    spans: tuple[Interval, ...] = ()  # when it was the current item; several if taken up again
     conclusion: str = ""
     postponed_why: str = ""
 
@@ -376,6 +381,16 @@ class Showing:
 
 
 @dataclass(frozen=True, slots=True)
+class CorrectedStep:
+    """A correction by the chair. A readmission keeps the time and reason of the removal."""
+
+    event: Readmitted | ItemReopened | ItemAdded | HandLowered
+    at: datetime
+    removed_at: datetime | None = None
+    removed_for: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class ChairQuestion:
     """A pending check on whether the chair is there: when asked, and who has acted since."""
 
@@ -422,6 +437,7 @@ class State:
     roll_at: datetime | None = None  # when it was finished
     standings: tuple[tuple[datetime, StandingNoted], ...] = ()  # noted since the convening
     struck: tuple[tuple[str, Interval], ...] = ()  # entries taken back after the roll was finished
+    corrected_steps: tuple[CorrectedStep, ...] = ()
     agenda_approved_at: datetime | None = None
     recesses: tuple[Interval, ...] = ()
     ended_at: datetime | None = None

@@ -27,6 +27,7 @@ from server.session.log.state import (
     MotionStage,
     State,
 )
+from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import CourseFacts, course_facts
 from server.session.minutes.drafts import DraftFacts, draft_facts
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
@@ -178,6 +179,8 @@ class SessionFacts:
     head: str
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
     amendments: tuple[Amendment, ...] = ()  # of the summons
+    corrected_steps: tuple[str, ...] = ()  # a sentence for each
+    added_items: tuple[int, ...] = ()  # their numbers
     drafts: tuple[DraftFacts, ...] = ()
 
     @property
@@ -334,6 +337,12 @@ def session_facts(
         head_seq=state.seq,
         head=state.head,
         amendments=state.amendments,
+        corrected_steps=tuple(correction_sentence(state, step) for step in state.corrected_steps),
+        added_items=tuple(
+            item.line.number
+            for item in state.items.values()
+            if item.line not in state.convened.items
+        ),
         drafts=draft_facts(state),
     )
 

@@ -190,10 +190,11 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
         before = names(map(comrade, facts.secretaries_before))
         yield paragraph(text("secretaries_before", names=before))
     yield from _attendance(facts)
+    planned = [item for item in facts.items if item.number not in facts.added_items]
     listed = str if wording_before(2) else quoted
-    items = names(text("agenda_item", number=i.number, title=listed(i.title)) for i in facts.items)
-    if facts.items:
-        wording = text("agenda", count=len(facts.items), items=items)
+    items = names(text("agenda_item", number=i.number, title=listed(i.title)) for i in planned)
+    if planned:
+        wording = text("agenda", count=len(planned), items=items)
         at = facts.agenda_approved_at
         agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
         yield paragraph(f"{wording} {agreed}")
@@ -201,6 +202,7 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     for item in facts.items:
         draft = next((draft for draft in facts.drafts if draft.item == item.number), None)
         yield from _item(item, course.step_paragraphs(facts, item.number), draft)
+    yield from map(paragraph, facts.corrected_steps)
     if facts.speakers:
         yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
     for remark in facts.said:

@@ -93,7 +93,8 @@ class ItemState(Model):
     item: AgendaItem
     state: Literal["waiting", "current", "done", "postponed"]
     started_at: datetime | None
-    seconds: int  # spent so far
+    seconds: int  # spent so far, or until `current_since`
+    current_since: datetime | None = None
     expected_at: datetime
     conclusion: str
     postponed_why: str
@@ -301,6 +302,8 @@ class SessionView(Model):
     minutes_draft: str  # plain text shown and read out
     minutes_hash: str
     minutes_agreed: bool
+    conclusion: str = ""  # the chair's, once given
+    final: list[str] = Field(default_factory=list)  # commands that cannot be corrected
     next: NextStep
     may: list[str]  # commands that this viewer may give now
     my_counter: int = 0  # of my last accepted statement in this session, on any device

@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.base.times import from_text
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
+from server.session.law.commands import FINAL_COMMANDS
 from server.session.law.leaderless import leaderless_notice
 from server.session.law.report import open_return
 from server.session.log.attendance import needed_now, quorum_now
@@ -82,6 +83,8 @@ class SharedViewParts:
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
             "minutes_agreed": state.minutes_agreed,
+            "conclusion": state.conclusion,
+            "final": FINAL_COMMANDS,
             "delivery": _delivery(state, context),
             "head": self.head,
             "witnessed_seq": state.witnessed_seq,
@@ -171,11 +174,12 @@ def _items(state: State) -> list[models.ItemState]:
     for item in state.items.values():
         line = item.line
         begun = item.started_at
-        at = begun or expected
-        until = item.ended_at or state.ended_at
+        at = begun if begun and item.stage is not ItemStage.WAITING else expected
+        ends = (span.end or state.ended_at or span.start for span in item.spans)
         spent = sum(
-            ((span.end or until) - span.start).total_seconds() for span in item.spans if until
+            (end - span.start).total_seconds() for span, end in zip(item.spans, ends, strict=True)
         )
+        running = item.stage is ItemStage.CURRENT and state.ended_at is None
         if item.stage is not ItemStage.POSTPONED:
             expected = item.ended_at or at + timedelta(minutes=line.minutes)
         agenda = AgendaItem(
@@ -194,6 +198,7 @@ def _items(state: State) -> list[models.ItemState]:
                 state=enum_value(item.stage),
                 started_at=begun,
                 seconds=int(spent),
+                current_since=item.spans[-1].start if running else None,
                 expected_at=at,
                 conclusion=item.conclusion,
                 postponed_why=item.postponed_why,

@@ -17,8 +17,8 @@ from server.store.tables.people import cell, member, role
 
 LEADERS = ("secretary", "deputy")
 Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
-# The events that exclude a person from a session; of the second kind, the latest counts.
-REMOVED, STANDING = "removed", "standing-noted"
+# The events that exclude a person from a session or let them back in; the latest counts.
+REMOVED, READMITTED, STANDING = "removed", "readmitted", "standing-noted"
 
 _STAYS = member.c.left_at.is_(None)  # `left_at` is never in the future
 # Of those who left, only a member in good standing who transferred may still sign.
@@ -61,7 +61,9 @@ _EVENTS = (
     )
     .where(event.c.session_id.in_(KEYS))
 )
-_EXCLUSION_EVENTS = _EVENTS.where((event.c.type == REMOVED) | (event.c.type == STANDING))
+_EXCLUSION_EVENTS = _EVENTS.where(
+    (event.c.type == REMOVED) | (event.c.type == READMITTED) | (event.c.type == STANDING)
+)
 _BOX_REQUESTS = _EVENTS.where(event.c.type == "box-requested")
 
 
@@ -210,13 +212,19 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 
 def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
-    """Returns the refusal code if the person was removed (final) or is barred, else ""."""
+    """Returns the refusal code if the person is removed or barred, else ""."""
     return _exclusion(fetch_grouped(conn, _EXCLUSION_EVENTS, [session_id])[session_id], person)
 
 
 def _exclusion(entries: Iterable[tuple[int, str, str]], person: str) -> str:
-    about = {kind: body for _, kind, body in sorted(entries) if f'"person":"{person}"' in body}
-    if REMOVED in about:
+    removed = barred = False
+    for _, kind, body in sorted(entries):
+        if f'"person":"{person}"' not in body:
+            continue
+        if kind == STANDING:
+            barred = '"standing":"as_convened"' not in body
+        else:
+            removed = kind == REMOVED
+    if removed:
         return "removed_from_session"
-    barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]
     return "barred_from_session" if barred else ""

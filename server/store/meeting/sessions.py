@@ -90,6 +90,12 @@ def excuses(conn: Connection, session_ids: Sequence[str]) -> dict[str, dict[str,
     return {session_id: dict(rows[session_id]) for session_id in session_ids}
 
 
+def unanswered_absences(conn: Connection, session_id: str) -> frozenset[str]:
+    """Returns the pseudonyms of those whose absence request no leader has answered."""
+    rows = fetch_grouped(conn, _EXCUSES.where(summons.c.answer == "none"), [session_id])
+    return frozenset(person for person, _ in rows[session_id])
+
+
 def held_since(conn: Connection, when: datetime) -> list[str]:
     """Returns the titles of the sessions opened after that time, oldest first."""
     query = select(session.c.title).where(session.c.opened_at > when)

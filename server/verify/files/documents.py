@@ -124,9 +124,13 @@ def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str
     }
     undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
     undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}
+    concluding = (x for x in log if x.type in ("item-finished", "concluded"))
+    last_conclusion = {x.data.get("item"): x.seq for x in concluding if x.data}
     for entry in log:
         if entry.data and entry.type in fields:
             what, name = fields[entry.type]
+            if what == CONCLUSION and entry.seq < last_conclusion[entry.data.get("item")]:
+                continue  # replaced after the chair returned to an item
             stands = undone.get(entry.data.get("id") or entry.data.get("note"), 0) <= entry.seq
             if stands and (words := entry.data[name]):
                 yield entry.seq, what, words

@@ -21,6 +21,7 @@ _MOVES: Mapping[str, tuple[tuple[str, ...], str]] = {
     "roll-call-finished": (("roll call",), "agenda"),
     "agenda-approved": (("agenda",), "items"),
     "recess-begun": (_RECESS_FROM, "recess"),
+    "item-reopened": (("items", "concluding", "minutes"), "items"),
     "concluded": (("items",), "concluding"),
     "minutes-read": (("concluding", "minutes"), "minutes"),
     "closed": (("minutes",), "ended"),
@@ -35,6 +36,7 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "item-started": ("items",),
     "item-finished": ("items",),
     "item-postponed": ("items",),
+    "item-added": ("agenda", "items"),
     "paper-shown": ("open", "agenda", "items", "concluding"),
     "score-claimed": ("concluding", "minutes"),
     "score-agreed": ("concluding", "minutes"),
@@ -44,6 +46,7 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
 }
 _SCORING = ("score-claimed", "score-agreed")  # since law 2 also under an agenda item
 _STRANGER = "nêu người không có trong danh sách"
+_DURING_VOTE = "đổi chương trình khi đang biểu quyết"
 _INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
 _PLACES = {"device": "remote", "vouch": "remote", "code": "in_room", "secretary": "in_room"}
 _VOTE = {
@@ -57,7 +60,7 @@ _VOTE = {
 _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
-    vote-closed vote-announced vote-voided left removed check-in-struck
+    vote-closed vote-announced vote-voided left removed check-in-struck item-added
     count-announced standing-noted summons-amended box-requested""".split()  # noqa: SIM905
 )
 
@@ -183,6 +186,7 @@ class ProcedureChecker:
             return _STRANGER
         if line.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(line, data, self.current)
+        voting = any(stage in ("open", "closed") for stage in self.votes.values())
         match line.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
                 checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
@@ -241,7 +245,6 @@ class ProcedureChecker:
                 unfit = person not in self.roll.people or not self.roll.people[person].connected
                 checks = [(unfit, "giao chủ trì cho người không có mặt")]
             case "standing-noted":
-                voting = any(stage in ("open", "closed") for stage in self.votes.values())
                 early = data["standing"] != "as_convened" and not data["since"]
                 checks = [
                     (person == self.chair, "cho chủ trì thôi dự họp khi chưa giao quyền chủ trì"),
@@ -257,6 +260,15 @@ class ProcedureChecker:
             case "item-postponed":
                 late = self.items.get(item) not in ("waiting", "current")
                 checks = [(late, "hoãn một mục đã xong hoặc không có")]
+            case "item-reopened":
+                over = self.items.get(item) in ("done", "postponed")
+                checks = [(not over, "quay lại một mục chưa xong"), (voting, _DURING_VOTE)]
+            case "item-added":
+                checks = [
+                    (item in self.items, "bổ sung một mục đã có"),
+                    (data["agreed"] is not True, "bổ sung mục khi chi bộ chưa nhất trí"),
+                    (voting, _DURING_VOTE),
+                ]
             case "floor-asked" | "floor-given":
                 known = self.roll.people.get(person)
                 absent = known is None or not (known.here or known.dropped)
@@ -312,7 +324,11 @@ class ProcedureChecker:
                 self.chair = data["person"]
                 if self.secretary == self.chair:
                     self.secretary = None
-            case "item-started":
+            case "item-added":
+                self.items[data["item"]] = "waiting"
+            case "item-started" | "item-reopened":
+                if self.current is not None:
+                    self.items[self.current] = "waiting"
                 self.current, self.items[data["item"]] = data["item"], "current"
             case "item-finished" | "item-postponed":
                 done = "done" if line.type == "item-finished" else "postponed"

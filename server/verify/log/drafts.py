@@ -172,6 +172,8 @@ class DraftChecker:
     def follow(self, line: VerifiedEntry, data: Data) -> None:
         owed, self.tasks_owed, self.result = self.tasks_owed, [], None
         match line.type:
+            case "item-added":
+                self.items.add(data["item"])
             case "draft-revised":
                 self.versions[data["item"]] = self._revised(data)
                 self.withdrawn.discard(data["item"])

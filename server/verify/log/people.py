@@ -34,6 +34,7 @@ class Person:
     excused: bool = False
     gone: bool = False  # marked absent, left or removed
     removed: bool = False
+    was_checked_in: bool = False  # when they left or were removed
     barred: bool = False  # by what was noted of their standing
     keys: dict[str, PublicKey] = field(default_factory=dict)
     revoked: dict[str, int] = field(default_factory=dict)  # seq of the revocation, by key
@@ -62,7 +63,7 @@ class AttendanceChecker:
 
     @property
     def excused(self) -> list[str]:
-        return [n for n, p in self.people.items() if p.excused and not p.attended]
+        return [n for n, p in self.people.items() if p.excused and not (p.attended or p.removed)]
 
     @property
     def came(self) -> list[str]:
@@ -97,12 +98,23 @@ class AttendanceChecker:
                 self._noted(person, data)
             case "marked-absent" if person:
                 person.excused = bool(data["with_reason"])
+            case "readmitted" if person:
+                self._readmitted(line, person)
             case "left" | "removed" if person:
+                person.was_checked_in = person.here or person.dropped
                 person.here = person.dropped = False
                 person.gone = True
                 person.removed = line.type == "removed"
             case _:
                 pass
+
+    def _readmitted(self, line: VerifiedEntry, person: Person) -> None:
+        if not person.removed or person.barred:
+            self.faults.append(f"Dòng {line.seq} mời vào lại một người không thể mời vào lại.")
+            return
+        person.removed = person.connected = False
+        if person.was_checked_in:
+            person.here, person.dropped, person.gone = person.in_room, not person.in_room, False
 
     def _amended(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]

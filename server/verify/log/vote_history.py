@@ -145,6 +145,7 @@ class History:
     votes: dict[str, HeldVote] = field(default_factory=dict)
     put_out: dict[str, VerifiedEntry] = field(default_factory=dict)  # the last such entry of each
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
+    corrections: list[VerifiedEntry] = field(default_factory=list)
 
     def first(self, *types: str) -> VerifiedEntry | None:
         return next((entry for entry in self.log if entry.type in types), None)
@@ -194,6 +195,10 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 certified.setdefault(data["key_id"], entry.seq)
             case "removed" | "standing-noted" if data.get("standing") != "as_convened":
                 history.put_out[data["person"]] = entry
+            case "readmitted" | "item-reopened" | "item-added":
+                history.corrections.append(entry)
+            case "hand-lowered" if data["person"] in history.roll.present:
+                history.corrections.append(entry)
             case "left" if entry.actor != data["person"]:
                 history.noted_gone[data["person"]] = entry
             case "motion-proposed":
@@ -255,6 +260,9 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.there = frozenset(n for n, p in people if p.here or p.dropped)
     vote.in_room = frozenset(n for n, p in people if p.here and p.in_room)
     vote.put_out = frozenset(n for n, p in people if p.barred or (p.removed and p.gone))
+    # A late readmission must not hide that the member was kept from voting.
+    late = (step for step in history.corrections if vote.opening.time - step.time < JUST_BEFORE)
+    vote.put_out |= {(step.data or {})["person"] for step in late if step.type == "readmitted"}
     lost = {n for n, p in people if p.dropped or (p.cut_off and p.cut_off >= vote.opening.time)}
     vote.cut_off = (vote.there - vote.in_room) & lost
     vote.why_gone = {

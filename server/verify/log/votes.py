@@ -82,6 +82,7 @@ class VoteChecker:
         self.ballots = 0
         self.announced = 0
         self.mode = "online"
+        self.congress: tuple[str, ...] = ()  # a content of every item of a congress
         self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
         self.board: list[str] = []  # as elected last
         self.notes: list[str] = []
@@ -91,9 +92,11 @@ class VoteChecker:
         match line.type:
             case "convened":
                 self.mode = data["mode"]
-                congress = ("congress",) if data.get("kind") == "congress" else ()
+                self.congress = ("congress",) if data.get("kind") == "congress" else ()
                 for item in data["items"]:
-                    self.contents[item["id"]] = (*item.get("contents", ()), *congress)
+                    self.contents[item["id"]] = (*item.get("contents", ()), *self.congress)
+            case "item-added":
+                self.contents[data["item"]] = self.congress
             case "box-requested":
                 self._requested(line, data)
             case "motion-proposed":

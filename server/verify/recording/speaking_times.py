@@ -22,7 +22,7 @@ _DEPARTURES = ("left", "removed", "check-in-struck", "standing-noted")
 # All that `speaking_times` reads of a log.
 ENTRY_TYPES = (
     *("opened", "recess-begun", "resumed", "chair-taken", "chair-handed", "checked-in"),
-    *("floor-given", "floor-ended", "muted", *_DEPARTURES, *ENDS),
+    *("floor-given", "floor-ended", "muted", "readmitted", *_DEPARTURES, *ENDS),
     *("vote-opened", "vote-closed", "vote-voided", "slip-shown", "slip-hidden"),
 )
 LONGEST_FILLED_MS = 2000  # the recorder fills a hole with silence, or else ends the segment
@@ -71,7 +71,7 @@ def _speakers(log: Iterable[VerifiedEntry]) -> Iterator[tuple[float, str]]:
                 floor = ""
             case "muted" if data.get("source") == "microphone" and person == (floor or chair):
                 muted = person
-            case "checked-in":
+            case "checked-in" | "readmitted":
                 gone.discard(person)
             case kind if kind in _DEPARTURES:
                 gone.add(person)

@@ -31,6 +31,7 @@ from server.verify.findings import (
 from server.verify.log.session import UNCOUNTED
 from server.verify.log.vote_history import History, read_history
 from server.verify.verdict.box_grounds import secret_vote
+from server.verify.verdict.corrections import correction_grounds
 from server.verify.verdict.lawful import attendance, session_grounds
 from server.verify.verdict.lawful_votes import vote_grounds
 from server.verify.verdict.vote_witnesses import Recorded
@@ -165,7 +166,7 @@ def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
 
 
 def _lawful(history: History, others: Sequence[Ground], altered: bool) -> Answer:
-    own = [*vote_grounds(history), *session_grounds(history)]
+    own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
     if any(ground.code.startswith("permit") for ground in others):
         own = [ground for ground in own if ground.code != "permit_cited"]
     if altered:

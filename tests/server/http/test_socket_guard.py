@@ -161,3 +161,13 @@ async def test_session_list_sets_removed_flag_only_for_member_ejected_by_chair(t
     await people["p01"].give("remove", person="p02", reason="Gây rối trật tự")
     listed = {name: (await people[name].sessions())[0] for name in ("p02", "p03")}
     assert (listed["p02"]["removed"], listed["p03"]["removed"]) == (True, False)
+
+
+async def test_readmitted_member_connects_again_until_removed_again(town: Any):
+    chair, member = town[0]["p01"], town[0]["p02"]
+    await chair.give("remove", person="p02", reason="Bấm nhầm")
+    await chair.give("readmit", person="p02")
+    async with member.live() as socket:
+        await heard(socket, "snapshot")
+    await chair.give("remove", person="p02", reason="Gây rối trật tự")
+    assert (await member.sessions())[0]["removed"]

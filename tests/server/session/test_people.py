@@ -515,8 +515,9 @@ def test_speaker_queue_follows_floor_requests_withdrawals_and_grants():
     assert m.refused("p01", "end-floor").code == "floor_free"
 
 
-def test_chair_can_lower_only_disconnected_members_hand():
-    m = at_vote().give("p04", "ask-floor").give("p05", "ask-floor")
+def test_chair_can_lower_only_disconnected_members_hand_under_law_2():
+    m = Meeting(replace(convened(), law=2)).gather().open().roll_call().to_items()
+    m.give("p04", "ask-floor").give("p05", "ask-floor")
     assert "lower-hand" not in m.view("p01").may
     m.drop("p04")
     assert "lower-hand" in m.view("p01").may

@@ -107,6 +107,12 @@ def reported() -> Meeting:
     return m.give("p01", "correct-report", text="Đã bổ sung")
 
 
+def corrected() -> Meeting:
+    m = at_vote().give("p01", "remove", person="p04", reason="Nhầm")
+    m.give("p01", "readmit", person="p04").give("p01", "reopen-item", item="i1")
+    return m.give("p01", "add-item", title="Sửa cầu treo", agreed=True)
+
+
 def voted_secretly() -> Meeting:
     m = disciplined()
     m.on_devices(*[APPROVE] * 4)
@@ -119,7 +125,7 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
     held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
-    return tuple(tuple(m.entries) for m in held)
+    return tuple(tuple(m.entries) for m in (*held, corrected()))
 
 
 def with_kind(kind: str) -> list[Entry]:

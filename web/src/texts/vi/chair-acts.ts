@@ -51,7 +51,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   finish_item: {
     button: 'Xong mục {number}',
     head: 'Kết thúc mục {number}',
-    line: 'Mục đã xong thì không mở lại được.',
+    line: 'Khi cần vẫn quay lại được.',
   },
   postpone_item: {
     button: 'Chuyển mục {number} xuống sau',
@@ -308,12 +308,12 @@ export const acts: Record<string, { button: string; head: string; line: string }
   abandon: {
     button: 'Dừng hẳn buổi họp',
     head: 'Dừng buổi họp',
-    line: 'Buổi họp kết thúc khi chưa hết chương trình. Kết quả đã công bố giữ nguyên. Không mở lại được.',
+    line: 'Buổi họp kết thúc khi chưa hết chương trình. Kết quả đã công bố giữ nguyên.',
   },
   end_leaderless: {
     button: 'Kết thúc buổi họp',
     head: 'Kết thúc buổi họp không có người chủ trì',
-    line: 'Không ra nghị quyết. Kết quả đã công bố giữ nguyên. Không mở lại được.',
+    line: 'Không ra nghị quyết. Kết quả đã công bố giữ nguyên.',
   },
   mark_absent: {
     button: 'Ghi vắng có lý do',
@@ -333,7 +333,22 @@ export const acts: Record<string, { button: string; head: string; line: string }
   remove: {
     button: 'Mời rời phòng họp',
     head: 'Mời đồng chí {name} rời phòng họp',
-    line: 'Đồng chí ấy không vào lại buổi họp này được. Nhật ký ghi lý do.',
+    line: 'Đồng chí ấy chỉ vào lại được khi chủ trì mời.',
+  },
+  readmit: {
+    button: 'Mời vào lại',
+    head: 'Mời vào họp lại',
+    line: 'Biên bản ghi cả lúc rời và lúc vào lại.',
+  },
+  reopen_item: {
+    button: 'Quay lại mục {number}',
+    head: 'Quay lại mục {number}',
+    line: 'Kết quả đã công bố giữ nguyên.',
+  },
+  add_item: {
+    button: 'Bổ sung mục',
+    head: 'Bổ sung mục vào chương trình',
+    line: 'Hỏi ý kiến chi bộ trước.',
   },
   note_standing: {
     button: 'Ghi đồng chí bị đình chỉ',

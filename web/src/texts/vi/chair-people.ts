@@ -36,6 +36,7 @@ export const chairPeople = {
   'person.absent_reason.bare': 'Vắng có lý do',
   'person.absent': 'Vắng không lý do',
   'person.left': 'Đã rời họp {time}',
+  'act.readmit': 'Mời vào lại',
   'person.removed': 'Đã mời rời phòng họp',
   'person.vouched.one': 'Một đồng chí đã xác nhận, cần thêm một đồng chí',
   'person.vouched': 'Chủ trì và thư ký xác nhận',

@@ -3,7 +3,7 @@ export const correction = {
   returned: 'Cấp trên trả lại báo cáo',
   reason: 'Lý do: {note}',
   explain:
-    'Biên bản và báo cáo đã niêm phong giữ nguyên. Phần bổ sung được ghi vào nhật ký, niêm phong thành bản số {version} và gửi lại.',
+    'Biên bản và báo cáo đã niêm phong giữ nguyên. Phần bổ sung được ghi vào nhật ký, niêm phong thành bản số {version} và gửi lại, không rút lại được.',
   label: 'Nội dung bổ sung',
   send: 'Niêm phong và gửi bản số {version}',
   missing: 'Mời đồng chí viết nội dung bổ sung.',

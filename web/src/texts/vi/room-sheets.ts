@@ -62,6 +62,8 @@ export const roomSheets = {
   itemNow: 'Đang bàn',
   itemPostponed: 'Chuyển xuống sau: {why}',
   removedTitle: 'Đồng chí không còn trong buổi họp này',
+  readmittedTitle: 'Đồng chí vào họp lại được rồi',
+  comeBack: 'Vào họp lại',
   removedWhy: 'Lý do đã ghi trong nhật ký. Nếu nhầm, mời đồng chí gọi chủ trì.',
   toSession: 'Về trang buổi họp',
   closedTitle: 'Buổi họp đã bế mạc',

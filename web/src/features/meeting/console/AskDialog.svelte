@@ -33,7 +33,8 @@
     if (typeof asking.act.body.text === 'string') return asking.act.body.text;
     const item = controller.item(String(asking.act.body.item ?? ''))?.item ?? controller.current;
     if (kind === 'motion') return item?.motion ?? item?.title ?? '';
-    return '';
+    if (command === 'conclude') return controller.view.conclusion;
+    return kind === 'conclusion' ? (controller.item(item?.id)?.conclusion ?? '') : '';
   }
 
   let text = $state(untrack(firstText));
@@ -79,6 +80,7 @@
   function filled(): Record<string, unknown> | string {
     switch (kind) {
       case 'nothing':
+      case 'item':
       case 'matter':
       case 'person':
       case 'score':
@@ -200,9 +202,6 @@
   {/if}
   {#if kind === 'seconds' && (!motion?.paper || onDevices)}
     <Select label={t('ask.seconds')} bind:value={seconds} options={minutes} />
-  {/if}
-  {#if kind === 'confirm' && command === 'close'}
-    <p class="warn"><b>{t('ask.irreversible')}</b></p>
   {/if}
   {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
   {#snippet foot()}

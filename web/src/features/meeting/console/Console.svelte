@@ -7,7 +7,6 @@
   import { checkIn, LogNotLoaded } from '$features/session/protocol/signed-commands';
   import { certifiedKey } from '$features/session/protocol/keys';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
-  import Banner from '$lib/ui/Banner.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { t } from '$texts/vi/chair';
@@ -17,6 +16,8 @@
   import VoteSheet from '$features/session/vote/VoteSheet.svelte';
   import { beginEditing } from '../resolution/unsaved.svelte';
   import MatterDialog from '$features/secret_ballots/paper/MatterDialog.svelte';
+  import Removed from '../room/Removed.svelte';
+  import AddItemDialog from './AddItemDialog.svelte';
   import AskDialog from './AskDialog.svelte';
   import { ConsoleController } from '$features/session/console/controller.svelte';
   import Frame from './Frame.svelte';
@@ -25,6 +26,7 @@
   import PersonDialog from './PersonDialog.svelte';
   import PresencePrompt from './PresencePrompt.svelte';
   import StandingDialog from './StandingDialog.svelte';
+  import WarningDialog from './WarningDialog.svelte';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
 
   let { id, secretary = false }: { id: string; secretary?: boolean } = $props();
@@ -35,6 +37,7 @@
   const { live, leave } = acquireSession(session, self.me?.account_id ?? '');
   const media = joinMedia(live);
   const DIALOGS = {
+    item: AddItemDialog,
     matter: MatterDialog,
     standing: StandingDialog,
     person: PersonDialog,
@@ -112,8 +115,8 @@
   </div>
 {/snippet}
 
-{#if live.refused}
-  <main class="page"><Banner urgent title={live.refused} /></main>
+{#if live.refused || media.room?.state === 'removed'}
+  <Removed {session} why={live.refused} />
 {:else if !live.view}
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
 {:else}
@@ -139,6 +142,7 @@
       {...controller.form.given}
       onclose={() => (controller.form = null)}
     />{/if}
+  {#if controller.warning}<WarningDialog {controller} warning={controller.warning} />{/if}
   {#if asked && controller.chairs}
     <PresencePrompt
       until={asked}

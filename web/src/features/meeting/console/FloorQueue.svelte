@@ -72,7 +72,7 @@
                   >{/if}
               </span>
             </div>
-            {#if person.attendance === 'dropped' && controller.may('lower-hand')}
+            {#if controller.may('lower-hand')}
               <Button
                 small
                 kind="quiet"
@@ -81,7 +81,8 @@
               >
                 {t('floor.lower')}
               </Button>
-            {:else if controller.may('give-floor')}
+            {/if}
+            {#if person.attendance !== 'dropped' && controller.may('give-floor')}
               <Button
                 small
                 kind="quiet"

@@ -1,4 +1,4 @@
-<!-- The dialog that names a secretary or hands over the chair: pressing a name does it. -->
+<!-- The dialog that names a secretary, hands over the chair or readmits: pressing a name does it. -->
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
@@ -12,6 +12,7 @@
     controller.view.people.filter((one) => {
       const { chair, mode, stage } = controller.view;
       if (one.id === chair || one.barred) return false;
+      if (asking.act.command === 'readmit') return one.attendance === 'removed';
       if (asking.act.command === 'hand-chair') return one.official && one.connected;
       // In one room nobody needs a device, and before the roll call nobody is known to be here.
       const unknown = mode === 'in_room' && one.attendance === 'expected' && stage === 'open';

@@ -127,7 +127,10 @@
       };
       found.push({ label: t('roll.in_room'), press, plain: !person.connected });
     };
-    if (person.attendance === 'removed') return found;
+    if (person.attendance === 'removed') {
+      offer('readmit', t('act.readmit'));
+      return found;
+    }
     if (person.barred) {
       offer('note-standing', t('standing.wrong'), { standing: 'as_convened' });
       return found;
@@ -192,7 +195,9 @@
       controller.refused = errorMessage(error);
     }
   }
-  const first = $derived(roll && acts[0]?.plain !== false ? acts[0] : undefined);
+  const first = $derived(
+    (roll || person.attendance === 'removed') && acts[0]?.plain !== false ? acts[0] : undefined,
+  );
   const more = $derived(acts.filter((act) => act !== first));
 </script>
 

@@ -96,6 +96,7 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
   if (next)
     return { ...ownLabels(controller, { ...next, code: 'next_item' }), line: timeLeft(controller) };
   const words = ownLabels(controller, act);
+  if (controller.isFinal(act.command)) return { ...words, line: `${words.line} ${t('final')}` };
   if (act.command !== 'give-floor' || !controller.view.floor) return words;
   return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
 }

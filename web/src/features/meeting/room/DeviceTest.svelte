@@ -127,7 +127,10 @@
   </Banner>
 {/if}
 {#if live.refused}
-  <Lazy of={() => import('./Removed.svelte')} given={{ why: live.refused }} />
+  <Lazy
+    of={() => import('./Removed.svelte')}
+    given={{ session: live.session, why: live.refused }}
+  />
 {:else}
   <main class="page">
     <Header back="/phien/{id}">

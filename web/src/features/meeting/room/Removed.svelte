@@ -1,17 +1,37 @@
-<!-- The screen for somebody who was removed from the room or is not admitted, with the reason. -->
+<!-- The screen for somebody who was removed from the room or is not admitted, and the way back in. -->
 <script lang="ts">
+  import { get } from '$lib/api/client';
   import Button from '$lib/ui/Button.svelte';
   import Header from '$lib/ui/Header.svelte';
   import { texts } from '$lib/i18n';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import { isOver } from '$features/session/sessions';
 
-  let { why }: { why?: string } = $props();
+  const CHECK_MS = 3000;
+
+  let { session, why }: { session: string; why?: string } = $props();
   const s = texts(roomSheets);
+
+  let admitted = $state(false);
+  $effect(() => {
+    const timer = setInterval(async () => {
+      const listed = await get('/api/sessions').catch(() => null);
+      if (!listed) return;
+      const current = listed.sessions.find((row) => row.id === session && !isOver(row));
+      admitted = !!current && !current.removed;
+      if (!current) clearInterval(timer);
+    }, CHECK_MS);
+    return () => clearInterval(timer);
+  });
 </script>
 
 <main class="page">
   <Header />
-  <h1>{s('removedTitle')}</h1>
-  <p>{why || s('removedWhy')}</p>
-  <Button kind="primary" wide href="/">{s('toSession')}</Button>
+  <h1 aria-live="polite">{s(admitted ? 'readmittedTitle' : 'removedTitle')}</h1>
+  {#if admitted}
+    <Button kind="primary" wide onclick={() => location.reload()}>{s('comeBack')}</Button>
+  {:else}
+    <p>{why || s('removedWhy')}</p>
+    <Button wide href="/">{s('toSession')}</Button>
+  {/if}
 </main>

@@ -212,7 +212,7 @@
 {#if live.refused || media?.state === 'removed'}
   <Lazy
     of={() => import('./Removed.svelte')}
-    given={{ why: live.refused || media?.connection.trouble }}
+    given={{ session: live.session, why: live.refused || media?.connection.trouble }}
   />
 {:else if view && now?.kind === 'over'}
   <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />

@@ -11,6 +11,8 @@
   interface Props {
     controller: ConsoleController;
     title: string;
+    /** The button's label, if not "save". */
+    act?: string;
     command: string;
     /** What the command carries, or a sentence on what is missing. */
     body: () => Record<string, unknown> | string;
@@ -19,7 +21,16 @@
     onclose: () => void;
     children: Snippet;
   }
-  let { controller, title, command, body, edit, onclose, children }: Props = $props();
+  let {
+    controller,
+    title,
+    act = t('save'),
+    command,
+    body,
+    edit,
+    onclose,
+    children,
+  }: Props = $props();
 
   async function send(revision?: string) {
     const filled = body();
@@ -36,7 +47,7 @@
   }
 </script>
 
-<FormDialog {title} act={t('save')} cancel={t('cancel')} onact={give} {onclose}>
+<FormDialog {title} {act} cancel={t('cancel')} onact={give} {onclose}>
   {@render children()}
   {#if edit}<OthersChanges {edit} />{/if}
 </FormDialog>

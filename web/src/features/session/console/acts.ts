@@ -11,12 +11,15 @@ export type PromptKind =
   | 'matter' // what about whom
   | 'seconds'
   | 'score'
+  | 'item' // title and place in the agenda
   | 'standing' // who, why, since when, by which document
   | 'adjourn'; // reason and a new time
 
 const ASKS: Record<string, PromptKind> = {
   'name-secretary': 'person',
   'hand-chair': 'person',
+  readmit: 'person',
+  'add-item': 'item',
   'claim-score': 'score',
   'postpone-item': 'reason',
   'finish-item': 'conclusion',

@@ -46,6 +46,6 @@ export function expectedEnd(view: SessionView, now: number): Finish {
 
 /** Seconds spent on an item, running while it is current. */
 export function spent(state: ItemState, now: number): number {
-  if (state.state !== 'current' || !state.started_at) return state.seconds;
-  return Math.max(state.seconds, secondsSince(state.started_at, now));
+  if (!state.current_since) return state.seconds;
+  return state.seconds + secondsSince(state.current_since, now);
 }

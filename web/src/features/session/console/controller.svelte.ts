@@ -1,6 +1,6 @@
 /** The state that a console's components share: the view, the clock, and the queue of commands. */
 import { Action } from '$lib/state/action.svelte';
-import { errorCode, errorMessage } from '$lib/api/client';
+import { ApiError, errorCode, errorMessage } from '$lib/api/client';
 import type { Component } from 'svelte';
 import type { Act, AgendaItem, ItemState, Person, SessionView } from '$lib/api/types';
 import { reactiveNow } from '$lib/state/clock.svelte';
@@ -40,7 +40,16 @@ export interface Asking {
   after?: Pressed[];
 }
 
+/** What the server wants read before it carries out a command. */
+export interface Warning {
+  text: string;
+  /** The members whom the command would excuse although nobody answered their request. */
+  unanswered: string[];
+  answer: (proceed: boolean) => void;
+}
+
 export class ConsoleController {
+  warning = $state.raw<Warning | null>(null);
   asking = $state.raw<Asking | null>(null);
   /** A dialog of a panel: the console keeps it open when a tablet is turned and panels are redrawn. */
   form = $state.raw<{ Form: Component<any>; given?: object } | null>(null);
@@ -141,11 +150,22 @@ export class ConsoleController {
     this.refused = this.refusedAs = '';
     if (this.#own(act)) return;
     const acts = [act, ...(act.then ?? [])];
-    const at = acts.findIndex((one) => promptFor(one) !== 'nothing');
+    const at = acts.findIndex((one) => this.#promptFor(one) !== 'nothing');
     const asked = acts[at];
     if (!asked) return void this.#sendAll(acts.map((one) => ({ ...one, body: plainBody(one) })));
     const [before, after] = [acts.slice(0, at), acts.slice(at + 1)];
-    this.asking = { kind: promptFor(asked), act: asked, before, after };
+    this.asking = { kind: this.#promptFor(asked), act: asked, before, after };
+  }
+
+  isFinal(command: string): boolean {
+    return !!this.view.final?.includes(command);
+  }
+
+  /** The bar says that its own step is final. Any other final act asks first. */
+  #promptFor(act: Pressed): PromptKind {
+    const kind = promptFor(act);
+    const unwarned = this.isFinal(act.command) && act.command !== this.view.next.act?.command;
+    return kind === 'nothing' && unwarned ? 'confirm' : kind;
   }
 
   /** Sends what is being asked for, with its whole body. */
@@ -186,15 +206,33 @@ export class ConsoleController {
     }
   }
 
+  /** False if the server warned and the user turned back. */
+  async #giveWithWarning(command: string, body: Record<string, unknown>): Promise<boolean> {
+    try {
+      await this.#source.give(command, { ...body, warn: true });
+      return true;
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.code !== 'warning') throw error;
+      const unanswered = String(error.params?.unanswered ?? '')
+        .split(' ')
+        .filter(Boolean);
+      const proceed = await new Promise<boolean>((answer) => {
+        this.warning = { text: error.message, unanswered, answer };
+      });
+      this.warning = null;
+      if (proceed) await this.#source.give(command, body);
+      return proceed;
+    }
+  }
+
   #give(command: string, body: Record<string, unknown>): Promise<boolean> {
     this.refused = '';
     let given = false;
     const give = async () => {
       try {
-        await this.#source.give(command, body);
+        given = await this.#giveWithWarning(command, body);
         // Something else may be being asked by now.
         if (this.asking?.act.command === command) this.asking = null;
-        given = true;
       } catch (error) {
         this.refusedAs = errorCode(error);
         this.#refusal = { said: errorMessage(error), of: body, then: this.#standing(body) };

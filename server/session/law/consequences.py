@@ -1,0 +1,76 @@
+"""Warns before any command that loses the quorum, changes a threshold, or excuses unasked.
+
+The warnings compare the states before and after the command's events, so a new command needs no
+code here.
+"""
+
+from collections.abc import Iterator
+
+from server.base.texts import say
+from server.session.law.case import CommandContext, Events
+from server.session.law.refusal import Unlawful
+from server.session.log.attendance import base_now, needed_now, quorum_now
+from server.session.log.events import LoggedEvent
+from server.session.log.fold import apply
+from server.session.log.stages import CALLED, ENDED, Stage
+from server.session.log.state import Attendance, ItemStage, MotionStage, State
+from voting.decision import DecisionKind, DecisionRule, decision_rule
+
+
+def require_no_warning(case: CommandContext, events: Events) -> None:
+    """Raises Unlawful with the sentences that the sender should read before these events."""
+    before = after = case.state
+    for event in events:
+        after = apply(after, LoggedEvent(after.seq + 1, case.now, case.actor, event, None, ""))
+    if after.stage in ENDED or after.members == before.members:
+        return
+    unanswered = _excused_without_answer(case, after)
+    sentences = [*_quorum_lost(before, after), *_thresholds_changed(before, after)]
+    if unanswered:
+        sentences.insert(0, say("session.warning.unanswered", count=len(unanswered)))
+    if sentences:
+        raise Unlawful("warning", text=" ".join(sentences), unanswered=" ".join(unanswered))
+
+
+def _excused_without_answer(case: CommandContext, after: State) -> list[str]:
+    return [
+        person
+        for person, member in after.members.items()
+        if person in case.facts.unanswered
+        and member.attendance is Attendance.ABSENT_REASON
+        and case.state.members[person].attendance is Attendance.EXPECTED
+    ]
+
+
+def _quorum_lost(before: State, after: State) -> Iterator[str]:
+    was, now = quorum_now(before), quorum_now(after)
+    limits = ((was.needed_half, now.needed_half), (needed_now(before), needed_now(after)))
+    missed = [new for old, new in limits if was.present >= old and now.present < new]
+    if missed and before.stage in CALLED:
+        yield say("session.warning.quorum", present=now.present, base=now.base, needed=max(missed))
+
+
+def _thresholds_changed(before: State, after: State) -> Iterator[str]:
+    said = set()
+    for subject, rule in _votes_ahead(after):
+        sizes = [base_now(state, rule.base).size for state in (before, after)]
+        old, new = map(rule.threshold.needed, sizes)
+        # The roll call is expected to raise thresholds: exempt members count once they come.
+        if old == new or (new > old and before.stage is Stage.ROLL_CALL) or (old, new) in said:
+            continue
+        said.add((old, new))
+        figures = {"old": f"{old}/{sizes[0]}", "new": f"{new}/{sizes[1]}"}
+        yield say("session.warning.threshold", subject=subject, **figures)
+
+
+def _votes_ahead(state: State) -> Iterator[tuple[str, DecisionRule]]:
+    """Yields the name and rule of each kind of vote that may yet be opened."""
+    yield say("session.warning.any_vote"), decision_rule(DecisionKind.ORDINARY, state.rules)
+    for item_id, item in state.items.items():
+        if item.stage is ItemStage.DONE:
+            continue
+        subject = say("session.warning.item", number=item.line.number)
+        yield subject, decision_rule(DecisionKind(item.line.decision), state.rules)
+        for motion in state.motions_on(item_id):
+            if motion.stage in (MotionStage.PROPOSED, MotionStage.VOID):
+                yield subject, motion.rule

@@ -1,0 +1,85 @@
+"""Commands with which the chair corrects a step: readmit, return to an item, add an item.
+
+Each appends an entry. None changes an announced result or the base of an opened vote.
+"""
+
+from pydantic import Field
+
+from server.base.user_text import OneLine
+from server.session.law.agenda import end_turn
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    item_of,
+    member_of,
+    require_no_pending_vote,
+)
+from server.session.law.opening import require_may_attend
+from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command, ItemCommand, PersonCommand
+from server.session.log import events
+from server.session.log.state import Attendance, Item, ItemStage, State
+
+MAX_ADDED_ITEMS = 10
+_OVER = (ItemStage.DONE, ItemStage.POSTPONED)
+
+
+class AddItem(Command):
+    """`before` is the waiting item that the new one precedes; without it, the new one is last."""
+
+    title: OneLine = Field(min_length=3, max_length=300)
+    agreed: bool  # the chair asked the cell, and it agreed
+    minutes: int = Field(default=10, ge=1, le=240)
+    before: str | None = None
+
+
+def any_removed(case: CommandContext) -> bool:
+    return any(member.attendance is Attendance.REMOVED for member in case.state.members.values())
+
+
+def readmit(case: CommandContext) -> Events:
+    body: PersonCommand = case.body
+    member = member_of(case.state, body.person)
+    require_may_attend(member)
+    return [events.Readmitted(body.person)] if member.attendance is Attendance.REMOVED else []
+
+
+def previous_item(state: State) -> Item | None:
+    """Returns the finished or postponed item that was taken up last, if any."""
+    held = (item for item in state.items.values() if item.stage in _OVER and item.spans)
+    return max(reversed(list(held)), key=lambda item: item.spans[-1].start, default=None)
+
+
+def any_item_over(case: CommandContext) -> bool:
+    return any(item.stage in _OVER for item in case.state.items.values())
+
+
+def ready_to_reopen_item(case: CommandContext) -> None:
+    require_no_pending_vote(case.state)
+
+
+def reopen_item(case: CommandContext) -> Events:
+    body: ItemCommand = case.body
+    item = item_of(case.state, body.item)
+    if item.stage is ItemStage.CURRENT:
+        return []
+    if item.stage is ItemStage.WAITING:
+        raise Unlawful("item_not_reached", number=item.line.number)
+    return [*end_turn(case.state), events.ItemReopened(body.item)]
+
+
+def add_item(case: CommandContext) -> Events:
+    body: AddItem = case.body
+    items, title = case.state.items, body.title.strip()
+    if not title:
+        raise Unlawful("text_missing")
+    if not body.agreed:
+        raise Unlawful("item_not_agreed")
+    if len(items) - len(case.state.convened.items) >= MAX_ADDED_ITEMS:
+        raise Unlawful("items_too_many", most=MAX_ADDED_ITEMS)
+    if body.before is not None:
+        following = item_of(case.state, body.before)
+        if following.stage is not ItemStage.WAITING:
+            raise Unlawful("item_begun", number=following.line.number)
+    number = max((item.line.number for item in items.values()), default=0) + 1
+    return [events.ItemAdded(f"added-{number}", number, title, body.minutes, body.before, True)]

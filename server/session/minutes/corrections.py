@@ -1,0 +1,26 @@
+"""Words the chair's corrections for the minutes, the report and the recording's chapters."""
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.state import CorrectedStep, State
+from server.session.minutes.document import time_vi
+from server.session.minutes.phrases import quoted
+
+
+def correction_title(state: State, step: CorrectedStep) -> str:
+    """Says what the chair did, without any typed text."""
+    event, code = step.event, f"reports.corrected.{step.event.TYPE}"
+    if isinstance(event, events.Readmitted | events.HandLowered):
+        return say(code, name=state.name(event.person))
+    return say(code, number=state.items[event.item].line.number)
+
+
+def correction_sentence(state: State, step: CorrectedStep) -> str:
+    title = correction_title(state, step)
+    sentence = say("reports.corrected.at", what=title, time=time_vi(step.at))
+    if step.removed_at is not None:
+        removal = {"time": time_vi(step.removed_at), "reason": quoted(step.removed_for)}
+        return f"{sentence} {say('reports.corrected.removal', **removal)}"
+    if isinstance(step.event, events.ItemAdded):
+        return f"{sentence} {say('reports.corrected.agreed')}"
+    return sentence
