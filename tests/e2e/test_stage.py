@@ -26,6 +26,19 @@ ROWS = """row => new Set([...row.querySelectorAll('button')].map(button => {
   const {top, bottom, right} = button.getBoundingClientRect();
   return right > innerWidth ? NaN : Math.round((top + bottom) / 8);
 })).size"""
+# WebKit's rule for picture-in-picture. `prepared` counts videos loaded outside the document.
+ONLY_DURING_A_PRESS = """{
+  const video = HTMLVideoElement.prototype, { requestPictureInPicture } = video;
+  video.requestPictureInPicture = function () {
+    if (window.event?.type === 'keydown') return requestPictureInPicture.call(this);
+    return Promise.reject(new DOMException('', 'NotAllowedError'));
+  };
+  const create = document.createElement.bind(document);
+  window.prepared = 0;
+  document.createElement = (...given) => Object.assign(create(...given), {
+    onloadedmetadata() { if (!this.isConnected) prepared++; },
+  });
+}"""
 # The colour at a corner of what the floating window shows.
 FLOATING = """() => {
   const video = document.pictureInPictureElement;
@@ -154,6 +167,18 @@ async def test_picture_in_picture_turns_red_for_roll_call_and_vote(page: Page) -
     ):
         await session.move_to(scene)
         await page.wait_for_function(f"({FLOATING})() === '{colour}'")
+
+
+async def test_picture_in_picture_is_requested_during_the_press(page: Page) -> None:
+    await page.add_init_script(ONLY_DURING_A_PRESS)
+    await page.set_viewport_size(DESKTOP)
+    await Session(page).enter("dang-vien-hop")
+    for opened in range(2):
+        await page.wait_for_function(f"() => window.prepared > {opened}")
+        await page.keyboard.press("Alt+p")
+        await page.wait_for_function(f"() => ({FLOATING})() === 'dark'")
+        await page.keyboard.press("Alt+p")
+        await page.wait_for_function("() => !document.pictureInPictureElement")
 
 
 async def test_picture_in_picture_button_is_hidden_when_unsupported(page: Page) -> None:

@@ -8,6 +8,7 @@
   import type { Picture } from '$lib/ui/Tile.svelte';
   import { roomStage } from '$texts/vi/room-stage';
   import { callOf, ring } from './call';
+  import { floatingVideo } from './floating-video';
   import { layout } from './layout';
 
   interface Props {
@@ -39,29 +40,37 @@
     if (call) ring();
   });
 
-  function float(video: HTMLVideoElement) {
+  const video = floatingVideo();
+
+  // Svelte runs this in a microtask of the press, which WebKit counts as part of it.
+  function float(parent: HTMLElement) {
     const open = () =>
       video.requestPictureInPicture().then(
         () => (floats = true),
         () => onclose(true),
       );
-    video.addEventListener('loadedmetadata', open, { once: true });
-    video.addEventListener('leavepictureinpicture', () => onclose(false));
+    const listening = new AbortController();
+    const { signal } = listening;
+    parent.append(video);
+    if (video.readyState) void open();
+    else video.addEventListener('loadedmetadata', open, { once: true, signal });
+    video.addEventListener('leavepictureinpicture', () => onclose(false), { signal });
     // A paused window would hide the call.
-    video.addEventListener('pause', () => void video.play().catch(() => {}));
+    video.addEventListener('pause', () => void video.play().catch(() => {}), { signal });
     return () => {
+      listening.abort();
       if (document.pictureInPictureElement === video) void document.exitPictureInPicture();
     };
   }
 
-  function show(video: HTMLVideoElement) {
+  $effect(() => {
+    if (!floats && video.readyState) return;
     const shown = picture;
     // A track would otherwise be added to the stream of the words before it.
     video.srcObject = new MediaStream();
     shown.attach(video);
     return () => void shown.detach(video);
-  }
+  });
 </script>
 
-<video class="sr" aria-hidden="true" autoplay playsinline muted {@attach float} {@attach show}
-></video>
+<div class="sr" aria-hidden="true" {@attach float}></div>

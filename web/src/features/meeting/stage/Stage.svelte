@@ -24,6 +24,7 @@
   import Controls from './Controls.svelte';
   import DataModeDialog from './DataModeDialog.svelte';
   import Floating from './Floating.svelte';
+  import { prepareFloatingVideo } from './floating-video';
   import { fullScreenControl } from './full-screen.svelte';
   import Gallery from './Gallery.svelte';
   import { captureControls, shareControls } from './media-controls';
@@ -94,6 +95,10 @@
   const saving = $derived(media && media.mode !== 'full' ? m(media.mode) : undefined);
   const offline = $derived(live.link === 'lost' || !!media?.cutOff);
   let floating = $state<'' | 'open' | 'refused'>('');
+  const mayFloat = $derived(!faceless && document.pictureInPictureEnabled);
+  $effect(() => {
+    if (mayFloat && floating !== 'open') return prepareFloatingVideo();
+  });
   const listed = $derived(!front && !faceless && space.width >= 52 && view.queue.length > 0);
   const faces = $derived({ ...space, width: space.width - (listed ? QUEUE_REM : 0) });
 
@@ -168,16 +173,15 @@
       rare: true,
       press: () => (changingMode = true),
     },
-    !faceless &&
-      document.pictureInPictureEnabled && {
-        id: 'floating',
-        label: t('floating'),
-        icon: PictureInPicture,
-        pressed: floating === 'open',
-        letter: 'P',
-        rare: narrow,
-        press: () => (floating = floating === 'open' ? '' : 'open'),
-      },
+    mayFloat && {
+      id: 'floating',
+      label: t('floating'),
+      icon: PictureInPicture,
+      pressed: floating === 'open',
+      letter: 'P',
+      rare: narrow,
+      press: () => (floating = floating === 'open' ? '' : 'open'),
+    },
     matchMedia('(any-hover: hover)').matches && {
       id: 'shortcuts',
       label: t('shortcuts'),
