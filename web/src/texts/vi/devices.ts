@@ -10,6 +10,7 @@ export const devices = {
   done: 'Xong',
   blur: 'Làm mờ nền',
   blurCost: 'lần đầu tải 3 MB',
+  blurUnsupported: 'máy này không hỗ trợ',
   blurLoading: 'đang chuẩn bị…',
   blurFailed: 'Chưa làm mờ nền được',
   blurFailedWhy:
