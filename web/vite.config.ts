@@ -48,7 +48,7 @@ const firstNeeded = [
     // What checks signatures may come while the first picture of the room is drawn.
     'src/features/session/protocol/(?!chain|draft|fault|key-|log-verifier|persistence|pins|verifier)',
     'src/features/session/(KeyChange|sync-media)',
-    'src/lib/(api/backoff|api/canonical|browser/wake-lock)',
+    'src/lib/(api/backoff|api/canonical)',
     'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
     'src/texts/vi/(room|stages|vote)\\.ts',

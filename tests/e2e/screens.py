@@ -48,7 +48,7 @@ DECODED = """() => [...document.querySelectorAll('video')]
   .reduce((sum, v) => sum + v.getVideoPlaybackQuality().totalVideoFrames, 0)"""
 LOUDNESS = """async () => {
   const streams = [...document.querySelectorAll('audio, video')]
-    .map(e => e.srcObject).filter(s => s && s.getAudioTracks().length);
+    .map(e => !e.paused && e.srcObject).filter(s => s && s.getAudioTracks().length);
   const context = new AudioContext();
   let loudest = 0;
   const meters = streams.map(s => {
@@ -171,7 +171,7 @@ class Screen:
             timezone_id="Asia/Ho_Chi_Minh",
             is_mobile=phone,
             has_touch=phone,
-            permissions=["camera", "microphone"],
+            permissions=["camera", "microphone", "screen-wake-lock"],
         )
         await context.add_init_script("try { localStorage.setItem('capture', 'small') } catch {}")
         context.set_default_timeout(PATIENCE)

@@ -22,6 +22,7 @@
   import { ConsoleController } from '$features/session/console/controller.svelte';
   import Frame from './Frame.svelte';
   import LeaveDialog from './LeaveDialog.svelte';
+  import KeepAwake from '$features/session/KeepAwake.svelte';
   import { joinMedia } from './media.svelte';
   import PersonDialog from './PersonDialog.svelte';
   import PresencePrompt from './PresencePrompt.svelte';
@@ -121,6 +122,7 @@
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
 {:else}
   <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)}>
+    {#if !isOver(live.view)}<KeepAwake />{/if}
     {#if live.view.motions.some((one) => one.box)}
       {@const console = {
         asked: casting && !!live.view.motion?.box,

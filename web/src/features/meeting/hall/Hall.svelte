@@ -13,7 +13,7 @@
   import Field from '$lib/ui/Field.svelte';
   import Header from '$lib/ui/Header.svelte';
   import Tile from '$lib/ui/Tile.svelte';
-  import { keepAwake } from '$lib/browser/wake-lock';
+  import KeepAwake from '$features/session/KeepAwake.svelte';
   import { devices } from '$texts/vi/devices';
   import { hall } from '$texts/vi/hall';
   import { mediaNotice } from '../room/media-notice';
@@ -49,10 +49,6 @@
       media = null;
       void own?.leave();
     };
-  });
-
-  $effect(() => {
-    if (session) return keepAwake();
   });
 
   const left = $derived(Math.max(0, Math.ceil((device.until - reactiveNow()) / 1000)));
@@ -146,6 +142,7 @@
         {/snippet}
       </Banner>
     {/if}
+    <KeepAwake />
     <main class={{ working: !/^(convened|waiting|open|roll_call)$/.test(device.screen.stage) }}>
       {#key session}<HallProjection screen={device.screen} {face} />{/key}
       <section class="code" aria-live="off">

@@ -5,7 +5,7 @@
   import { get } from '$lib/api/client';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import { keepAwake } from '$lib/browser/wake-lock';
+  import KeepAwake from '$features/session/KeepAwake.svelte';
   import { t } from '$texts/vi/projector';
   import { isOver } from '$features/session/sessions';
   import { fullScreen } from '../stage/full-screen.svelte';
@@ -17,7 +17,6 @@
   const { live, polled } = projected(session, (known) =>
     get(`/api/sessions/${session}/projection?known=${known ?? ''}`),
   );
-  $effect(keepAwake);
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
@@ -32,6 +31,7 @@
       </Button>
     {/if}
   </header>
+  <KeepAwake />
   {#if polled.error}<Banner urgent title={polled.error} />{/if}
   {#if live.view && isOver(live.view)}
     <p class="ended">{t('ended')}</p>

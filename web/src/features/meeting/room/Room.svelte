@@ -23,7 +23,6 @@
   import KeyChange from '$features/session/KeyChange.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
   import { syncMedia } from '$features/session/sync-media.svelte';
-  import { keepAwake } from '$lib/browser/wake-lock';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
   import Foot from './Foot.svelte';
@@ -75,10 +74,9 @@
       go(`/phien/${id}/vao`, { replace: true });
       return;
     }
-    const sleep = keepAwake();
     let gone = false;
     let own: MediaRoom | null = null;
-    if (here) return () => (sleep(), leave());
+    if (here) return () => leave();
     const token = untrack(() => tokenSource(id));
     // Documents, roll call and votes work before this has arrived.
     const code = () => Promise.all([import('$lib/media/room.svelte'), import('./media-notice')]);
@@ -91,7 +89,6 @@
     });
     return () => {
       gone = true;
-      sleep();
       void own?.leave();
       leave();
     };

@@ -5,6 +5,7 @@
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { SessionView } from '$lib/api/types';
   import type { MediaRoom } from '$lib/media/room.svelte';
+  import KeepAwake from '$features/session/KeepAwake.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -26,6 +27,7 @@
   const said = $derived(notice(live, view, media, trouble));
 </script>
 
+<KeepAwake />
 {#if said && !(room?.cutOff && said.icon === 'offline')}
   <Banner title={said.title} kind={said.quiet ? 'quiet' : 'warn'} urgent={said.urgent}>
     {#snippet icon()}
