@@ -141,14 +141,13 @@ async def _report(line: Line, senders: Sequence[Sender], database: Database) -> 
     }
 
 
-def make_senders(folder: Path, receiver: str, sessions: int) -> list[Sender]:
+def make_senders(folder: Path, receiver: str, sessions: int, copies: bool = True) -> list[Sender]:
     keys = [Keyring.open(folder / f"keys{n}") for n in range(-(-sessions // OF_ONE_SENDER))]
     original = Original(keys[0])
-    senders = [
-        Sender(keyring, f"127.0.1.{n}", receiver, original) for n, keyring in enumerate(keys, 1)
-    ]
+    senders = [Sender(keyring, f"127.0.1.{n}", receiver) for n, keyring in enumerate(keys, 1)]
     for n in range(sessions):
-        senders[n // OF_ONE_SENDER].add_session(f"s{n:05}", folder)
+        sender, session = senders[n // OF_ONE_SENDER], f"s{n:05}"
+        sender.add_session(session, folder, original if copies else Original(sender.keys, session))
     return senders
 
 

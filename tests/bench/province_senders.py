@@ -1,7 +1,7 @@
 """A province's installations as its committee sees them: signed requests about many sessions.
 
-Every session is a copy of one real log, with its own id, hash chain and seal. The senders wait
-and retry as a cell's worker does.
+A session can be a copy of another's log, with its own id, hash chain and seal: the committee
+accepts it, but its verdict is bad. The senders wait and retry as a cell's worker does.
 """
 
 import asyncio
@@ -11,6 +11,7 @@ import time
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import Any
 
 import aiohttp
 import httpx
@@ -40,6 +41,7 @@ from server.federation.protocol.models import Countersignature, ReportReceipt
 from server.http.peer_signatures import signed_headers
 from server.session.log.chain import GENESIS, Entry
 from server.session.log.fold import fold
+from server.session.log.state import State
 from tests.support.meeting import Meeting, convened
 from voting.signing import statement_hash
 
@@ -48,16 +50,19 @@ NEW_ENTRIES = 2  # in each interval
 
 
 class Original:
-    """The session that all others copy."""
+    """A session that was really held, in virtual time."""
 
-    def __init__(self, keys: Keyring) -> None:
+    def __init__(self, keys: Keyring, session: str = "s1") -> None:
         began = datetime.now(UTC) - timedelta(hours=1)
-        meeting = Meeting(convened(MEMBERS, 0, seal=keys.seal, starts_at=began))
+        first = convened(MEMBERS, 0, seal=keys.seal, starts_at=began)
+        meeting = Meeting(
+            replace(first, installation=keys.installation_id, cell_id=session), session
+        )
         meeting.gather().open().roll_call().to_items().to_vote()
-        self.running = fold("s1", [entry.logged() for entry in meeting.entries])
+        self.running = fold(session, [entry.logged() for entry in meeting.entries])
         meeting.voted(**dict.fromkeys(meeting.state.members, "approve")).to_close()
         self.entries = meeting.entries
-        self.report = build_signed_report("s1", self.entries, keys.seal)
+        self.report = build_signed_report(session, self.entries, keys.seal)
         self.payloads = event_payloads(self.entries)
 
     def copy(self, session: str) -> list[Entry]:
@@ -89,6 +94,8 @@ class Session:
     id: str
     headers: list[dict[str, object]]
     report: Path
+    running: State
+    payloads: Any
     written: int = 0  # entries that its cell has by now
     countersigned: int = 0
     receipt: ReportReceipt | None = None
@@ -106,8 +113,8 @@ class Tally:
 class Sender:
     """A simulated cell installation with its own IP address."""
 
-    def __init__(self, keys: Keyring, address: str, receiver: str, original: Original) -> None:
-        self.keys, self.receiver, self.original = keys, receiver, original
+    def __init__(self, keys: Keyring, address: str, receiver: str) -> None:
+        self.keys, self.receiver = keys, receiver
         self.http = aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(
                 local_addr=(address, 0), keepalive_timeout=KEEP_ALIVE_SECONDS
@@ -118,10 +125,13 @@ class Sender:
         self.slots = asyncio.Semaphore(MIN_REQUESTS)
         self.random = random.Random(keys.installation_id)
 
-    def add_session(self, session_id: str, folder: Path) -> None:
-        entries, report = self.original.copy(session_id), folder / session_id
-        report.write_bytes(self.original.seal(entries, self.keys))
-        self.sessions.append(Session(session_id, [header_of(entry) for entry in entries], report))
+    def add_session(self, session_id: str, folder: Path, original: Original) -> None:
+        entries, report = original.copy(session_id), folder / session_id
+        report.write_bytes(original.seal(entries, self.keys))
+        headers = [header_of(entry) for entry in entries]
+        self.sessions.append(
+            Session(session_id, headers, report, original.running, original.payloads)
+        )
 
     async def witness(self, line: "Line", session: Session, until: float) -> None:
         """Sends the session's new headers at the worker's interval."""
@@ -140,7 +150,7 @@ class Sender:
             await asyncio.sleep(min(wait, until - time.monotonic()))
 
     async def send_headers(self, line: "Line", session: Session) -> None:
-        known = self.original.running, session.headers, self.original.payloads
+        known = session.running, session.headers, session.payloads
         body = build_live_status(*known, session.countersigned, session.written)
         body = body.model_copy(update={"session_id": session.id, "cell_id": session.id})
         answer = await line.post(self, "/api/peer/running", body, Countersignature)

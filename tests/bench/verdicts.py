@@ -32,6 +32,12 @@ def _valid(conn: Connection) -> int:
     return conn.scalar(select(func.count()).where(verdict_summary.c.mac != ""))
 
 
+def _require_unaltered(conn: Connection) -> None:
+    """An altered report takes other, slower checks."""
+    for _, intact in conn.scalars(select(verdict_summary.c.for_cell)):
+        assert intact["tone"] != "bad", intact
+
+
 def _invalidate(conn: Connection) -> None:
     conn.execute(verdict_summary.update().values(due_at=datetime.now(UTC) + timedelta(days=1)))
     for key in conn.execute(select(*verdict_summary.primary_key).limit(REPEATED)).all():
@@ -50,7 +56,8 @@ async def _backlog(folder: Path, url: str, reports: int) -> dict[str, Any]:
     site = Installation.prepare(folder / "committee", "committee", "Tỉnh ủy Thử")
     env, database = site.env | {"CHIBO_DATABASE_URL": url}, Database(url)
     upgrade(database)
-    senders = make_senders(folder, Keyring.open(site.config.keys_dir).installation_id, reports)
+    receiver = Keyring.open(site.config.keys_dir).installation_id
+    senders = make_senders(folder, receiver, reports, copies=False)
     await database.write(pair_senders, senders)
     async with AsyncExitStack() as stack:
         stack.callback(database.close)
@@ -63,12 +70,13 @@ async def _backlog(folder: Path, url: str, reports: int) -> dict[str, Any]:
         worker = await stack.enter_async_context(running_process(env, "worker"))
         result = {
             "reports": reports,
-            "entries": len(senders[0].original.entries),
+            "entries": len(senders[0].sessions[0].headers),
             "seconds": await _seconds_until_valid(database, reports),
             "processor seconds": round(processor_seconds(worker)),
             "repeated": min(reports, REPEATED),
         }
         print(result, flush=True)
+        await database.read(_require_unaltered)
         await database.write(_invalidate)
         result["one worker"] = await _seconds_until_valid(database, reports)
         await stack.enter_async_context(running_process(env, "worker"))

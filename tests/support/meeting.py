@@ -337,7 +337,7 @@ class Meeting:
         key = self.keys[person]
         statement = {
             "purpose": "check-in",
-            "installation": "installation1",
+            "installation": self.state.convened.installation,
             "session": self.session_id,
             "member": person,
             "device": key.key_id,
@@ -354,7 +354,7 @@ class Meeting:
         motion = self.state.motions[on]
         statement = {
             "purpose": "ballot",
-            "installation": "installation1",
+            "installation": self.state.convened.installation,
             "session": self.session_id,
             "motion": on,
             "motion_hash": motion.hash,
