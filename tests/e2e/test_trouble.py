@@ -201,6 +201,7 @@ async def vouched_for(meeting: Meeting) -> None:
         # Her device is connected: one press must not record that she sits in the meeting room.
         await expect(row.get_by_role("button", name="Có mặt tại phòng")).to_be_hidden()
         await row.get_by_role("button", name=VOUCH).click()
+        await leader.page.get_by_role("dialog").get_by_role("button", name="Xác nhận").click()
 
     await vouch(chair)
     await secretary.sees("Một đồng chí đã xác nhận, cần thêm một đồng chí")
