@@ -147,9 +147,9 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
 
 
 def _excuse(member: Member, context: ViewContext) -> str:
-    """Returns the excuse from a member's reply to the summons, until the roll call logs it."""
-    waited_for = member.attendance is Attendance.EXPECTED
-    return context.excuses.get(member.line.id, "") if waited_for else ""
+    """Returns the excuse from a member's reply to the summons, until the chair accepts it."""
+    unexcused = member.attendance in (Attendance.EXPECTED, Attendance.ABSENT)
+    return context.excuses.get(member.line.id, "") if unexcused else ""
 
 
 def _quorum(state: State) -> models.Quorum:
